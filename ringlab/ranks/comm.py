@@ -8,7 +8,7 @@ import numpy as np
 from .. import algorithms
 from ..algorithms.chunks import Chunks, RowChunks, bounds, returned_buffer, viewed
 from ..trace.source import calling_line
-from ..verdicts import BadInput, NoResource, WrongResult, given
+from ..verdicts import BadInput, WrongResult, given
 from ..wires import Endpoint
 from ..wires.choice import Choice
 from ..wires.doings import Call
@@ -16,7 +16,7 @@ from ..wires.dtypes import dtype_of, is_short
 from . import number_warnings, wrapping
 from .collective import Plan
 from .reduction import check_array, check_op, check_out, result_of
-from .repeats import COPIED, Repeat, Repeats, like, memory_of, never
+from .repeats import Repeat, Repeats
 
 BARRIER = Call.of("barrier")
 
@@ -37,7 +37,7 @@ class Comm:
         self._calls = 0
         self._plans = {}
         self._wrapped = False  # whether something stands between this rank and its wire
-        self._repeats, self._again = Repeats(), None  # all-reduces that may come again, and the last one in place
+        self._repeats = Repeats()
         self.choice: Choice | None = None  # what algorithm="auto" took last
         # What numpy found in the additions of this call: "overflow", "invalid value". It looks for them anyway, so
         # being told costs nothing per element.
@@ -61,7 +61,7 @@ class Comm:
         clock_of = getattr(self._endpoint, "clock", None)
         if clock_of is None:
             raise BadInput("a program of virtual ranks takes no faults", "use real ranks, or rl.run(..., wraps=[...])")
-        self._wrapped, self._again = True, None
+        self._wrapped = True
         self._repeats.forget()  # what is replayed would pass by the wraps
         for one in wraps:
             self.send, self.recv = one.wrap(self.rank, self.send, self.recv, clock_of(starts))
@@ -103,58 +103,43 @@ class Comm:
         dtype: that of integers is float64.  name: what is reduced, in words; ranks that reduce things of different
         names at the same time are found, even when shapes are equal.  algorithm: a name from `rl.ALGORITHMS` or any
         function `f(chunks, rank, send, recv)`; "auto" takes what should be quickest for the size, and `comm.choice`
-        says what it took last, and why. Every message carries the call's number, operation, shape, dtype and algorithm,
-        so a rank that calls something else is found before its data are added (MISMATCH). Sums that overflow or wrap
-        around are told by a warning in the kernel.
+        says what it took last, and why; on another wire it may take another, whose sums are rounded differently. Every
+        message carries the call's number, operation, shape, dtype and algorithm, so a rank that calls something else is
+        found before its data are added (MISMATCH). Sums that overflow or wrap around are told by a warning in the
+        kernel.
         """
-        prepared = None
-        if type(x) is np.ndarray:
-            kind, again = like(x, op, algorithm, name), self._again
-            if x is out:  # where the same array comes again and again, as in a training step, all is prepared
-                if again is None or again.array is not x or again.like != kind:
-                    again = self._again = self._repeats.find(memory_of(x, kind))
-                if again is not None:
-                    if self._played(again, op, name, calling_line()):
-                        if op == "mean":
-                            self._silent.run(np.divide, x, self.size, x)
-                        return out
-                    prepared = again.plan, again.chunks, True
-            if prepared is None and (again := self._repeats.find(kind)) is not None and again.play is not never:
-                result = self._by_copy(again, x, op, out, name, calling_line())
-                if result is not None:
-                    return result
-        plan, chunks, in_out = prepared or self._prepare(x, op, algorithm, out, name)
-        if plan.choice is not None:
-            self.choice = plan.choice
-        buffer = self._reduce(plan, chunks, name)
-        if in_out and buffer is chunks.buffer and op != "mean":
+        try:
+            again = self._repeats.get((op, algorithm, x.shape, x.dtype)) if type(x) is np.ndarray else None
+        except TypeError:  # it cannot be a key; whether it is wrong is found below
+            again = None
+        if again is not None and x is out and again.as_given and x.flags.carray:  # there is nothing to prepare
+            if self._played(again, x.ravel(), op, name, calling_line()):
+                if op == "mean":
+                    self._silent.run(np.divide, x, self.size, x)
+                return out
+        plan, buffer, in_out = self._prepare(x, op, algorithm, out)
+        if again is None and plan.repeats and not self._wrapped and type(x) is np.ndarray:
+            self._repeats.add((op, algorithm, x.shape, x.dtype), Repeat(plan, x.dtype), buffer.nbytes)
+        if again is None or not self._played(again, buffer, op, name, calling_line()):
+            self.choice = plan.choice or self.choice
+            kind = RowChunks if plan.reads and self._endpoint.can_lend and not self._wrapped else Chunks
+            chunks = kind(buffer if plan.adder is np.ndarray else buffer.view(plan.adder), self.size)
+            buffer = self._reduce(plan, chunks, name)
+            in_out = in_out and buffer is chunks.buffer
+        if in_out and op != "mean":
             return out
-        return self._handed_out(buffer, x, plan, op, out)
-
-    def _by_copy(self, again, x, op, out, name, line):
-        """The result for `x` of a Repeat for arrays like it; None when it has to be formed in the ordinary way."""
-        if out is not None:
-            check_out(out, x.shape, again.plan.final, self.rank)
-        np.copyto(again.array, x, casting="unsafe")
-        if not self._played(again, op, name, line):
-            return None
-        plan, buffer = again.plan, again.chunks.buffer  # which the next call overwrites
-        is_result = out is None and op != "mean" and plan.final == plan.dtype
-        return self._handed_out(buffer.copy() if is_result else buffer, x, plan, op, out)
-
-    def _handed_out(self, buffer, x, plan, op, out):
-        """The result of an all-reduce of `x`, which was formed in a flat `buffer`: in `out`, when that is given."""
         result = self._result(buffer, np.shape(x), plan, op)
         if out is None:
             return result
         np.copyto(out, result)
         return out
 
-    def _played(self, again, op, name, line):
-        """Do what was prepared for a Repeat; whether that could be."""
-        play = again.play or again.prepare(self._endpoint, op, name)
+    def _played(self, again, buffer, op, name, line):
+        """Do what was prepared for a Repeat on a flat `buffer`; whether that could be."""
+        play = again.play or again.prepare(self._endpoint, buffer, op)
+        call = again.call.named(name) if name else again.call
         self._calls += 1  # also when it breaks off: then the next one must not take what is left over
-        if not self._told.run(play, self._calls, line or again.line):
+        if not self._told.run(play, buffer, call, self._calls, line or again.line):
             self._calls -= 1
             return False
         if again.choice is not None:
@@ -163,8 +148,8 @@ class Comm:
             self._tell_lost(again.plan)
         return True
 
-    def _prepare(self, x, op, algorithm, out, name):
-        """(plan, chunks with the numbers of `x`, whether they are those of `out` itself) for an all-reduce."""
+    def _prepare(self, x, op, algorithm, out):
+        """(plan, flat array with the numbers of `x`, whether it is the memory of `out` itself) for an all-reduce."""
         array = x if type(x) is np.ndarray else check_array(x, self.rank)
         if op.__class__ is not str:
             check_op(op)
@@ -181,22 +166,7 @@ class Comm:
         buffer = out.view(np.ndarray).reshape(-1) if in_out else np.empty(array.size, plan.dtype)
         if out is not array or not in_out:
             np.copyto(buffer.reshape(array.shape), array, casting="unsafe")
-        kind = RowChunks if plan.reads and self._endpoint.can_lend and not self._wrapped else Chunks
-        chunks = kind(buffer if plan.adder is np.ndarray else buffer.view(plan.adder), self.size)
-        self._again = None
-        if plan.repeats and not self._wrapped and type(x) is np.ndarray and isinstance(name, str):
-            self._remember(x, like(x, op, algorithm, name), plan, chunks if in_out and out is x else None)
-        return plan, chunks, in_out
-
-    def _remember(self, x, kind, plan, chunks):
-        """Keep what was prepared for `x`, which may come again. chunks: when they are those of `x` itself."""
-        if chunks is not None and x.flags.carray:
-            self._again = self._repeats.add(memory_of(x, kind), Repeat(x, kind, plan, chunks))
-        small = self._again is None and x.nbytes <= COPIED
-        if small and kind not in self._repeats and self._repeats.comes_again(kind):
-            with contextlib.suppress(NoResource):  # then each has to be prepared
-                copy = self._endpoint.empty(x.shape, plan.dtype)
-                self._repeats.add(kind, Repeat(copy, kind, plan, RowChunks(copy.reshape(-1), self.size)))
+        return plan, buffer, in_out
 
     def _reduce(self, plan, chunks, name):
         """The flat result of a collective on `chunks`, as it was formed."""
@@ -216,8 +186,8 @@ class Comm:
                     returned = plan.function(chunks, self.rank, self.send, recv)
             endpoint.settle()
         finally:
-            if self._again is None and plan.reads:
-                endpoint.lend(True)  # so that the wire, too, lets go of an array that is not remembered
+            if plan.reads:
+                endpoint.lend(True)  # so that the wire lets go of the caller's array
             endpoint.leave()
         buffer = chunks.buffer if returned is chunks else self._returned(returned, chunks)
         if plan.wraps:

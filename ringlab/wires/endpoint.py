@@ -10,7 +10,7 @@ from typing import Any
 
 import numpy as np
 
-from ..algorithms.chunks import viewed
+from ..algorithms.chunks import RowChunks, viewed
 from ..trace.source import calling_line
 from . import Wire, codec
 from .choice import REAL
@@ -209,10 +209,10 @@ class RealEndpoint:
         can = self.can_lend
         self._wire.lend(allowed and can, arrays, reads and can)
 
-    def replay(self, function, chunks, add, lends, call):
-        """As of `shm.replay.player`, for the steps of `function` on `chunks`; None where only it itself can."""
+    def replay(self, function, like, add, lends):
+        """As of `shm.replay.player`, for the steps of `function` on flat arrays `like` this one."""
         steps = steps_of(function, self._ranks, self._wire.rank) if self._direct and self.can_lend else None
-        return steps and player(self, self._wire, self._block, steps, chunks, add, lends, call)
+        return steps and player(self, self._wire, self._block, steps, RowChunks(like, self._ranks), add, lends)
 
     def resume(self, tag, line):
         """A replay goes on here, with something out of the ordinary, in the collective `tag` at that source line."""

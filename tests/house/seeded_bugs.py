@@ -309,11 +309,18 @@ BUGS = [
         "ranks/test_comm.py::test_a_message_that_nobody_received_is_told_and_not_the_order_of_collectives",
     ),
     Bug(
-        "an array like the last one is taken for it",
+        "an array with gaps is replayed on a copy that nobody gets",
         "ranks/comm.py",
-        "if again is None or again.array is not x or again.like != kind:",
-        "if again is None or again.like != kind:",
-        "ranks/test_comm.py::test_slices_of_one_gradient_are_reduced_one_after_the_other",
+        "again.as_given and x.flags.carray:",
+        "again.as_given:",
+        "wires/test_replay.py::test_slices_of_any_layout_are_replayed",
+    ),
+    Bug(
+        "the wire keeps an array after its all-reduce",
+        "ranks/comm.py",
+        "            if plan.reads:",
+        "            if False:",
+        "wires/test_replay.py::test_an_array_may_move_between_calls_and_none_is_kept",
     ),
     Bug(
         "functions count by their names",
@@ -562,8 +569,8 @@ BUGS = [
     Bug(
         "a copy takes the place of one that is still read",
         "wires/shm/letters.py",
-        "if all(words[lane.read] >= number for lane, number in place.readers):",
-        "if True:",
+        "if words[lane.read] < number:",
+        "if False:",
         "wires/test_replay.py::test_a_late_reader_finds_what_was_sent",
     ),
     Bug(
@@ -590,8 +597,8 @@ BUGS = [
     Bug(
         "a replay ends before its loans were read",
         "wires/shm/replay.py",
-        "            if settles:",
-        "            if settles is None:",
+        "            if base is not None:",
+        "            if False:",
         "wires/test_replay.py::test_a_late_reader_finds_what_was_sent",
     ),
     Bug(
@@ -625,9 +632,9 @@ BUGS = [
     ),
     Bug(
         "an all-reduce that was prepared for one operation does another",
-        "ranks/repeats.py",
-        "return op, algorithm, name, ",
-        "return algorithm, name, ",
+        "ranks/comm.py",
+        "self._repeats.get((op, ",
+        "self._repeats.get(('sum', ",
         "wires/test_replay.py::test_another_operation_on_the_same_array_is_another_all_reduce",
     ),
     # processes

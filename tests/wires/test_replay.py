@@ -5,6 +5,7 @@ import contextlib
 import os
 import random
 import threading
+import weakref
 
 import numpy as np
 import pytest
@@ -13,9 +14,8 @@ from processes import in_a_small_container
 
 import ringlab as rl
 from ringlab import verdicts
-from ringlab.algorithms.chunks import RowChunks
 from ringlab.ranks.comm import Comm
-from ringlab.ranks.repeats import KEPT, MOST, like, memory_of
+from ringlab.ranks.repeats import KEPT, MOST
 from ringlab.wires.doings import Call
 from ringlab.wires.endpoint import RealEndpoint
 from ringlab.wires.record import LINE, RECV, SEND, Record, own_block
@@ -31,6 +31,20 @@ REPLAYED = [  # a new algorithm is tried here, too
     if all(steps_of(function, ranks, rank) for ranks in (2, 4, 5) for rank in range(ranks))
 ]
 TIMES = 5
+
+
+def watched(comm):
+    """A list that gets the number of each collective that `comm` replays from now on."""
+    numbers, played = [], comm._played
+
+    def noted(*args):
+        done = played(*args)
+        if done:
+            numbers.append(comm._calls)
+        return done
+
+    comm._played = noted
+    return numbers
 
 
 # ---- with readers as late as they can be ------------------------------------------------------------------------
@@ -104,17 +118,17 @@ def test_a_late_reader_finds_what_was_sent(ranks, name, elements, resident):
 
     def program(comm):
         x = (comm.empty if resident else np.empty)(elements, np.float32)
-        found = []
+        found, replays = [], watched(comm)
         for time in range(TIMES):
             x[:] = base * (comm.rank + 1) + time
             comm.allreduce(x, algorithm=name, out=x)
             found.append(bool((x == wanted[time]).all()))
-        return found, comm._again.play.__name__
+        return found, replays
 
     for late in range(ranks):
         world = OneProcess(ranks, late)
         try:
-            assert world.run(program) == [([True] * TIMES, "play")] * ranks, f"rank {late} is late"
+            assert world.run(program) == [([True] * TIMES, [2, 3, 4, 5])] * ranks, f"rank {late} is late"
         finally:
             world.close()
 
@@ -212,8 +226,8 @@ def test_what_is_sent_twice_stays_as_it_is_in_between():
     def program(comm):
         x = np.repeat([1.0, 10.0, 0.0], 20_000)
         call = Call.of("a sum", sends_one_chunk_twice)
-        play = comm._endpoint.replay(sends_one_chunk_twice, RowChunks(x, 3), np.add, False, call)
-        return play(1, 1), x[::20_000].tolist()
+        play = comm._endpoint.replay(sends_one_chunk_twice, x, np.add, False)
+        return play(x, call, 1, 1), x[::20_000].tolist()
 
     world = OneProcess(3, late=2)
     try:
@@ -226,21 +240,21 @@ def test_what_is_sent_twice_stays_as_it_is_in_between():
 
 
 def reduced(comm, shape, dtype, op, algorithm, again):
-    """(results as bytes, whether replayed) of some all-reduces in place. again: all of one array, else of new ones."""
-    results, x = [], np.empty(shape, dtype)
+    """(results as bytes, whether replayed) of some all-reduces in place. again: whether they may be."""
+    results, x, replays = [], np.empty(shape, dtype), watched(comm)
     for time in range(4):
         if not again:
-            x = np.empty(shape, dtype)
+            comm._repeats.forget()
         generator = np.random.default_rng([time, comm.rank])
         x[...] = (1e3 * generator.standard_normal(shape)).astype(dtype)
         out = comm.allreduce(x, op=op, algorithm=algorithm, out=x)
         assert out is x
         results.append(x.tobytes())
-    return results, getattr(getattr(comm._again, "play", None), "__name__", "") == "play"
+    return results, len(replays) == 3
 
 
 @pytest.mark.parametrize("ranks", [1, 2, 3, 4])
-def test_the_same_array_again_gives_what_a_new_one_gives(ranks):
+def test_the_same_array_again_gives_what_the_algorithm_gives(ranks):
     cases = [
         ((7, 3), "float32", "sum", "ring"),
         ((70_000,), "float64", "sum", "ring"),
@@ -285,13 +299,13 @@ def test_other_arrays_of_one_shape_give_what_they_give_at_first(ranks):
                 x = (10 * np.random.default_rng([time, comm.rank]).standard_normal(shape)).astype(dtype)
                 one.append(comm.allreduce(x[()] if shape else x, op=op, algorithm=algorithm))
                 assert comm.allreduce(x, op=op, algorithm=algorithm, out=given) is given
-                other.append(comm.allreduce(np.array(x).copy(), op=op, algorithm=algorithm, name=str(time)))
+                other.append(comm.allreduce(np.array(x).view(np.recarray), op=op, algorithm=algorithm))  # not replayed
                 one[-1:] = [one[-1], given.copy()]
             prepared = sum(repeat.play is not None for repeat in comm._repeats.values())
             twice = [copy for copy in other for _ in range(2)]
             same = all(a.dtype == b.dtype and a.tobytes() == b.tobytes() for a, b in zip(one, twice, strict=True))
             found.append((same, prepared == 1))
-            comm._repeats.clear()
+            comm._repeats.forget()
         return found
 
     wanted = [(True, case[0] != ()) for case in cases]  # a number alone is no array
@@ -388,26 +402,55 @@ def test_threads_take_turns_with_a_replay():
     assert rl.launch(program, 3, wire="shm") == [(3.0**7, ["late"])] * 3
 
 
-def test_buckets_that_come_in_turn_are_all_remembered():
+@pytest.mark.parametrize("elements", [1000, 60_000])
+def test_buckets_of_one_length_share_what_was_prepared_wherever_they_lie(elements):
     def program(comm):
-        buckets = [np.full(1000 * (k + 1), float(k)) for k in range(5)]
-        for _ in range(3):
-            for bucket in buckets:
-                comm.allreduce(bucket, op="mean", out=bucket)
-        plays = [comm._repeats[memory_of(bucket, like(bucket, "mean", "ring", ""))].play.__name__ for bucket in buckets]
-        return [bool((bucket == number).all()) for number, bucket in enumerate(buckets)], plays
+        replays, right, base = watched(comm), [], np.arange(3.0 * elements)
+        for gradient in (np.empty(len(base)), comm.empty(len(base))) * 2:
+            gradient[:] = base * (comm.rank + 1)
+            for number, bucket in enumerate(np.split(gradient, 3)):
+                comm.allreduce(bucket, op="mean", out=bucket, name=f"bucket {number}")
+            right.append(bool((gradient == 2 * base).all()))
+        return right, replays, len(comm._repeats)
 
-    assert rl.launch(program, 2, wire="shm") == [([True] * 5, ["play"] * 5)] * 2
+    assert rl.launch(program, 3, wire="shm") == [([True] * 4, list(range(2, 13)), 1)] * 3
 
 
-def test_slices_that_are_made_anew_are_remembered_by_their_memory():
+def test_names_count_in_a_replay():
     def program(comm):
-        gradient = np.zeros(3000)
+        x = np.ones(4)
+        for name in ("weights", "weights", "bias" if comm.rank else "weights"):
+            comm.allreduce(x, out=x, name=name)
+
+    with pytest.raises(verdicts.Mismatch, match=r"3rd collective \(weights, .* rank 1 in its 3rd \(bias, "):
+        rl.launch(program, 2, wire="shm")
+
+
+@pytest.mark.parametrize("elements", [60, 120_000, 700_000])
+@pytest.mark.parametrize("resident", [True, False], ids=["resident", "private"])
+def test_an_array_may_move_between_calls_and_none_is_kept(resident, elements):
+    def program(comm):
+        x, base, right = (comm.empty if resident else np.empty)(elements), np.arange(float(elements)), []
+        for time in range(6):
+            if time == 3:
+                x.__setstate__(base.__reduce__()[2])  # the same object, in other memory
+            x[:] = base * (comm.rank + 1) + time
+            right.append(bool((comm.allreduce(x, out=x) == 3 * base + 2 * time).all()))
+        kept = weakref.ref(x)
+        del x
+        return right, kept() is None
+
+    assert rl.launch(program, 2, wire="shm") == [([True] * 6, True)] * 2
+
+
+def test_slices_of_any_layout_are_replayed():
+    def program(comm):
+        gradient, replays = np.zeros(3000), watched(comm)
         for _ in range(4):
             for part in (gradient[:1000], gradient[1000:2000], gradient[::3], gradient[:2000].reshape(2, 1000)):
                 part += 1
                 comm.allreduce(part, out=part)
-        return gradient[:3].tolist(), [one.play.__name__ for one in comm._repeats.values() if one.play]
+        return gradient[:3].tolist(), replays
 
     one = np.zeros(3000)
     for _ in range(4):
@@ -415,35 +458,20 @@ def test_slices_that_are_made_anew_are_remembered_by_their_memory():
             part += 1
             part *= 2
     found = rl.launch(program, 2, wire="shm")
-    assert found == [(one[:3].tolist(), ["play"] * 4)] * 2
-
-
-def test_buckets_of_one_large_gradient_go_through_a_copy():
-    def program(comm):
-        gradient = np.zeros(2**22)  # 32 MiB
-        for _ in range(4):
-            for start in range(0, 3000, 1000):
-                part = gradient[start : start + 1000]
-                part += 1 + comm.rank
-                comm.allreduce(part, op="max", out=part)
-        held = sum(repeat.array.nbytes for repeat in comm._repeats.values())
-        return set(gradient[:3000].tolist()) == {8.0}, held
-
-    assert rl.launch(program, 2, wire="shm") == [(True, 8000)] * 2
+    assert found == [(one[:3].tolist(), [2, 3, *range(5, 17)])] * 2
 
 
 def test_more_arrays_than_are_remembered_are_right_too():
     def program(comm):
         right = []
-        arrays = [np.empty(2**18) for _ in range(12)]  # 2 MiB each, of 16 that are remembered
+        arrays = [np.empty(2**18 + k) for k in range(20)]  # 2 MiB each, of 32 that are remembered
         for time in range(3):
             for number, x in enumerate(arrays):
-                x[:] = number + comm.rank + time
-                comm.allreduce(x, out=x)
-                right.append(bool((x == 2 * (number + time) + 1).all()))
-        return all(right), sum(x.nbytes for x in arrays) > KEPT >= sum(
-            one.array.nbytes for one in comm._repeats.values()
-        )
+                for _ in range(2):
+                    x[:] = number + comm.rank + time
+                    comm.allreduce(x, out=x)
+                    right.append(bool((x == 2 * (number + time) + 1).all()))
+        return all(right), sum(x.nbytes for x in arrays) > KEPT >= sum(8 * size for _, _, (size,), _ in comm._repeats)
 
     assert rl.launch(program, 2, wire="shm") == [(True, True)] * 2
 
@@ -458,13 +486,13 @@ def test_little_shared_memory_is_left_to_others():
             for _ in range(3):
                 for x in arrays:
                     comm.allreduce(x, out=x)
-            plays = [one.play.__name__ for one in comm._repeats.values()]
+            plays = [one.play(x, one.call, 7, 1) for one in comm._repeats.values()]
             return plays, [float(x[-1]) for x in arrays], comm.empty(2**19, float).size
         print(rl.launch(program, 4, wire="shm"))
         """.replace("'", '"'),
         64,
     )
-    assert out == [str([(["never"] * 2, [96.0] * 2, 2**19)] * 4)]
+    assert out == [str([([False], [96.0] * 2, 2**19)] * 4)]
 
 
 def test_sums_that_overflow_are_told_in_a_replay_too():
@@ -625,21 +653,13 @@ def test_memory_does_not_grow_with_the_calls():
         for number in range(count):
             comm.allreduce(x, name=f"step {number}")
             comm.allreduce(np.ones(2), op="max", out=None)
-            z = np.zeros(number % 7)
+            z = np.zeros(number)
             comm.allreduce(z, out=z)
             comm.allreduce(y, op=("max", "min")[number % 2], out=y)
-        return len(comm._repeats) + len(comm._repeats._gone) + len(comm._repeats._seen) <= 3 * MOST
+        return len(comm._repeats) + len(comm._repeats._gone) <= 2 * MOST
 
     assert rl.launch(program, 1, args=(300,), wire="shm") == [True]
     assert rl.launch(program, 2, args=(300,), wire="shm") == [True] * 2
-
-
-def test_no_shared_memory_for_a_copy_is_no_reason_to_fail():
-    def program(comm):
-        comm._endpoint.empty = lambda *_: (_ for _ in ()).throw(verdicts.NoResource("nothing left"))
-        return [comm.allreduce(np.full(3, float(time))).tolist()[0] for time in range(5)]
-
-    assert rl.launch(program, 2, wire="shm") == [[0.0, 2.0, 4.0, 6.0, 8.0]] * 2
 
 
 def test_a_mean_raises_no_more_than_at_first():

@@ -1,11 +1,10 @@
 """What a replay sends: small messages in the room of a slot, for all others a letter that tells where they lie.
 
-`letter.about(lane, came)` is what a slot is to tell; came: what told of the last message that this rank has received.
+`letter.about(lane, came, part, base)` is what a slot is to tell of the chunks `part`. came: what told of the last
+message that this rank has received.  base: where the whole array lies, when that is in shared memory.
 """
 
-import numpy as np
-
-from ...algorithms.chunks import Row
+from ...algorithms.chunks import Row, bounds
 from ...verdicts import machine
 from .. import codec
 from ..schedule import ADD, COPY, SEND, is_needed, sent_before
@@ -20,31 +19,33 @@ class Unfit(Exception):
 
 
 class Room:
-    """Chunks that have room in a slot. part: they, as they travel.  of: per slot (what tells of them, their array)."""
+    """Chunks that have room in a slot. of: per slot (what tells of them, their array)."""
 
-    __slots__ = "_array", "_header", "_kind", "of", "part"
+    __slots__ = "_header", "_kind", "of"
 
-    def __init__(self, part, array, kind, header):
-        self.part, self._array, self._kind, self._header, self.of = part, array, kind, header, [None] * SLOTS
+    def __init__(self, kind, header):
+        self._kind, self._header, self.of = kind, header, [None] * SLOTS
 
-    def find(self, lane, number):
+    def find(self, lane, number, part):
         """What `of` has of the slot for message `number`, when it is used for the first time."""
-        found = self.of[number % SLOTS] = lane.place(number, self._header, self._array, self._kind)
+        found = self.of[number % SLOTS] = lane.place(number, self._header, part, self._kind)
         return found
+
+    def message(self, part):
+        """The chunks as the algorithm sends them, for when no slot is free."""
+        return rows.cut(part, rows.read(self._header)[1]) if self._kind == ROW else part
 
 
 class Lent:
-    """Chunks that lie in shared memory anyway."""
-
-    lent = True
+    """Chunks that lie in shared memory anyway, `offset` bytes into their array."""
 
     def __init__(self, offset, kind, header):
-        self._about = ABOUT.pack(offset, kind + LENT, header)
+        self._offset, self._kind, self._header = offset, kind + LENT, header
 
-    def about(self, lane, came):
+    def about(self, lane, came, part, base):
         """As above."""
         lane.lent = lane.sent + 1
-        return self._about
+        return ABOUT.pack(base + self._offset, self._kind, self._header)
 
 
 class _Place:
@@ -63,23 +64,26 @@ class Places:
     """
 
     def __init__(self, like, kind, header, wire):
-        self._like, self._kind, self._header, self._wire = like, kind, header, wire
+        self._like, self._kind, self._header, self._wire = (like.shape, like.dtype), kind, header, wire
         self._all = []
 
     def free(self):
         """One that nobody reads any more."""
         words, places = self._wire.arena.words, self._all
         for at, place in enumerate(places):
-            if all(words[lane.read] >= number for lane, number in place.readers):
+            for lane, number in place.readers:
+                if words[lane.read] < number:
+                    break
+            else:
                 place.readers.clear()
-                places.insert(0, places.pop(at))
-                break
-        else:
-            places.insert(0, self._new())
+                if at:
+                    places.insert(0, places.pop(at))
+                return place
+        places.insert(0, self._new())
         return places[0]
 
     def _new(self):
-        array = self._wire.empty(self._like.shape, self._like.dtype)
+        array = self._wire.empty(*self._like)
         place = self._wire.arena.place(array, self._wire.rank)
         return _Place(ABOUT.pack(place, self._kind, self._header), array)
 
@@ -87,10 +91,8 @@ class Places:
 class Copied:
     """Chunks of private memory, which are copied to one of the `places`, where all can see them."""
 
-    lent = False
-
-    def __init__(self, array, places):
-        self._array, self._places = array, places
+    def __init__(self, places):
+        self._places = places
         self._place, self._filled = None, False
 
     @property
@@ -103,10 +105,10 @@ class Copied:
         self._place, self._filled = self._places.free(), True
         return self._place.array
 
-    def about(self, lane, came):
+    def about(self, lane, came, part, base):
         """As above."""
         if not self._filled:
-            self.fill()[...] = self._array
+            self.fill()[...] = part
         self._filled = False
         return self.again(lane)
 
@@ -119,14 +121,14 @@ class Copied:
 class Passed(Copied):
     """Chunks that have just come from another rank: where they still lie there, that will do."""
 
-    def __init__(self, array, places):
-        super().__init__(array, places)
+    def __init__(self, places):
+        super().__init__(places)
         self._came = None
 
-    def about(self, lane, came):
+    def about(self, lane, came, part, base):
         """As above."""
         self._came = came if came[KIND] & STAYS else None
-        return self._came or super().about(lane, came)
+        return self._came or super().about(lane, came, part, base)
 
     def again(self, lane):
         """As of Copied."""
@@ -136,12 +138,10 @@ class Passed(Copied):
 class Again:
     """What another letter has sent already."""
 
-    lent = False
-
     def __init__(self, letter):
         self._letter = letter
 
-    def about(self, lane, came):
+    def about(self, lane, came, part, base):
         """As above."""
         return self._letter.again(lane)
 
@@ -151,35 +151,40 @@ class Again:
 
 
 class Preparation:
-    """Makes of each step of a rank: its kind, array, bytes, peer and lane; its Room in the slots; else its letter.
+    """Makes of each step of a rank: its kind, cut, bytes, peer and lane; its Room in the slots; else its letter.
 
+    The cut is its slice of the array; None for that of the step before, which at first is the whole.
     An ADD has the letter that the next step sends, when the sum is needed nowhere else; instead of a Room it has the
-    letter in which the sum so far is, when it is nowhere else. lends: whether chunks may be lent.
+    letter in which the sum so far is, when it is nowhere else. lends: whether chunks may be lent.  resident: whether
+    they are, for arrays that lie in shared memory.
     """
 
-    def __init__(self, wire, chunks, lends):
-        self._wire, self._chunks, self._lends = wire, chunks, lends
+    def __init__(self, wire, chunks, lends, resident):
+        self._wire, self._chunks, self._lends, self._resident = wire, chunks, lends, resident
+        self._bounds = bounds(len(chunks.buffer), len(chunks))
         self._places = {}  # header of chunks that change once they were sent -> Places
 
     def of(self, steps):
         """All steps; Unfit when some cannot be prepared, or are better not."""
-        found, copied = [], 0
+        found, copied, before = [], 0, (0, len(self._chunks))
         for at, (kind, first, last, peer, listed) in enumerate(steps):
             part = self._chunks[first:last] if listed or last - first > 1 else self._chunks[first]
             if peer == self._wire.rank or part.__class__ is list:
                 raise Unfit
-            array = np.asarray(part.whole if part.__class__ is Row else part)
+            array = part.whole if part.__class__ is Row else part
+            cut = None if (first, last) == before else slice(self._bounds[first], self._bounds[last])
+            before = first, last
             room = letter = None
             if kind == SEND:
                 like = self._like(part, array)
                 if array.nbytes <= self._wire.small:
-                    room = Room(part, *like)
+                    room = Room(*like[1:])
                 else:
                     letter = self._letter(steps, at, found, like)
-                    copied += 0 if letter.lent else array.nbytes
+                    copied += 0 if self._resident else array.nbytes
             elif at > 1 and self._goes_on(steps, at - 1) and found[-1][-1] is found[-2][-1]:
                 room = found[-1][-1]
-            found.append([kind, array, array.nbytes, peer, self._wire.lanes[peer], room, letter])
+            found.append([kind, cut, array.nbytes, peer, self._wire.lanes[peer], room, letter])
         free = machine.free_shm()
         if copied and free is not None and copied * self._wire.arena.ranks > free * SHARE:
             raise Unfit
@@ -196,9 +201,8 @@ class Preparation:
     def _letter(self, steps, at, found, like):
         """The letter of step `at`."""
         array, kind, header = like
-        offset = self._wire.arena.place(array, self._wire.rank) if self._lends else None
-        if offset is not None:
-            return Lent(offset, kind, header)
+        if self._resident:
+            return Lent(self._bounds[steps[at].first] * array.itemsize, kind, header)
         if array.nbytes > STREAMED:
             raise Unfit
         same = sent_before(steps, at)
@@ -212,7 +216,7 @@ class Preparation:
             places = Places(array, kind + STAYS * self._lends, header, self._wire)
         else:
             places = self._places.setdefault(header, Places(array, kind, header, self._wire))
-        letter = (Passed if passes else Copied)(array, places)
+        letter = (Passed if passes else Copied)(places)
         if made_of == ADD and (goes_on or not needed):
             found[-1][-1] = letter
         return letter

@@ -1,4 +1,4 @@
-"""Plays the steps of an all-reduce again on the same arrays, with all that stays the same prepared.
+"""Plays the steps of an all-reduce again, on any array of the same kind, with all that stays the same prepared.
 
 What travels is as always: the same messages in the same slots, each with its tag, and each in the record. So a rank may
 replay while its peers do not. What is out of the ordinary goes the ordinary way: a message that finds no free slot, or
@@ -10,7 +10,6 @@ from time import perf_counter_ns
 
 import numpy as np
 
-from ...verdicts import NoResource
 from ..record import (
     COLLECTIVES,
     DOING,
@@ -35,35 +34,41 @@ LOOKS = 100, 4  # at a count before others may run, where every rank has a core 
 NOTHING = bytes(48)  # tells of no message
 
 
-def player(endpoint, wire, block, steps, chunks, add, lends, call):
-    """`play(number, line)`, which takes the `steps` of one rank once; None where only the algorithm itself can.
+def player(endpoint, wire, block, steps, chunks, add, lends):
+    """`play(array, call, number, line)`, which takes the `steps` of one rank once, on an array like that of `chunks`.
 
-    They are those of the `number`-th collective, one like `call`, which source line `line` has called; False, and
-    nothing is done, where threads may be about, or somebody lends. add: `add(x, y, out)` of numpy's for the operation.
-    lends: whether chunks may be lent.
+    They are those of the `number`-th collective, a `call`, from source line `line`; False, and nothing is done, where
+    threads may be about, somebody lends, or the algorithm itself does better. add: `add(x, y, out)` of numpy's for the
+    operation.  lends: whether chunks may be lent.
     """
-    try:
-        prepared = Preparation(wire, chunks, lends).of(steps)
-    except (Unfit, NoResource):
-        return None
-    return _player(endpoint, wire, block, prepared, add, call)
+
+    def prepared(resident):
+        try:
+            return Preparation(wire, chunks, lends, resident).of(steps)
+        except Unfit:
+            return ()
+
+    resident = prepared(True) if lends else ()
+    if not any(letter for *_, letter in resident):  # all has room in slots, wherever the array lies
+        resident = ()
+    return _player(endpoint, wire, block, _rounds(prepared(False)), _rounds(resident), add)
 
 
 def _rounds(steps):
     """The steps as pairs of what is sent and what then comes, the fields of both; None where there is no such step."""
     nothing, found = (None,) * 7, []
-    for kind, array, nbytes, peer, lane, room, letter in steps:
+    for kind, cut, nbytes, peer, lane, room, letter in steps:
         if kind == SEND:
-            found.append([(array, nbytes, peer, lane, room, letter), nothing])
+            found.append([(cut, nbytes, peer, lane, room, letter), nothing])
         else:
             if not found or found[-1][1] is not nothing:
                 found.append([nothing[1:], nothing])
-            found[-1][1] = array, nbytes, peer, lane, kind == COPY, room, letter
+            found[-1][1] = cut, nbytes, peer, lane, kind == COPY, room, letter
     return [(*sent, *came) for sent, came in found]
 
 
-def _player(endpoint, wire, block, steps, add, call):
-    """As above, for steps as of a Preparation.
+def _player(endpoint, wire, block, private, resident, add):
+    """As above, with the rounds for arrays in private memory, and in shared memory.
 
     Small messages take a few microseconds, of which numpy's part is a third, so every look-up counts: this is one
     closure, which calls nothing of ours unless it must, and writes the record as `Block.add_event` does.
@@ -71,28 +76,32 @@ def _player(endpoint, wire, block, steps, add, call):
     words, buffer, arrays, me = wire.arena.words, wire.arena.buffer, wire.arrays, wire.me
     state, begun, taken, events, doings = block.state, block.begun, block.taken, block.events, block.doings
     post, take, size = DESCRIPTOR.pack_into, DESCRIPTOR.unpack_from, DESCRIPTOR.size
-    clock, key, text, threads = perf_counter_ns, call.key, call.text, endpoint.threads
-    looks, rounds = range(LOOKS[not wire.alone]), _rounds(steps)
-    settles = any(letter is not None and letter.lent for *_, letter in steps)
+    clock, threads, looks = perf_counter_ns, endpoint.threads, range(LOOKS[not wire.alone])
+    note, note_size = DOING.pack_into, DOING.size
 
-    def play(number, line):
-        if thread_count() != threads or wire.lending or wire.reading:
+    def play(array, call, number, line):
+        base = wire.arena.place(array, wire.rank) if resident else None
+        rounds = private if base is None else resident
+        if not rounds or thread_count() != threads or wire.lending or wire.reading:
             return False
+        text, key = call
         tag = (key ^ number << 1) & 0x3FFFFFFF | 1  # call.tag(number)
-        DOING.pack_into(doings, number % DOINGS * DOING.size, tag, number, text)
+        note(doings, number % DOINGS * note_size, tag, number, text)
         state[COLLECTIVES], state[INSIDE], state[LINE] = number, tag, line
-        came = NOTHING
+        came, part = NOTHING, array
         try:
             for out, out_bytes, to, there, room, letter, into, in_bytes, src, here, copies, so_far, onward in rounds:
                 start = clock()
                 if to is not None:
+                    if out is not None:
+                        part = array[out]
                     number = there.sent + 1
                     if number <= there.room_to or there.has_slot(number):
                         if letter is None:
-                            about, place = room.of[number % SLOTS] or room.find(there, number)
-                            place[...] = out
+                            about, place = room.of[number % SLOTS] or room.find(there, number, part)
+                            place[...] = part
                         else:
-                            about = letter.about(there, came)
+                            about = letter.about(there, came, part, base)
                         begun[to] += 1
                         post(buffer, there.outward + number % SLOTS * size, number, tag, about)
                         if UNORDERED:
@@ -112,14 +121,16 @@ def _player(endpoint, wire, block, steps, add, call):
                     else:
                         endpoint.resume(tag, line)
                         if letter is None:
-                            endpoint.send(room.part, to)
+                            endpoint.send(room.message(part), to)
                         else:
                             begun[to] += 1
-                            wire.post(there, tag, letter.about(there, came))
+                            wire.post(there, tag, letter.about(there, came, part, base))
                             block.add_event(SENT, to, line, out_bytes, start, clock())
                         start = clock()
                     if src is None:
                         continue
+                if into is not None:
+                    part = array[into]
                 number, heard, found = here.got + 1, here.heard, None
                 if words[heard] < number:
                     for _ in looks:
@@ -148,12 +159,12 @@ def _player(endpoint, wire, block, steps, add, call):
                         state[RECEIVED_MORE] += in_bytes
                     state[EVENTS] = block.count = count + 1
                 if copies:
-                    into[...] = value
+                    part[...] = value
                 elif so_far is None and onward is None:
-                    add(into, value, into)
+                    add(part, value, part)
                 else:  # the sum is on its way from one letter to the next
-                    sum_ = into if so_far is None else so_far.array
-                    add(sum_, value, into if onward is None else onward.fill())
+                    sum_ = part if so_far is None else so_far.array
+                    add(sum_, value, part if onward is None else onward.fill())
                 if UNORDERED:
                     fence()
                 here.got = here.told = words[here.tells] = number
@@ -161,7 +172,7 @@ def _player(endpoint, wire, block, steps, add, call):
                     fence()
                     if words[here.sleeps] == me:
                         wire.wake(here)
-            if settles:
+            if base is not None:
                 endpoint.settle()
         finally:
             state[INSIDE] = 0
