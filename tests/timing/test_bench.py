@@ -12,7 +12,7 @@ from processes import in_a_small_container
 import ringlab as rl
 from ringlab import verdicts
 from ringlab.__main__ import main
-from ringlab.timing.bench import former, interaction, peers, rows, stopwatch
+from ringlab.timing.bench import former, interaction, ours, peers, rows, stopwatch
 from ringlab.timing.bench import table as tables
 from ringlab.verdicts import machine, units
 
@@ -77,6 +77,30 @@ def test_more_sums_in_a_row_than_fit_into_float32_are_checked_too(ranks):
 
 def test_quick_all_reduces_are_measured_many_at_once():
     assert [stopwatch.in_a_row(3, seconds) for seconds in (None, 1.0, 1e-4, 1e-9)] == [3, 3, 200, 5000]
+
+
+def test_every_timed_message_is_written_to_the_record():
+    """6,000 events of each rank, for which a record has no room: none of them may be only counted."""
+
+    def program(comm):
+        from ringlab.wires.record import own_block
+
+        _, right = ours.one_allreduce(comm, 64, 1000, 500, False, "ring")
+        return right, tuple(own_block().copy_events()[1])
+
+    assert rl.launch(program, 2, wire="shm") == [(True, (0, 0, 0, 0))] * 2
+
+
+def test_growth_with_ranks_in_whatever_order_they_were_measured():
+    times = {8: 24.0, 2: 3.0, 4: 6.0}
+    found = [rows.Row("shm", p, 4096, "private", t, 0, 1, 1, 1, "auto", True, False) for p, t in times.items()]
+    assert former.growth_with_ranks(found)[1:] == ["  4 KiB shm private: 1.00 to 4 ranks, 2.00 to 8 ranks"]
+    assert former.growth_with_ranks(found[:1]) == []
+
+
+def test_a_bench_of_no_algorithm_is_refused():
+    with pytest.raises(rl.verdicts.BadInput, match="algorithms is empty"):
+        rows.compare([], ranks=2, sizes=256)
 
 
 def test_ratios_are_those_of_each_turn():

@@ -84,7 +84,7 @@ def command(options):
         raise BadInput(f"--ranks {','.join(map(str, options.ranks))} are no numbers", "write --ranks 2,4,8") from None
     if options.turns is not None and options.turns < 1:
         raise BadInput(f"--turns {options.turns} is too few", "use 1 or more")
-    before = former.read(options.compare) if options.compare else None
+    before = former.read(options.compare) if options.compare is not None else None
     status = table_words.Status()
     table = compare(
         options.algorithm,
@@ -98,7 +98,8 @@ def command(options):
     )
     status.clear()
     print(table)
-    for lines in (former.growth(table), former.changes(table, before) if before is not None else []):
+    changes = former.changes(table, before) if before is not None else []
+    for lines in (former.growth(table), former.growth_with_ranks(table), changes):
         if lines:
             print("\n".join(["", *lines]))
     print(f"\nmeasured in {time.monotonic() - begin:.0f} s; times are medians, ± half of the middle half of the turns")

@@ -55,22 +55,35 @@ def growth(rows):
 
     0 where a message's price is all, 1 where every byte costs the same, more where memory gets slower.
     """
+    return _slopes(rows, "nbytes", "ranks", "growth with size (0: messages cost, 1: bytes cost)")
+
+
+def growth_with_ranks(rows):
+    """The same against the number of ranks; ranks that share cores add 1 to the slope of their algorithm."""
+    return _slopes(rows, "ranks", "nbytes", "growth with ranks (0: more cost nothing, 1: twice as many, twice as long)")
+
+
+def _slopes(rows, along, fixed, title):
+    """A line for each contender and value of the field `fixed`, with its slopes `along` another field."""
     series: dict = {}
     for row in rows:
-        if row.nbytes:
-            series.setdefault((row.ranks, row.who, row.buffers, row.algorithm), []).append((row.nbytes, row.seconds))
+        if getattr(row, along):
+            key = getattr(row, fixed), row.who, row.buffers, row.algorithm
+            series.setdefault(key, []).append((getattr(row, along), row.seconds))
     lines = []
-    for (ranks, who, buffers, algorithm), points in series.items():
+    for (value, who, buffers, algorithm), points in series.items():
         slopes = [
-            f"{math.log(later / sooner) / math.log(large / small):.2f} to {size_text(large)}"
-            for (small, sooner), (large, later) in itertools.pairwise(points)
+            f"{math.log(later / sooner) / math.log(large / small):.2f} to {_text(along, large)}"
+            for (small, sooner), (large, later) in itertools.pairwise(sorted(points))
             if large > small and sooner > 0
         ]
         if slopes:
-            lines.append(
-                f"  {plural(ranks, 'rank')} {who} {buffers}{_which(algorithm, who, rows)}: {', '.join(slopes)}"
-            )
-    return ["growth with size (0: messages cost, 1: bytes cost)", *lines] if lines else []
+            lines.append(f"  {_text(fixed, value)} {who} {buffers}{_which(algorithm, who, rows)}: {', '.join(slopes)}")
+    return [title, *lines] if lines else []
+
+
+def _text(field, value):
+    return plural(value, "rank") if field == "ranks" else size_text(value)
 
 
 def _which(algorithm, who, rows):

@@ -7,6 +7,7 @@ import numpy as np
 
 from ...runs.world import World
 from ...verdicts import machine
+from ...wires.record import MAX_EVENTS, own_block
 from . import natives
 from .stopwatch import measure, take_a_core
 
@@ -14,10 +15,13 @@ TIMEOUT = 300  # seconds for one measurement on a busy machine
 
 
 def one_allreduce(comm, nbytes, count, warm, resident, algorithm):
-    """On a rank: one measurement of `bench_timing.measure`, in shared memory (`resident`) or in memory of its own."""
+    """On a rank: one measurement of `stopwatch.measure`, in shared memory (`resident`) or in memory of its own."""
     x = comm.empty(nbytes // 4, np.float32) if resident else np.empty(nbytes // 4, np.float32)
+    block, full = own_block(), MAX_EVENTS // 2
 
     def allreduce(x):
+        if block.count > full:  # a full record only counts, which is quicker: each timed message is to be written down
+            block.count = 0
         comm.allreduce(x, algorithm=algorithm, out=x)
 
     cores = take_a_core(comm.rank, comm.size)

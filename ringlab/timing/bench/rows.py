@@ -135,7 +135,7 @@ def compare(
     wires = [given.choice("wire", wire, ALL_WIRES, f"use some of {', '.join(ALL_WIRES)}") for wire in _listed(wires)]
     if hosts is not None and "mpi" not in wires:
         raise BadInput("hosts are for the mpi wire only", "measure it, too: wires=['mpi'], or --wires mpi")
-    algorithms = [_measured(algorithm) for algorithm in _listed(algorithms)]
+    algorithms = [_measured(algorithm) for algorithm in given.several("algorithms", _listed(algorithms))]
     here, notes = _those_here(check_peers(against))
     table = Table(notes=notes)
     for p in ranks:
