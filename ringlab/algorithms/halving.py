@@ -45,7 +45,7 @@ def halving_allreduce(chunks, rank, send, recv):
         mine, theirs = ((low, middle), (middle, high)) if place < middle else ((middle, high), (low, middle))
         send(chunks[first[theirs[0]] : first[theirs[1]]], peer)
         parcel = recv(peer)
-        for i in range(len(parcel)):
+        for i in range(first[mine[1]] - first[mine[0]]):
             chunks[first[mine[0]] + i] += parcel[i]
         steps.append((peer, mine, theirs))
         low, high = mine
@@ -53,7 +53,7 @@ def halving_allreduce(chunks, rank, send, recv):
     for peer, mine, theirs in reversed(steps):
         send(chunks[first[mine[0]] : first[mine[1]]], peer)
         parcel = recv(peer)
-        for i in range(len(parcel)):
+        for i in range(first[theirs[1]] - first[theirs[0]]):
             chunks[first[theirs[0]] + i] = parcel[i]  # replace, not add: it is complete already
     if rank < 2 * extra:
         send(chunks[:], rank - 1)

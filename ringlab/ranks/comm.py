@@ -108,45 +108,32 @@ class Comm:
         found before its data are added (MISMATCH). Sums that overflow or wrap around are told by a warning in the
         kernel.
         """
+        key = (op, algorithm, x.shape, x.dtype) if type(x) is np.ndarray else None
         try:
-            again = self._repeats.get((op, algorithm, x.shape, x.dtype)) if type(x) is np.ndarray else None
+            again = self._repeats.get(key)
         except TypeError:  # it cannot be a key; whether it is wrong is found below
-            again = None
+            key = again = None
         if again is not None and x is out and again.as_given and x.flags.carray:  # there is nothing to prepare
-            if self._played(again, x.ravel(), op, name, calling_line()):
-                if op == "mean":
-                    self._silent.run(np.divide, x, self.size, x)
-                return out
+            self._calls += 1  # also when it breaks off: then the next one must not take what is left over
+            call = again.call.named(name) if name else again.call
+            if self._told.run(again.play, x.ravel(), call, self._calls, calling_line() or again.line):
+                self.choice = again.choice or self.choice
+                if self._lost:
+                    self._tell_lost(again.plan)
+                return self._silent.run(np.divide, x, self.size, x) if op == "mean" else out
+            self._calls -= 1
         plan, buffer, in_out = self._prepare(x, op, algorithm, out)
-        if again is None and plan.repeats and not self._wrapped and type(x) is np.ndarray:
-            self._repeats.add((op, algorithm, x.shape, x.dtype), Repeat(plan, x.dtype), buffer.nbytes)
-        if again is None or not self._played(again, buffer, op, name, calling_line()):
-            self.choice = plan.choice or self.choice
-            kind = RowChunks if plan.reads and self._endpoint.can_lend and not self._wrapped else Chunks
-            chunks = kind(buffer if plan.adder is np.ndarray else buffer.view(plan.adder), self.size)
-            buffer = self._reduce(plan, chunks, name)
-            in_out = in_out and buffer is chunks.buffer
-        if in_out and op != "mean":
+        self.choice = plan.choice or self.choice
+        formed = self._reduce(plan, buffer, name, key)
+        if in_out and formed is buffer:
+            if op == "mean":
+                self._silent.run(np.divide, buffer, self.size, buffer)
             return out
-        result = self._result(buffer, np.shape(x), plan, op)
+        result = self._result(formed, np.shape(x), plan, op)
         if out is None:
             return result
         np.copyto(out, result)
         return out
-
-    def _played(self, again, buffer, op, name, line):
-        """Do what was prepared for a Repeat on a flat `buffer`; whether that could be."""
-        play = again.play or again.prepare(self._endpoint, buffer, op)
-        call = again.call.named(name) if name else again.call
-        self._calls += 1  # also when it breaks off: then the next one must not take what is left over
-        if not self._told.run(play, buffer, call, self._calls, line or again.line):
-            self._calls -= 1
-            return False
-        if again.choice is not None:
-            self.choice = again.choice
-        if self._lost:
-            self._tell_lost(again.plan)
-        return True
 
     def _prepare(self, x, op, algorithm, out):
         """(plan, flat array with the numbers of `x`, whether it is the memory of `out` itself) for an all-reduce."""
@@ -168,11 +155,45 @@ class Comm:
             np.copyto(buffer.reshape(array.shape), array, casting="unsafe")
         return plan, buffer, in_out
 
-    def _reduce(self, plan, chunks, name):
-        """The flat result of a collective on `chunks`, as it was formed."""
+    def _reduce(self, plan, buffer, name, key=None):
+        """The flat result of a collective on a flat `buffer`, as it was formed. key: by which it may come again."""
+        balance = wrapping.weigh(buffer) if plan.wraps else 0
+        call = plan.call.named(name) if name else plan.call
+        number = self._calls = self._calls + 1
+        if plan.segment:
+            for start in range(0, len(buffer), plan.segment):
+                part = buffer[start : start + plan.segment]
+                if not self._replayed((plan.op, part.shape, part.dtype), plan, part, call, number):
+                    self._run(plan, part, call, number)
+        elif not self._replayed(key, plan, buffer, call, number):
+            buffer = self._run(plan, buffer, call, number)
+        if plan.wraps:
+            buffer = buffer.astype(plan.dtype, copy=False)  # a learner's may be of wider integers
+            mine = (self.rank + 1) % self.size  # the share of the result that this rank looks at
+            first = bounds(len(buffer), self.size)[mine]
+            balance -= wrapping.weigh(Chunks(buffer, self.size)[mine], first)
+            number_warnings.tell_balance(plan.dtype, plan.ours, self._calls, balance)
+        if self._lost:
+            self._tell_lost(plan)
+        return buffer
+
+    def _replayed(self, key, plan, buffer, call, number):
+        """Do what was prepared for all-reduces of that key; whether that could be. The first one is only noted."""
+        if key is None or not plan.repeats or self._wrapped:
+            return False
+        again = self._repeats.get(key)
+        if again is None:
+            self._repeats.add(key, Repeat(plan), buffer.nbytes)
+            return False
+        again.prepare(self._endpoint, buffer)
+        return self._told.run(again.play, buffer, call, number, calling_line() or again.line)
+
+    def _run(self, plan, buffer, call, number):
+        """Let the algorithm itself work on a flat `buffer`; its flat result."""
         endpoint, adder, recv = self._endpoint, plan.adder, self.recv
-        balance = wrapping.weigh(chunks.buffer) if plan.wraps else 0
-        self._enter(plan.call, name)
+        kind = RowChunks if plan.reads and endpoint.can_lend and not self._wrapped else Chunks
+        chunks = kind(buffer if adder is np.ndarray else buffer.view(adder), self.size)
+        endpoint.enter(number, call)
         if plan.ours:
             endpoint.line = calling_line() or plan.function.__code__.co_firstlineno  # the latter in programs of ours
         endpoint.lend(plan.lends, chunks, plan.reads)
@@ -189,16 +210,7 @@ class Comm:
             if plan.reads:
                 endpoint.lend(True)  # so that the wire lets go of the caller's array
             endpoint.leave()
-        buffer = chunks.buffer if returned is chunks else self._returned(returned, chunks)
-        if plan.wraps:
-            buffer = buffer.astype(plan.dtype, copy=False)  # a learner's may be of wider integers
-            mine = (self.rank + 1) % self.size  # the share of the result that this rank looks at
-            first = bounds(len(buffer), self.size)[mine]
-            balance -= wrapping.weigh(Chunks(buffer, self.size)[mine], first)
-            number_warnings.tell_balance(plan.dtype, plan.ours, self._calls, balance)
-        if self._lost:
-            self._tell_lost(plan)
-        return buffer
+        return buffer if returned is chunks else self._returned(returned, chunks)
 
     def _returned(self, returned, chunks):
         """The flat array of what a learner's algorithm returned; WrongResult when it is no result."""
@@ -245,7 +257,7 @@ class Comm:
         array = check_array(x, self.rank)
         plan = Plan.of(self.size, self._endpoint, array, "sum", algorithms.reduce_scatter, "reduce_scatter")
         buffer = np.array(array.reshape(-1), dtype=plan.dtype, copy=True)
-        return self._result(self.own(self._reduce(plan, Chunks(buffer, self.size), name)), None, plan, "sum")
+        return self._result(self.own(self._reduce(plan, buffer, name)), None, plan, "sum")
 
     def all_gather(self, part, name=""):
         """The vector whose parts the ranks bring, in the order of `own`, and not in that of the ranks.

@@ -22,21 +22,24 @@ INTO = {"sum": np.add, "mean": np.add, "max": _largest, "min": _smallest}  # op 
 
 
 class Repeat:
-    """The all-reduce by `plan` of any array of one shape and dtype. as_given: whether sums and result have that dtype.
+    """The all-reduce by `plan` of any array of one shape and dtype.
 
-    play: as of `wires.shm.replay.player`; None before it has come again for the first time.
+    play: as of `wires.shm.replay.player`; None before it has come again for the first time.  as_given: whether to play
+    on a caller's array is all there is to do.
     """
 
     __slots__ = "as_given", "call", "choice", "line", "plan", "play"
 
-    def __init__(self, plan, dtype):
-        self.plan, self.play, self.as_given = plan, None, plan.dtype == plan.final == dtype
+    def __init__(self, plan):
+        self.plan, self.play, self.as_given = plan, None, False
         self.call, self.choice, self.line = plan.call, plan.choice, plan.function.__code__.co_firstlineno
 
-    def prepare(self, endpoint, buffer, op):
-        """Find out how to `play` on flat arrays like `buffer`; gives that."""
-        self.play = endpoint.replay(self.plan.function, buffer, INTO[op], self.plan.lends) or never
-        return self.play
+    def prepare(self, endpoint, buffer):
+        """Find out, once, how to `play` on flat arrays like `buffer`."""
+        if self.play is None:
+            plan = self.plan
+            self.play = endpoint.replay(plan.function, buffer, INTO[plan.op], plan.lends) or never
+            self.as_given = plan.given == plan.dtype == plan.final and not plan.wraps
 
 
 def never(array, call, number, line):
@@ -45,7 +48,7 @@ def never(array, call, number, line):
 
 
 class Repeats(dict):
-    """The latest ones, by (op, algorithm, shape, dtype).
+    """The latest ones, by (op, algorithm, shape, dtype); those of segments by (op, shape, dtype).
 
     What was sent for one that must go may still be read. So it is kept until the next ones must go: by then there was
     an all-reduce, which cannot end before every rank has begun it, and has ended all earlier ones.

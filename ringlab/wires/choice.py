@@ -6,7 +6,7 @@ where a network is given, its numbers count. The forms are those of `rl.cost`, w
 
 from typing import NamedTuple
 
-from ..verdicts.units import in_unit
+from ..verdicts.units import in_unit, size_text
 from ..verdicts.wording import plural
 
 AUTO = "auto"  # as the name of an algorithm
@@ -22,13 +22,15 @@ class Costs(NamedTuple):
 
 # Of messages between processes, with their bookkeeping in Python; fitted on a machine with two cores.
 REAL = {"pipe": Costs(2e-5, 1e-9, 2e-10), "shm": Costs(5e-6, 3e-11, 3e-11)}
+SEGMENT, LEAST_CHUNK = 2**21, 2**18  # bytes of a segment; it is longer where its chunks would be smaller than that
 
 
 class Choice(NamedTuple):
-    """The algorithm that was chosen, and why, in a sentence."""
+    """The algorithm that was chosen, and why, in a sentence. segment: bytes that it reduces at a time; 0 for all."""
 
     name: str
     why: str
+    segment: int = 0
 
 
 def choose(ranks, nbytes, costs):
@@ -50,6 +52,23 @@ def choose(ranks, nbytes, costs):
     best, *others = sorted(seconds, key=seconds.get)  # of equals the first, which is the ring
     told = "; ".join(f"{name} {plural(found[name][0], 'round')}, {in_unit(seconds[name])}" for name in (best, *others))
     return Choice(best, f"{nbytes:,} bytes on {plural(ranks, 'rank')}: {told}")
+
+
+def in_segments(ranks, nbytes):
+    """The Choice for a program's array on shared memory that is too large for the caches; None for any other.
+
+    The three numbers know no cache. A private array is gone through several times, to be copied, added and replaced: of
+    a segment only the first time is from main memory. Arrays that lie in shared memory gain nothing, but no rank knows
+    where those of the others lie.
+
+    >>> in_segments(4, 2**24).why
+    '16,777,216 bytes on 4 ranks: ring, 8 segments of up to 2 MiB, which stay in the caches'
+    """
+    size = max(SEGMENT, ranks * LEAST_CHUNK)
+    if ranks == 1 or nbytes < 2 * size:
+        return None
+    told = f"ring, {-(-nbytes // size)} segments of up to {size_text(size)}, which stay in the caches"
+    return Choice("ring", f"{nbytes:,} bytes on {ranks} ranks: {told}", size)
 
 
 def ring(ranks):

@@ -633,9 +633,30 @@ BUGS = [
     Bug(
         "an all-reduce that was prepared for one operation does another",
         "ranks/comm.py",
-        "self._repeats.get((op, ",
-        "self._repeats.get(('sum', ",
+        "key = (op, algorithm, ",
+        "key = (algorithm, ",
         "wires/test_replay.py::test_another_operation_on_the_same_array_is_another_all_reduce",
+    ),
+    Bug(
+        "a ring in segments passes for a whole one",
+        "ranks/collective.py",
+        ' + " in segments" * bool(segment)',
+        "",
+        "wires/test_replay.py::test_segments_do_not_hide_that_ranks_differ",
+    ),
+    Bug(
+        "integers that come again wrap around in silence",
+        "ranks/repeats.py",
+        " and not plan.wraps",
+        "",
+        "wires/test_replay.py::test_integers_that_wrap_around_are_told_in_a_replay_too",
+    ),
+    Bug(
+        "a bench times messages that are only counted",
+        "timing/bench/ours.py",
+        "if block.count > full:",
+        "if False:",
+        "timing/test_bench.py::test_every_timed_message_is_written_to_the_record",
     ),
     # processes
     Bug(

@@ -2,6 +2,7 @@
 
 import _thread
 import contextlib
+import functools
 import os
 import random
 import threading
@@ -35,15 +36,15 @@ TIMES = 5
 
 def watched(comm):
     """A list that gets the number of each collective that `comm` replays from now on."""
-    numbers, played = [], comm._played
+    numbers, replay = [], comm._endpoint.replay
 
-    def noted(*args):
-        done = played(*args)
+    def noted(play, array, call, number, line):
+        done = play and play(array, call, number, line)
         if done:
-            numbers.append(comm._calls)
+            numbers.append(number)
         return done
 
-    comm._played = noted
+    comm._endpoint.replay = lambda *args: functools.partial(noted, replay(*args))
     return numbers
 
 
@@ -274,8 +275,7 @@ def test_the_same_array_again_gives_what_the_algorithm_gives(ranks):
     for found in rl.launch(program, ranks, wire="shm"):
         for case, ((one, replayed), (other, _)) in zip(cases, found, strict=True):
             assert one == other, case
-            if case[3] != "halving":  # of which some ranks' steps cannot be told
-                assert replayed == (ranks > 1 and case[1] != "int32"), case
+            assert replayed == (ranks > 1), case
 
 
 @pytest.mark.parametrize("ranks", [2, 3])
@@ -505,6 +505,70 @@ def test_sums_that_overflow_are_told_in_a_replay_too():
 
     with pytest.warns(RuntimeWarning, match="overflow"):
         assert rl.launch(program, 2, wire="shm") == [[np.inf] * 8] * 2
+
+
+@pytest.mark.parametrize("elements", [8, 2**20 + 3])  # at once, and in segments
+def test_integers_that_wrap_around_are_told_in_a_replay_too(elements):
+    def program(comm):
+        x = np.ones(elements, np.int32)
+        for _ in range(3):
+            comm.allreduce(x, algorithm="auto", out=x)
+        x[-1] = 2**30
+        return comm.allreduce(x, algorithm="auto", out=x)[-2:].tolist()
+
+    with pytest.warns(RuntimeWarning, match="int32"):
+        assert rl.launch(program, 2, wire="shm") == [[16, -(2**31)]] * 2
+
+
+# ---- in segments ------------------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("rest", [0, 1, 100_001])
+@pytest.mark.parametrize("late", range(3))
+def test_segments_are_one_collective_whoever_is_late_and_wherever_arrays_lie(late, rest):
+    base = np.arange(2.0 * 2**18 + rest)
+
+    def program(comm):
+        x, replays, right = (comm.empty if comm.rank == 1 else np.empty)(len(base)), watched(comm), []
+        for op, factor in ("sum", 6), ("sum", 6), ("mean", 2), ("max", 3):
+            x[:] = base * (comm.rank + 1)
+            found = comm.allreduce(x, op, "auto", out=x if comm.rank else None)
+            right.append(bool((found == factor * base).all()))
+        return right, replays, comm.choice.segment
+
+    world = OneProcess(3, late)
+    try:
+        assert world.run(program) == [([True] * 4, [1, 2, 2, *[2] * bool(rest), 3, 4], 2**21)] * 3
+    finally:
+        world.close()
+
+
+@pytest.mark.parametrize(
+    ("segments", "algorithm", "theirs"), [(3, "auto", "(786432,) in segments)"), (2, "ring", "(524288,))")]
+)
+def test_segments_do_not_hide_that_ranks_differ(segments, algorithm, theirs):
+    def program(comm):
+        comm.allreduce(np.ones(2**19), algorithm="auto")
+        comm.allreduce(np.ones(segments * 2**18 if comm.rank else 2**19), algorithm=algorithm if comm.rank else "auto")
+
+    with pytest.raises(verdicts.Mismatch) as caught:
+        rl.launch(program, 2, wire="shm")
+    told = "rank 0 is in its 2nd collective (sum of float64 (524288,) in segments), rank 1 in its 2nd (sum of float64 "
+    assert str(caught.value).startswith(told + theirs)
+
+
+def test_an_overflow_is_raised_after_the_last_segment():
+    def program(comm):
+        x = np.ones(2**20, np.float32)
+        x[0] = 3e38  # rank 1 adds this chunk
+        try:
+            with np.errstate(over="raise"):
+                comm.allreduce(x, algorithm="auto", out=x)
+        except FloatingPointError:
+            return "raised", float(x[-1])
+        return "ended", float(x[-1])
+
+    assert rl.launch(program, 2, wire="shm") == [("ended", 2.0), ("raised", 2.0)]
 
 
 # ---- out of the ordinary ----------------------------------------------------------------------------------------
