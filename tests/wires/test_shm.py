@@ -684,3 +684,19 @@ def test_places_are_not_where_copies_to_private_arrays_are_slow(memory):
         offset, _ = heap.take(nbytes)
         assert offset % 64 == 0
         assert not 0 < (16 - offset) % mmap.PAGESIZE < 32
+
+
+def test_a_rank_that_has_used_up_its_share_is_not_told_that_much_is_free():
+    out = in_a_small_container(
+        """
+        import ringlab as rl
+        def program(comm):
+            return comm.rank == 1 and [comm.empty(5 * 2**20, "u1") for _ in range(2)]
+        try:
+            rl.launch(program, 4, wire="shm")
+        except rl.verdicts.NoResource as error:
+            print(error)
+        """,
+        32,
+    )
+    assert out[0] == "rank 1: 5.0 MiB of shared memory are needed, 3.0 MiB are left of this rank's share"

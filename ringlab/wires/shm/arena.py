@@ -203,15 +203,18 @@ def _create(head):
             size = up(size // 4, PAGE)
 
 
-def no_room(needed):
-    """NoResource for `needed` bytes of shared memory."""
+def no_room(needed, left=None):
+    """NoResource for `needed` bytes of shared memory. left: of a rank's region, when it is there that they lack."""
     free = machine.free_shm()
     if free is not None and needed <= free and machine.longest_file() < (machine.total_shm() or math.inf):
         return NoResource(
             f"{in_mib(needed)} of shared memory are needed: files may not be so long", "raise `ulimit -f`"
         )
+    there = "" if free is None else f", {in_mib(free)} are free"
+    if left is not None:
+        there = f", {in_mib(left)} are left of this rank's share"
     return NoResource(
-        f"{in_mib(needed)} of shared memory are needed" + ("" if free is None else f", {in_mib(free)} are free"),
+        f"{in_mib(needed)} of shared memory are needed{there}",
         "use wire='pipe', or a smaller array",
         "(containers: --shm-size gives more)",
     )
@@ -262,7 +265,7 @@ class Heap:
                 return offset, size
         offset = up(self._end, PAGE if nbytes >= PAGE else LINE)
         if offset + size > self._last:
-            raise no_room(size)
+            raise no_room(size, self._last - offset)
         if offset + size > self._reserved:
             more = up(offset + size, PAGE) - self._reserved
             self._arena.reserve(self._reserved, more)
