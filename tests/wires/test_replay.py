@@ -34,6 +34,13 @@ REPLAYED = [  # a new algorithm is tried here, too
 TIMES = 5
 
 
+@pytest.fixture(autouse=True)
+def ranks_played_here_have_no_threads(monkeypatch):
+    """Those that come and go in this process are a kernel's, left by earlier tests. Real ranks count their own."""
+    for module in ("endpoint", "shm.replay"):
+        monkeypatch.setattr(f"ringlab.wires.{module}.thread_count", lambda: 0)
+
+
 def watched(comm):
     """A list that gets the number of each collective that `comm` replays from now on."""
     numbers, replay = [], comm._endpoint.replay
