@@ -201,16 +201,17 @@ def watch_the_kernel(life, thread):
 
 
 def _stack(frame):
-    """The lines that a thread is in, without those that Python writes for named tuples: they look like a learner's."""
-    frames = traceback.walk_stack(frame) if frame else []
-    frames = [(one, line) for one, line in frames if one.f_code.co_varnames[:1] != ("_cls",)]
-    return traceback.StackSummary.extract(reversed(frames))
+    """[file, line, function] of where a thread is, but for what Python writes for named tuples: it is no learner's.
+
+    No file is looked at: each look gives the GIL away, and a busy rank is slow to give it back.
+    """
+    frames = [(one.f_code, line or 0) for one, line in traceback.walk_stack(frame)] if frame else []
+    return [[code.co_filename, line, code.co_name] for code, line in frames[::-1] if code.co_varnames[:1] != ("_cls",)]
 
 
 def _learners_lines(stack):
-    """[file, line, function] of a stack down to the last line of the learner's; of a library where there is none."""
-    lines = [[entry.filename, entry.lineno or 0, entry.name] for entry in stack]
-    lines = [line for line in lines if not line[0].startswith(source.PACKAGE)]
+    """A stack down to the last line of the learner's; of a library where there is none."""
+    lines = [line for line in stack if not line[0].startswith(source.PACKAGE)]
     own = [i for i, (file, *_) in enumerate(lines) if not file.startswith((*traces_left.LIBRARIES, "<frozen "))]
     return lines[: own[-1] + 1] if own else lines
 

@@ -298,13 +298,19 @@ def stall(rank, where, timeout, *, loading=0, line, round, waiting, seconds):
     )
 
 
-def too_long(where, deadline, *, virtual, seconds, waiting):
-    """STALL: ranks were busy for the whole `deadline`. where: rank -> its stack, or None, of those that were."""
-    rank, stack = next(((rank, stack) for rank, stack in where.items() if stack), (0, None))
+def too_long(where, deadline, *, virtual, seconds, waiting, lines=None):
+    """STALL: ranks were busy for the whole `deadline`. where: rank -> its stack, or None, of those that were.
+
+    lines: rank -> the line of its last event, or 0. A loop that lets go of the GIL often and briefly, as numpy does,
+    can keep the thread that would tell the stack waiting for seconds.
+    """
+    known = [(rank, f"is at line {stack[-1][1]} in {stack[-1][2]}") for rank, stack in where.items() if stack]
+    known += [(rank, f"last sent or received at line {line}") for rank, line in (lines or {}).items() if line]
+    rank, place = known[0] if known else (0, None)
     who = "it" if virtual or len(where) == 1 else f"rank {rank}"
     return Stall(
         f"the call was still busy after {deadline:g} s, the limit for a whole call",
-        f"{who} is at line {stack[-1][1]} in {stack[-1][2]}" if stack else "no rank says where it is",
+        f"{who} {place}" if place else "no rank says where it is",
         "does it go round for ever? A longer limit: deadline=",
         UNCHANGED,
         details=[

@@ -252,7 +252,8 @@ class Supervisor:
         busy = [rank for rank in moving if rank not in stuck] or moving
         where = {rank: self.ranks[rank].where() for rank in busy}
         facts = {"virtual": self.virtual, "seconds": self.seconds, "waiting": self._waiting(stuck)}
-        self._report(reports.too_long(where, self.deadline, **facts))
+        lines = {rank: self.blocks[rank].state[LINE] for rank in busy}
+        self._report(reports.too_long(where, self.deadline, lines=lines, **facts))
 
     def _report(self, verdict):
         """Raise the verdict on a call that does not end, with what may be the reason: a thread that has gone."""

@@ -17,7 +17,7 @@ from ..ranks.pristine import guarded
 from ..trace.source import calling_line, is_algorithm
 from ..verdicts import Deadlock
 from ..wires.network import ROUNDS
-from ..wires.record import EVENTS, MOVED
+from ..wires.record import EVENTS, LINE, MOVED
 from ..wires.virtual.failure import RankFailed
 from ..wires.virtual.wire import VirtualWire
 from .probe import Watcher, contents
@@ -45,10 +45,15 @@ def observe(function, ranks, note=None, on_switch=None):
     `returned` (in words), `final` (contents of what it returned), `weights` (own coefficients of each chunk, which
     `final` may have scaled), `pending` ((peer, line) of the receive in which it was left, or None). `finished`: ranks
     that returned. `ended`: None, or what stopped the run. `borrowed`: names of our own algorithms that made the calls
-    for it. note(round) is called at every event.
+    for it. note(round, line) is called at every event, with the line of the rank's event before it, or 0.
     """
     wire = VirtualWire(ranks, ROUNDS, on_switch=on_switch, plain=True)
-    tell = (lambda rank: note(int(wire.now[rank]))) if note else lambda rank: None
+
+    def tell(rank):
+        if note:
+            lines = observed[rank].lines
+            note(int(wire.now[rank]), lines[-1] if lines else 0)
+
     borrowed: set[str] = set()
     observed = [_Observed(rank, ranks, tell, _line_in(function, borrowed)) for rank in range(ranks)]
     finished, errors = [], []
@@ -181,8 +186,8 @@ def play_observed(call, block):
     """For `handlers.alone`: what a learner's code did on marks, however far it came."""
     function = guarded(load(call["function"]))
 
-    def note(round):
-        block.state[EVENTS] = round  # nothing else is recorded: so a death or a stall can be placed
+    def note(round, line):
+        block.state[EVENTS], block.state[LINE] = round, line  # all that is recorded, to place a death or a stall
         block.state[MOVED] += 1
 
     def play():

@@ -12,6 +12,7 @@ from ringlab.classroom.judge import data, grades
 from ringlab.classroom.judge.diagnosis import diagnose
 from ringlab.classroom.judge.lending import hazard
 from ringlab.classroom.judge.seen import Seen
+from ringlab.ranks.process import Rank
 from ringlab.runs.observe import observe
 from ringlab.verdicts import BadInput
 
@@ -479,6 +480,18 @@ def test_code_that_sends_for_ever_is_told_so(work, seconds, rank, said, hint):
     assert (found.verdict, found.rank) == ("STALL", rank)
     assert found.lines[0] == f"not right yet, with 4 ranks: {said}"
     assert repr(found.hint).startswith(hint)
+
+
+@pytest.mark.slow
+def test_code_that_sends_for_ever_has_its_line_when_the_rank_is_too_busy_to_tell(monkeypatch):
+    def floods(chunks, rank, send, recv):
+        while True:
+            sum(range(600_000))
+            send(chunks[0], (rank + 1) % len(chunks))
+
+    monkeypatch.setattr(Rank, "where", lambda _: None)
+    found = rl.check(floods, ranks=4, timeout=0.5)
+    assert (found.verdict, found.rank, found.finding.line) == ("STALL", None, floods.__code__.co_firstlineno + 3)
 
 
 def test_a_round_of_adding_too_many_that_only_a_ring_of_one_shows():

@@ -6,7 +6,7 @@ import traceback
 import numpy as np
 import pytest
 
-from ringlab.ranks import rank
+from ringlab.ranks import rank, reports
 from ringlab.ranks.whereabouts import awaited, were_doing
 from ringlab.verdicts.waits import Wait
 from ringlab.wires.record import CURRENT, REMARKED
@@ -47,13 +47,27 @@ def test_who_was_at_it_when_the_call_was_given_up():
     assert were_doing(alone, alone, [0], {}) == "rank 5 was at line 7 in ring", "one process plays all ranks"
 
 
+@pytest.mark.parametrize(
+    ("stack", "lines", "who", "text"),
+    [
+        ([["cell", 4, "spin"]], {1: 7, 2: 9}, 2, "rank 2 is at line 4 in spin"),
+        (None, {1: 7, 2: 9}, 1, "rank 1 last sent or received at line 7"),
+        (None, {1: 0, 2: 9}, 2, "rank 2 last sent or received at line 9"),
+        (None, {1: 0, 2: 0}, 0, "no rank says where it is"),
+    ],
+)
+def test_the_record_speaks_for_ranks_that_are_too_busy_to_answer(stack, lines, who, text):
+    verdict = reports.too_long({1: None, 2: stack}, 3, virtual=0, seconds=3, waiting=[], lines=lines)
+    assert (verdict.rank, verdict.lines[1]) == (who, text)
+
+
 def test_a_named_tuple_of_ours_is_no_line_of_the_learners():
     """Python writes its constructor as a lambda in line 1 of a file without a name."""
     found = []
 
     def look(frame, event, _):
         if event == "call" and frame.f_code.co_name == "<lambda>":
-            found.append([[entry.name for entry in way(frame)][-2:] for way in (traceback.extract_stack, rank._stack)])
+            found.append([[entry[2] for entry in way(frame)][-2:] for way in (traceback.extract_stack, rank._stack)])
 
     sys.setprofile(look)
     try:

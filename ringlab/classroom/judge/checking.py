@@ -223,7 +223,9 @@ class _Rounds(Story):
 
 
 def _line_of_stall(error):
-    """The line of the learner's code at which a stalled rank was found; 0 when it did not answer."""
+    """The line of the learner's code at which a stalled rank was found; 0 when nobody knows."""
+    if last := re.search(r"last sent or received at line (\d+)", str(error)):
+        return int(last[1])
     found = [re.search(r"^ *(.*), line (\d+), in ", line) for line in error.details]
     frames = [(match[1], int(match[2]), "") for match in found if match and not match[1].startswith(LIBRARIES)]
     return line_in_own_file(frames)
