@@ -175,6 +175,29 @@ def test_nbval_passes_a_refreshed_notebook_whatever_its_figures(noisy):
     assert code == 0, said
 
 
+TAKES_PORTS = """
+import socket
+from jupyter_client.provisioning import LocalProvisioner
+
+taken, launch = [], LocalProvisioner.launch_kernel
+
+def robbed(self, *words, **options):
+    if len(taken) < {times}:
+        taken.append(socket.create_server(("127.0.0.1", self.connection_info["shell_port"])))
+    return launch(self, *words, **options)
+
+LocalProvisioner.launch_kernel = robbed
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("times", "exit_code", "text"), [(1, 0, "1 passed"), (2, 1, "RuntimeError: Kernel")])
+def test_a_kernel_whose_port_was_taken_is_started_once_more(tmp_path, times, exit_code, text):
+    (tmp_path / "conftest.py").write_text(TAKES_PORTS.format(times=times))
+    code, said = nbval(write(tmp_path / "one.ipynb", "print(1)"))
+    assert code == exit_code and text in said, said
+
+
 @pytest.mark.slow
 def test_nbval_fails_what_must_fail(tmp_path):
     """Four notebooks that are wrong, each in its own way, and one that is right, in a single run."""

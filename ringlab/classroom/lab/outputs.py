@@ -9,6 +9,7 @@ there when all kernels have ended fails the run (where there is a /proc to see i
 
 import os
 
+import nbval.kernel
 import pytest
 
 from ...faults.storm import leftovers
@@ -31,7 +32,19 @@ def pytest_collectstart(collector):
         collector.skip_compare = (*collector.skip_compare, *NOT_COMPARED)
 
 
+def _start_kernel(start=nbval.kernel.start_new_kernel, **options):
+    """A kernel that does not come up gets a second try; no cell has run by then.
+
+    Jupyter picks its ports before the kernel binds them, so one that starts beside it may take them meanwhile.
+    """
+    try:
+        return start(**options)
+    except RuntimeError:
+        return start(**options)
+
+
 def pytest_configure(config):
+    nbval.kernel.start_new_kernel = _start_kernel
     if not _is_worker(config):
         os.environ[MARK] = str(os.getpid())
 
