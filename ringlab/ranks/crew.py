@@ -17,11 +17,11 @@ from ..verdicts import NoResource, StartupFailed, shadows
 from ..verdicts.interrupts import held_back
 from ..wires.record import Record
 from ..wires.shm.arena import Arena, no_room
-from . import preflight
-from . import rank as rank_module
 from .channel import Channel
-from .forked import Server
-from .process import Rank, Spawned, environment, pair, spawn_process
+from .launching import preflight
+from .launching.forked import Server
+from .launching.process import Rank, Spawned, environment, pair, spawn_process
+from .worker import rank as rank_module
 
 STARTUP_SECONDS = 60
 DOCTOR = "run `python3 lab.py doctor`: it says what this machine lacks"

@@ -8,9 +8,10 @@ import socket
 
 from ..wires.pipe import wait_for
 from ..wires.shm.arena import Arena
-from . import crew, joining
+from . import crew
 from .channel import check_system
-from .process import pair
+from .launching.process import pair
+from .worker import joining
 
 POLL = 0.02  # seconds of one look at a line that is full
 

@@ -14,10 +14,11 @@ import weakref
 
 from ..verdicts import BadInput, Closed, NoResource, given
 from ..wires import WIRES
-from . import mpiexec, rank, traces_left
+from . import mpiexec
 from .crew import Crew, close_server, forget_server
-from .mpi_crew import MpiCrew
-from .process import check_start
+from .launching.process import check_start
+from .mpi.mpi_crew import MpiCrew
+from .worker import rank, traces_left
 
 CLOSE_SECONDS = 10  # at most this long `close` waits for a call that it has ended, and `kill` for a rank
 START = "forkserver" if sys.platform == "linux" else "spawn"  # how ranks start where nobody says how

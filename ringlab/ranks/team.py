@@ -20,8 +20,10 @@ from types import SimpleNamespace
 from ..verdicts import BadInput, Closed, RankKilled, StartupFailed, given
 from ..verdicts.interrupts import held_back
 from ..wires.record import IDLE, PHASE, Record
-from . import crew, links, pool, preflight, rank
-from .process import check_start, environment
+from . import crew, links, pool
+from .launching import preflight
+from .launching.process import check_start, environment
+from .worker import rank
 
 WIRES = ("pipe", "shm")
 POLL = 0.02  # seconds of one look at the lines

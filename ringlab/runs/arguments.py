@@ -7,7 +7,7 @@ import os
 import numpy as np
 
 from ..algorithms import ALGORITHMS
-from ..ranks.reduction import check_array
+from ..ranks.communicator.reduction import check_array
 from ..trace import source
 from ..verdicts import BadInput, Mismatch, given
 from ..verdicts.wording import listed, plural

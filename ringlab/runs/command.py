@@ -4,7 +4,8 @@ import os
 import shlex
 
 from ..algorithms import ALGORITHMS
-from ..ranks import mpi_crew, mpiexec
+from ..ranks import mpiexec
+from ..ranks.mpi import mpi_crew
 from ..verdicts import BadInput
 from ..wires import WIRES
 from ..wires.choice import AUTO

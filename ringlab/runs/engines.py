@@ -3,12 +3,13 @@
 import signal
 import time
 
-from ..ranks import engine, reports
 from ..ranks.channel import frame
-from ..ranks.far import in_our_time
-from ..ranks.monitor import Sight
+from ..ranks.mpi import engine
+from ..ranks.mpi.far import in_our_time
+from ..ranks.mpi.slates import value_of
 from ..ranks.output import show_prints
-from ..ranks.slates import value_of
+from ..ranks.supervision import reports
+from ..ranks.supervision.monitor import Sight
 from ..verdicts import BadInput, Interrupted
 from ..verdicts.waits import hopeless
 from ..wires.record import EVENTS, Record

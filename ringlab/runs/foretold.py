@@ -3,11 +3,11 @@
 import contextlib
 import functools
 
-from ..ranks.handlers import alone
-from ..ranks.rank import serving
-from ..ranks.reports import Story
-from ..ranks.shipping import ship
-from ..ranks.supervisor import Supervisor
+from ..ranks.serialization.shipping import ship
+from ..ranks.supervision.reports import Story
+from ..ranks.supervision.supervisor import Supervisor
+from ..ranks.worker.handlers import alone
+from ..ranks.worker.rank import serving
 from ..trace import source
 from ..verdicts import RinglabError, given
 from .probe import MAX_RANKS, play_probe, run_probe

@@ -3,9 +3,9 @@
 import functools
 
 from ..ranks.remarks import Heard
-from ..ranks.reports import Story
-from ..ranks.shipping import ship
-from ..ranks.supervisor import Supervisor
+from ..ranks.serialization.shipping import ship
+from ..ranks.supervision.reports import Story
+from ..ranks.supervision.supervisor import Supervisor
 from ..trace.source import name_of
 from ..verdicts import given
 from ..verdicts.door import door
@@ -64,7 +64,7 @@ def launch(
     """Run `program(comm, *args)` on every rank; the list of what each returned, in rank order.
 
     ranks, wire: by default those of `world`, a `rl.World` whose ranks do it, else 4 and "pipe".
-    comm: `ringlab.ranks.comm.Comm`, with rank, size, send, recv, allreduce, barrier, empty. A program may return None,
+    comm: a `Comm`, with rank, size, send, recv, allreduce, barrier, empty. A program may return None,
     numbers, text, bytes, arrays, and lists, tuples, dicts of these. timeout: longest time in seconds that a rank which
     others wait for may show no event. deadline: longest time for the whole call, however busy it is; by default an
     hour, or 3 times `timeout` where that is below 60. network, eager: a network, emulated on real wires, and above how

@@ -11,9 +11,9 @@ import numpy as np
 from greenlet import GreenletExit
 
 from ..algorithms.chunks import Chunks
-from ..ranks.failures import describe_exception, describe_exit
-from ..ranks.handlers import load, noting, silence
-from ..ranks.pristine import guarded
+from ..ranks.worker.failures import describe_exception, describe_exit
+from ..ranks.worker.handlers import load, noting, silence
+from ..ranks.worker.pristine import guarded
 from ..trace.source import calling_line, is_algorithm
 from ..verdicts import Deadlock
 from ..wires.network import ROUNDS

@@ -2,9 +2,9 @@
 
 import functools
 
-from ..ranks.handlers import alone
-from ..ranks.shipping import ship
-from ..ranks.supervisor import Supervisor
+from ..ranks.serialization.shipping import ship
+from ..ranks.supervision.supervisor import Supervisor
+from ..ranks.worker.handlers import alone
 from ..trace import source
 from ..verdicts import RinglabError
 from ..wires.virtual.rounds import rounds_of

@@ -12,8 +12,8 @@ import numpy as np
 
 from ..algorithms import ALGORITHMS, all_gather, reduce_scatter
 from ..algorithms.chunks import Chunks
-from ..ranks.handlers import load, noting, silence
-from ..ranks.pristine import guarded
+from ..ranks.worker.handlers import load, noting, silence
+from ..ranks.worker.pristine import guarded
 from ..wires.network import ROUNDS
 from ..wires.virtual.rounds import message_starts, rounds_of
 from ..wires.virtual.wire import VirtualWire

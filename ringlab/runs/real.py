@@ -1,8 +1,8 @@
 """One all-reduce on real ranks, over a wire of processes."""
 
-from ..ranks import reports
-from ..ranks.shipping import ship
-from ..ranks.supervisor import Supervisor
+from ..ranks.serialization.shipping import ship
+from ..ranks.supervision import reports
+from ..ranks.supervision.supervisor import Supervisor
 from ..trace import source
 from ..verdicts import BadInput, RinglabError
 from ..wires.network import of

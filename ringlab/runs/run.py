@@ -3,8 +3,8 @@
 import functools
 
 from ..algorithms.chunks import bounds
-from ..ranks import number_warnings
-from ..ranks.reduction import Dtypes, accumulate_dtype, buffer_of, check_fit, check_op, result_of
+from ..ranks.communicator import number_warnings
+from ..ranks.communicator.reduction import Dtypes, accumulate_dtype, buffer_of, check_fit, check_op, result_of
 from ..trace import source
 from ..verdicts import RinglabError, WrongResult, given
 from ..verdicts.door import door

@@ -8,15 +8,15 @@ import sys
 
 import numpy as np
 
-from ..ranks import reports
-from ..ranks.failures import describe_exception
-from ..ranks.handlers import alone, load, noting
 from ..ranks.output import PrinterForAll
 from ..ranks.progress import Progress
-from ..ranks.rank import serving
 from ..ranks.remarks import Heard
-from ..ranks.shipping import ship
-from ..ranks.supervisor import Supervisor
+from ..ranks.serialization.shipping import ship
+from ..ranks.supervision import reports
+from ..ranks.supervision.supervisor import Supervisor
+from ..ranks.worker.failures import describe_exception
+from ..ranks.worker.handlers import alone, load, noting
+from ..ranks.worker.rank import serving
 from ..trace import source
 from ..verdicts import Deadlock, Interrupted
 from ..wires.virtual.failure import RankFailed

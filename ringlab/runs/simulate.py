@@ -3,8 +3,8 @@
 import numpy as np
 
 from ..algorithms.chunks import ADDERS, Chunks, returned_buffer, viewed
-from ..ranks.comm import Comm
-from ..ranks.pristine import guarded
+from ..ranks.communicator.comm import Comm
+from ..ranks.worker.pristine import guarded
 from ..trace.source import is_builtin
 from ..verdicts import Deadlock, Interrupted
 from ..wires.casting import Casting
@@ -102,8 +102,8 @@ def simulate_program(program, args, ranks, network, watch=None, **wire_options):
 
 def _for_each(ranks, thing):
     """A copy of `thing` for each rank, as its process would have: what one rank changes, no other sees."""
-    from ..ranks.arrivals import load
-    from ..ranks.shipping import packed
+    from ..ranks.serialization.arrivals import load
+    from ..ranks.serialization.shipping import packed
 
     data = packed(thing)
     return [load(data) for _ in range(ranks)]

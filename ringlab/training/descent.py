@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 import numpy as np
 
-from ..ranks.reduction import numbers
+from ..ranks.communicator.reduction import numbers
 from ..runs.arguments import check_function
 from ..runs.launch import launch
 from ..verdicts import BadInput, given

@@ -8,7 +8,7 @@ from types import BuiltinMethodType, CellType, CodeType, FunctionType, MethodTyp
 
 import numpy as np
 
-from ..ranks.traces_left import is_learners
+from ..ranks.worker.traces_left import is_learners
 
 PLAIN = (int, float, complex, str, bytes, type(None), type(...))
 # kind -> the attributes in which it keeps what makes it this one

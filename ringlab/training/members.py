@@ -9,7 +9,7 @@ import functools
 import numpy as np
 
 from ..faults.recovery import checkpoints
-from ..ranks.pristine import guarded
+from ..ranks.worker.pristine import guarded
 from ..trace.source import is_builtin
 from ..verdicts import BadCheckpoint
 from .compressed import Exchange, inherited

@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from ..ranks.reduction import numbers
+from ..ranks.communicator.reduction import numbers
 from ..runs.arguments import resolve
 from ..verdicts import BadInput, given
 from ..wires.compression.plan import Plan, as_plan

@@ -19,7 +19,7 @@ from itertools import pairwise
 import numpy as np
 
 from ..algorithms.chunks import has_mask
-from ..ranks.reduction import numbers
+from ..ranks.communicator.reduction import numbers
 from ..runs.launch import launch
 from ..verdicts import BadInput, given
 from ..verdicts.wording import plural

@@ -12,7 +12,7 @@ from ringlab.classroom.judge import data, grades
 from ringlab.classroom.judge.diagnosis import diagnose
 from ringlab.classroom.judge.lending import hazard
 from ringlab.classroom.judge.seen import Seen
-from ringlab.ranks.process import Rank
+from ringlab.ranks.launching.process import Rank
 from ringlab.runs.observe import observe
 from ringlab.verdicts import BadInput
 

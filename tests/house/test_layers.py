@@ -15,7 +15,7 @@ GUESTS = {
     "plotly": ("views", "classroom.explorer"),
     "ipywidgets": ("views", "classroom.explorer"),
     "anywidget": ("views", "classroom.explorer"),
-    "mpi4py": ("timing.bench.peer", "wires.mpi", "ranks.mpi_job", "ranks.engine"),
+    "mpi4py": ("timing.bench.peer", "wires.mpi", "ranks.mpi.mpi_job", "ranks.mpi.engine"),
     "multiprocess": ("ranks", "wires.shm.segment", "classroom.lab.doctor"),  # the last two start no ranks
 }
 

@@ -14,7 +14,7 @@ PACKAGE = Path(__file__).resolve().parents[2] / "ringlab"
 FILES = sorted(PACKAGE.rglob("*.py"))
 UNPICKLERS = {"pickle", "_pickle", "dill", "marshal", "shelve", "joblib"}
 # Where a rank, and only a rank, loads the function that its kernel sent.
-LOADS_WHAT_THE_KERNEL_SENT = {"ranks/arrivals.py"}
+LOADS_WHAT_THE_KERNEL_SENT = {"ranks/serialization/arrivals.py"}
 # Where learners' own files are run, on ranks: for `ringlab check FILE.py:NAME`, and, locked, for `ringlab grade`.
 RUNS_A_LEARNERS_FILE = {"classroom/judge/learnerfile.py", "classroom/grading/answer.py"}
 # Where code is compiled to see which names it uses, and never run.

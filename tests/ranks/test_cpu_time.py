@@ -6,7 +6,7 @@ import threading
 
 import pytest
 
-from ringlab.ranks import cpu_time
+from ringlab.ranks.supervision import cpu_time
 
 
 def own_seconds(before, after, passed):

@@ -7,8 +7,8 @@ import pytest
 
 import ringlab as rl
 from ringlab import verdicts
-from ringlab.ranks import reports
-from ringlab.ranks.failures import describe_exception, describe_exit
+from ringlab.ranks.supervision import reports
+from ringlab.ranks.worker.failures import describe_exception, describe_exit
 from ringlab.wires import codec
 
 WIRES = ("pipe", "virtual")

@@ -16,9 +16,9 @@ from processes import alive, left_after
 
 import ringlab as rl
 from ringlab import verdicts
-from ringlab.ranks import forked
+from ringlab.ranks.launching import forked
 from ringlab.ranks.remarks import ThreadEnded
-from ringlab.ranks.supervisor import TICK
+from ringlab.ranks.supervision.supervisor import TICK
 from ringlab.verdicts.interrupts import held_back
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="ranks are forked on Linux only")
@@ -340,7 +340,7 @@ def test_a_rank_that_closed_its_line_is_told_so(world):
 
 def test_a_server_that_cannot_start_says_why(monkeypatch):
     rl.close()
-    monkeypatch.setattr("ringlab.ranks.forked.START", "import nothing_of_that_name")
+    monkeypatch.setattr("ringlab.ranks.launching.forked.START", "import nothing_of_that_name")
     with pytest.raises(
         verdicts.StartupFailed, match="ranks cannot start: ModuleNotFoundError: No module named 'nothing_of"
     ):

@@ -13,8 +13,9 @@ import pytest
 from numpy import add, seterr
 
 import ringlab as rl
-from ringlab.ranks import arrivals, pristine
-from ringlab.ranks.harmless import MOST, is_harmless
+from ringlab.ranks.serialization import arrivals
+from ringlab.ranks.serialization.harmless import MOST, is_harmless
+from ringlab.ranks.worker import pristine
 from ringlab.wires import codec
 
 SHIFT, COUNTS, TOOLS = 1, {"sends": [0]}, {"quiet": np.seterr}

@@ -10,9 +10,9 @@ import pytest
 
 import ringlab as rl
 from ringlab import verdicts
-from ringlab.ranks import preflight
 from ringlab.ranks.crew import Crew
-from ringlab.ranks.supervisor import Supervisor
+from ringlab.ranks.launching import preflight
+from ringlab.ranks.supervision.supervisor import Supervisor
 
 
 def test_a_world_serves_runs_and_programs_and_closes():

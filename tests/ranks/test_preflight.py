@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from ringlab.ranks import preflight
+from ringlab.ranks.launching import preflight
 from ringlab.verdicts import NoResource, machine
 
 

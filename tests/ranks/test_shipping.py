@@ -11,7 +11,7 @@ import numpy as np
 import pytest
 
 import ringlab as rl
-from ringlab.ranks.shipping import ANY, OURS, ship
+from ringlab.ranks.serialization.shipping import ANY, OURS, ship
 from ringlab.verdicts import BadInput
 
 lock = threading.Lock()

@@ -4,8 +4,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from ringlab.ranks import silence
-from ringlab.ranks.silence import Silence
+from ringlab.ranks.supervision import silence
+from ringlab.ranks.supervision.silence import Silence
 
 STATE = (0, 0, 0, 7, 0, 0)  # as of monitor.Sight: the fourth says how much it has done
 

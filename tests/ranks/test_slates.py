@@ -4,8 +4,8 @@ from types import SimpleNamespace
 
 import numpy as np
 
-from ringlab.ranks import far, slates
-from ringlab.ranks.far import FarRank
+from ringlab.ranks.mpi import far, slates
+from ringlab.ranks.mpi.far import FarRank
 from ringlab.wires.record import DONE, PHASE, RECV, SEND, Record, block_size
 
 

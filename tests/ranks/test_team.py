@@ -13,11 +13,12 @@ from processes import forget_other_tests
 
 import ringlab as rl
 from ringlab import verdicts
-from ringlab.ranks import crew, supervisor
-from ringlab.ranks.forked import Server
-from ringlab.ranks.joining import Revoked
-from ringlab.ranks.process import Rank
+from ringlab.ranks import crew
+from ringlab.ranks.launching.forked import Server
+from ringlab.ranks.launching.process import Rank
+from ringlab.ranks.supervision import supervisor
 from ringlab.ranks.team import Bench, Team
+from ringlab.ranks.worker.joining import Revoked
 from ringlab.training import members
 from ringlab.training.recipe import recipe_of
 from ringlab.wires.record import IDLE, PHASE, RECEIVING

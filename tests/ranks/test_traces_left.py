@@ -6,8 +6,8 @@ import numpy as np
 import pytest
 
 import ringlab as rl
-from ringlab.ranks import traces_left
 from ringlab.ranks.remarks import Overflow
+from ringlab.ranks.worker import traces_left
 
 CHANGES = {
     "working directory": "import os; os.chdir('/')",

@@ -12,8 +12,8 @@ import pytest
 
 import ringlab as rl
 from ringlab import verdicts
-from ringlab.ranks.silence import LONGEST_LOOK, Watch
-from ringlab.ranks.supervisor import Supervisor
+from ringlab.ranks.supervision.silence import LONGEST_LOOK, Watch
+from ringlab.ranks.supervision.supervisor import Supervisor
 from ringlab.verdicts.given import Limits
 
 

@@ -15,8 +15,8 @@ from hypothesis import strategies as st
 
 import ringlab as rl
 from ringlab import verdicts
-from ringlab.ranks import monitor, supervisor
-from ringlab.ranks.monitor import Sight
+from ringlab.ranks.supervision import monitor, supervisor
+from ringlab.ranks.supervision.monitor import Sight
 from ringlab.verdicts import waits
 from ringlab.verdicts.waits import Wait
 from ringlab.wires import record

@@ -6,8 +6,9 @@ import traceback
 import numpy as np
 import pytest
 
-from ringlab.ranks import rank, reports
-from ringlab.ranks.whereabouts import awaited, were_doing
+from ringlab.ranks.supervision import reports
+from ringlab.ranks.supervision.whereabouts import awaited, were_doing
+from ringlab.ranks.worker import rank
 from ringlab.verdicts.waits import Wait
 from ringlab.wires.record import CURRENT, REMARKED
 

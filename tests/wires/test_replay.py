@@ -15,8 +15,8 @@ from processes import in_a_small_container
 
 import ringlab as rl
 from ringlab import verdicts
-from ringlab.ranks.comm import Comm
-from ringlab.ranks.repeats import KEPT, MOST
+from ringlab.ranks.communicator.comm import Comm
+from ringlab.ranks.communicator.repeats import KEPT, MOST
 from ringlab.wires.doings import Call
 from ringlab.wires.endpoint import RealEndpoint
 from ringlab.wires.record import LINE, RECV, SEND, Record, own_block

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from ...ranks.traces_left import is_learners
+from ...ranks.worker.traces_left import is_learners
 from ...runs.launch import launch
 from ...verdicts import RankException, RinglabError
 from .outcome import Outcome

@@ -6,7 +6,7 @@ what `compress` lets through; and the three ranks that fly off without a memory 
 
 import numpy as np
 
-from ...ranks.reduction import numbers
+from ...ranks.communicator.reduction import numbers
 from ...runs.launch import launch
 from ...training.descent import three_slopes
 from ...verdicts import RinglabError

@@ -8,7 +8,7 @@ import numpy as np
 
 from ...algorithms import ring_allreduce
 from ...faults.orders import crash
-from ...ranks.reduction import numbers
+from ...ranks.communicator.reduction import numbers
 from ...ranks.team import Team
 from ...runs.foretold import probe_of
 from ...runs.launch import launch

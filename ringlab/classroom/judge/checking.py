@@ -4,11 +4,11 @@ import inspect
 import re
 import time
 
-from ...ranks.handlers import alone
-from ...ranks.reports import Story
-from ...ranks.shipping import ship
-from ...ranks.supervisor import Supervisor
-from ...ranks.traces_left import LIBRARIES
+from ...ranks.serialization.shipping import ship
+from ...ranks.supervision.reports import Story
+from ...ranks.supervision.supervisor import Supervisor
+from ...ranks.worker.handlers import alone
+from ...ranks.worker.traces_left import LIBRARIES
 from ...runs.arguments import check_options, resolve
 from ...runs.observe import observe, play_observed
 from ...runs.warm import single_world

@@ -2,7 +2,7 @@
 
 import re
 
-from ...ranks.traces_left import LIBRARIES
+from ...ranks.worker.traces_left import LIBRARIES
 from ...verdicts.waits import Wait, deadlock
 from ...verdicts.wording import listed, plural
 from .finding import Finding

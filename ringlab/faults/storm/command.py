@@ -3,8 +3,8 @@
 import json
 import sys
 
+from ...ranks.launching.process import STARTS
 from ...ranks.pool import START
-from ...ranks.process import STARTS
 from ...verdicts import given
 from .figures import figures, sentences
 from .history import violations

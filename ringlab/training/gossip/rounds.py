@@ -7,7 +7,7 @@ import numpy as np
 
 from ... import algorithms
 from ...algorithms.push_sum import push
-from ...ranks.reduction import numbers
+from ...ranks.communicator.reduction import numbers
 from ...runs.arguments import check_options
 from ...runs.launch import launch
 from ...runs.postconditions import judge_mean

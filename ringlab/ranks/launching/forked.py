@@ -1,0 +1,199 @@
+"""The kernel's side of the fork server: how it is started and asked for ranks, and what the kernel holds of each."""
+
+import contextlib
+import json
+import os
+import select
+import socket
+import subprocess
+import sys
+import threading
+import time
+
+from ...wires.shm.segment import nameless_file
+from .forkserver import FATE, HEAD
+from .process import here, identity, pair
+
+PACKAGE = os.path.abspath(os.path.join(__file__, *[os.pardir] * 4))  # where ringlab itself is found
+
+# The server starts with Python's own paths, so that a learner's file called random.py takes no module's place; what
+# else this process can import comes after those.
+START = """
+import sys
+sys.path += [path for path in sys.argv[4:] if path not in sys.path]
+from ringlab.ranks.launching import forkserver
+forkserver.main()
+"""
+
+
+class Forked:
+    """The kernel's handle of a rank that the server has forked: what `multiprocess.Process` is for a spawned one."""
+
+    def __init__(self, server, fate):
+        self._server, self._fate = server, fate
+        self._said = b""
+        self._ended = False
+        self._reading = threading.Lock()
+
+    @property
+    def pid(self):
+        """Its process number; OSError when the system refused to start it."""
+        if not self._listen(FATE.size, seconds=10):
+            raise OSError(0, "the fork server is gone")
+        (pid,) = FATE.unpack(self._said[: FATE.size])
+        if pid < 0:
+            raise OSError(-pid, os.strerror(-pid))
+        return pid
+
+    @property
+    def alive(self):
+        """Whether it has not ended yet."""
+        return not self._listen(2 * FATE.size) and not self._ended
+
+    @property
+    def exitcode(self):
+        """Its exit code, or minus the signal that ended it; None while it runs, and when nobody knows."""
+        return FATE.unpack(self._said[FATE.size :])[0] if self._listen(2 * FATE.size) else None
+
+    def join(self, seconds):
+        """Wait at most so long for its end."""
+        self._listen(2 * FATE.size, seconds)
+
+    def kill(self):
+        """End it, and what it has started."""
+        with contextlib.suppress(OSError):
+            if self.alive:
+                self._server.ask({"kill": self.pid})
+
+    def close(self):
+        """Let go of the line to the server."""
+        if self._fate >= 0:
+            os.close(self._fate)
+            self._fate = -1
+
+    forget = close  # in a forked process, too
+
+    def _listen(self, size, seconds=0.0):
+        """Whether the server has said `size` bytes about it, within so many seconds; threads may ask at once."""
+        end = time.monotonic() + seconds
+        while not self._has_said(size):
+            left = end - time.monotonic()
+            if self._ended or self._fate < 0 or left <= 0:
+                return False
+            select_one(self._fate, left)
+        return True
+
+    def _has_said(self, size):
+        """The same, now."""
+        with self._reading:
+            while len(self._said) < size and not self._ended and self._fate >= 0 and select_one(self._fate, 0):
+                heard = os.read(self._fate, 2 * FATE.size - len(self._said))
+                self._said += heard
+                self._ended = not heard or len(self._said) == 2 * FATE.size
+            return len(self._said) >= size
+
+
+def select_one(fd, seconds):
+    """Whether a descriptor of any number can be read within `seconds`."""
+    waiter = select.poll()
+    waiter.register(fd, select.POLLIN)
+    return bool(waiter.poll(seconds * 1000))
+
+
+class Server:
+    """The fork server of this process."""
+
+    def __init__(self):
+        self.loaded = set()  # names of libraries that it was asked to load
+        self._lock = threading.Lock()  # one request after the other, from whatever thread
+        self._line, theirs = pair()
+        self._identity = identity(self._line.fileno())
+        self._words = nameless_file()  # what it says on its way up, for `last_words`
+        errors = _descriptor_of_errors()
+        now = here()
+        paths = [os.path.join(now["folder"], entry) for entry in now["path"]]
+        numbers = [str(number) for number in (theirs.fileno(), errors, os.getpid())]
+        with contextlib.closing(theirs):
+            self._process = subprocess.Popen(
+                [_python(), *_flags(), "-P", "-c", START, *numbers, *paths, PACKAGE],
+                stdin=subprocess.DEVNULL,
+                stderr=self._words,
+                pass_fds=[theirs.fileno(), errors],
+                env=now["environment"],
+                cwd="/",
+                start_new_session=True,  # whoever ends this process's whole group leaves the ranks to the server
+            )
+
+    def last_words(self):
+        """The last line that it wrote on its way up, '' when all went well."""
+        text = os.pread(self._words, 2**16, 0).decode(errors="replace")
+        return ([""] + [line for line in text.splitlines() if line.strip()])[-1]
+
+    @property
+    def alive(self):
+        """Whether it can be asked."""
+        return self.intact and not select_one(self._line.fileno(), 0)  # it never says anything, but ends
+
+    @property
+    def intact(self):
+        """Whether the line to it is still the one that was opened for it."""
+        return self._identity is not None and self._identity == identity(self._line.fileno())
+
+    def start(self, about, lines):
+        """A Forked rank; `about` and `lines` (descriptors) are what `serve` hands to `rank.begin`."""
+        fate, told = os.pipe()
+        try:
+            self.ask(about, [told, *lines])
+        except BaseException:
+            os.close(fate)
+            raise
+        finally:
+            os.close(told)
+        return Forked(self, fate)
+
+    def ask(self, request, lines=()):
+        """Send a request (plain JSON) with descriptors."""
+        text = json.dumps(request).encode()
+        with self._lock:
+            socket.send_fds(self._line, [HEAD.pack(len(text))], lines)
+            self._line.sendall(text)
+
+    def close(self):
+        """Let it end, with all its ranks."""
+        self._let_go()
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            self._process.wait(5)
+
+    def forget(self):
+        """In a forked process: it serves our parent."""
+        self._let_go()
+        self._process.returncode = 0  # no child of ours: nothing to wait for
+
+    def _let_go(self):
+        if not self.intact:  # somebody has closed our files; the numbers may be theirs by now
+            self._line.detach()
+            self._words = -1
+            return
+        self._line.close()
+        if self._words >= 0:
+            os.close(self._words)
+            self._words = -1
+
+
+def _python():
+    """The Python to start; a program that embeds one may not know its own."""
+    return sys.executable or "/proc/self/exe"
+
+
+def _flags():
+    """The options that this Python was started with, such as -I."""
+    return subprocess._args_from_interpreter_flags()  # type: ignore[attr-defined]
+
+
+def _descriptor_of_errors():
+    """Where ranks may write what does not go through Python: this process's standard error, if it has one."""
+    try:
+        os.fstat(2)
+        return 2
+    except OSError:
+        return os.open(os.devnull, os.O_WRONLY)

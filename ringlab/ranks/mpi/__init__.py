@@ -1,0 +1,1 @@
+"""Ranks that an MPI launcher starts, on this machine or on others."""

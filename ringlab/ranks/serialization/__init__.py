@@ -1,0 +1,1 @@
+"""Sending a user's functions, arguments and modules to the ranks."""

@@ -1,0 +1,239 @@
+"""Functions on their way to the ranks: by name where ranks can import them, else by value, with their globals."""
+
+import contextlib
+import functools
+import importlib.machinery
+import io
+import os
+import sys
+import threading
+import types
+
+import cloudpickle
+
+from ...trace import source
+from ...verdicts import BadInput
+from ..worker.traces_left import is_learners
+from . import arrivals, cargo, namespaces
+from .harmless import is_harmless, is_listed
+
+HEAVIEST = 16 * 2**20
+TRUSTED = ("ringlab", "numpy", "ml_dtypes", "fractions", "copyreg")  # copyreg: how pickle makes objects
+MAKERS = ("cloudpickle", "types", "typing", "collections", "builtins")  # what puts functions together on a rank
+CODE = (types.FunctionType, types.BuiltinFunctionType, types.ModuleType, type)
+NAMELESS = "<dynamic-code>"  # what cloudpickle calls the file of all code that travels by value
+
+
+OURS, HARMLESS, ANY = range(3)  # whose code travels: ringlab's and numpy's; that can only compute; all other
+
+
+class Parcel(bytes):
+    """What travels, as bytes.  code: OURS, HARMLESS or ANY, the last that applies."""
+
+    code: int
+
+
+def ship(thing, names=("the function",)):
+    """`thing` as a Parcel for a rank; BadInput names what cannot travel, or what weighs over 16 MiB.
+
+    names: what a message calls `thing`, or each of its parts; tuples of arguments and the like are counted.
+    """
+    return _ship_by_name(thing) if source.is_builtin(thing) else _ship(thing, names)
+
+
+def _ship(thing, names):
+    with _packing() as pickler:
+        try:
+            pickler.pack(thing)
+        except BadInput:
+            raise
+        except Exception as error:
+            raise BadInput(*cargo.why_not(cargo.parts(thing, names), pickler.last, error)) from None
+        if pickler.file.tell() > HEAVIEST:
+            raise BadInput(*cargo.too_heavy(cargo.parts(thing, names), pickler.file.tell(), _weight))
+        parcel = Parcel(pickler.file.getvalue())
+        parcel.code = pickler.code(thing)
+        return parcel
+
+
+@functools.lru_cache(256)
+def _ship_by_name(function):
+    return _ship(function, ("the function",))
+
+
+def packed(thing):
+    """`thing` as bytes for `arrivals.load`, whatever it weighs."""
+    with _packing() as pickler:
+        pickler.pack(thing)
+        return pickler.file.getvalue()
+
+
+def _weight(thing):
+    """Bytes that something adds to a parcel; 0 when it cannot travel."""
+    try:
+        return len(packed(thing))
+    except Exception:
+        return 0
+
+
+_one_at_a_time = threading.RLock()  # what cloudpickle is told of modules, it tells everybody
+
+
+@contextlib.contextmanager
+def _packing():
+    """A pickler, and cloudpickle as it was before when all is done."""
+    with _one_at_a_time:
+        pickler = _Pickler(io.BytesIO())
+        try:
+            yield pickler
+        finally:
+            pickler.forget()
+
+
+class _Whole:
+    """What is shipped, with the modules that it uses filled after it."""
+
+    def __init__(self, thing):
+        self.thing = thing
+
+
+class _Filled:
+    """What modules hold that came with what was packed before this."""
+
+
+class _Pickler(cloudpickle.Pickler):
+    """Sees all that travels.  last: the object it came to last."""
+
+    def __init__(self, file):
+        super().__init__(file)
+        self.file, self.last = file, None
+        self._foreign = self._borrowed = False  # some of it is code that is not ours; ranks import some of that
+        self._known, self._by_value = {"__main__": False, "cloudpickle.cloudpickle": False}, []
+        self._modules = namespaces.Namespaces(self._travels)
+
+    def pack(self, thing):
+        """Write `thing` into the file."""
+        self.dump(thing if source.is_builtin(thing) else _Whole(thing))
+
+    def reducer_override(self, thing):
+        """As cloudpickle does it, but by value also for code of the learner's modules, as the kernel has it.
+
+        A rank that imported them would get what their files hold now, or a file that is half typed.
+        """
+        kind = type(thing)
+        if kind is _Whole:
+            return arrivals.whole, (thing.thing, _Filled())
+        if kind is _Filled:
+            missing = self._modules.missing()
+            return arrivals.fill, (missing, _Filled() if missing else None)
+        if kind is namespaces.Globals:
+            return vars, (thing.module,)
+        self.last = thing
+        if getattr(kind, "learners", False) is True:  # an object of ours that runs a text of the learner's
+            self._foreign = self._borrowed = True
+        if kind is types.CodeType:
+            return _code(thing)
+        if kind is functools._lru_cache_wrapper and not self._found(thing):
+            return arrivals.cached, (thing.__wrapped__, *thing.cache_parameters().values())
+        if isinstance(thing, CODE):
+            self._foreign = self._foreign or not _is_ours(thing)
+            self._borrowed = self._borrowed or self._is_borrowed(thing)
+            if isinstance(thing, types.ModuleType):
+                if self._travels(thing):
+                    self._modules.add(thing)
+                    return arrivals.module, (namespaces.about(thing),)
+            elif not self._found(thing) and kind is types.FunctionType:
+                cargo.check_notebook(thing)
+                self._modules.look(thing)
+                self._share_variables(thing)
+        return super().reducer_override(thing)
+
+    def code(self, thing):
+        """Whose code `thing` has, after it was packed: OURS, HARMLESS or ANY."""
+        if not self._foreign:
+            return OURS
+        return ANY if self._borrowed or not is_harmless(thing) else HARMLESS
+
+    def _is_borrowed(self, thing):
+        """Whether a rank imports this from a package that may have a memory of its own, or a setting."""
+        if _is_ours(thing) or is_listed(thing):
+            return False
+        if isinstance(thing, types.ModuleType):
+            return not self._travels(thing)
+        top = str(getattr(thing, "__module__", None)).partition(".")[0]
+        return self._found(thing) and top not in MAKERS
+
+    def forget(self):
+        """Undo what cloudpickle was told of modules."""
+        for module in self._by_value:
+            cloudpickle.unregister_pickle_by_value(module)
+
+    def _found(self, thing):
+        """Whether ranks find a function or class by its name; cloudpickle is told when its module travels."""
+        name = getattr(thing, "__module__", None)
+        module = sys.modules.get(name) if isinstance(name, str) and name != "__main__" else None
+        return module is not None and not self._travels(module) and cargo.found_by_name(thing)
+
+    def _share_variables(self, function):
+        """What a function sets is what its module has, on a rank as here."""
+        known = function.__globals__
+        module = sys.modules.get(known.get("__name__"))
+        if module is None or vars(module) is not known:
+            module = arrivals.made.get(id(known))
+        if module is not None and self._travels(module):
+            self.globals_ref.setdefault(id(known), self._modules.globals_of(module))
+
+    def _travels(self, module):
+        """Whether a module goes by value: it is the learner's, or another process would not find it."""
+        name = module.__name__
+        if name not in self._known:
+            self._known[name] = not _importable(module)
+            if self._known[name] and sys.modules.get(name) is module:
+                if name not in cloudpickle.list_registry_pickle_by_value():
+                    cloudpickle.register_pickle_by_value(module)
+                    self._by_value.append(module)
+        return self._known[name]
+
+
+def _code(code):
+    """As cloudpickle does it, but with the name of the file: a rank's traceback is told from there."""
+    make, about = cloudpickle.Pickler.dispatch_table[types.CodeType](code)
+    return make, tuple(code.co_filename if part == NAMELESS else part for part in about)
+
+
+def _is_ours(thing):
+    """Whether code is found by its name in ringlab or numpy, or is one of Python's own types."""
+    if isinstance(thing, types.ModuleType):
+        return thing.__name__.partition(".")[0] in TRUSTED
+    name = getattr(thing, "__module__", None)
+    if not isinstance(name, str) or name.partition(".")[0] not in TRUSTED:
+        return thing is functools.partial or (name == "builtins" and isinstance(thing, type))
+    return cargo.found_by_name(thing)
+
+
+def _importable(module):
+    """Whether another process that imports this name gets this module as it is here.
+
+    Not when it is the learner's, whose file may have changed, and not when it was made or loaded by hand.
+    """
+    name, file = module.__name__, getattr(module, "__file__", None)
+    top, parent = name.partition(".")[0], sys.modules.get(name.rpartition(".")[0])
+    if top in TRUSTED or top in sys.stdlib_module_names:
+        return True
+    if file and file.endswith(".py") and is_learners(file):
+        return False
+    spec = _find(name, getattr(parent, "__path__", None))
+    if spec is None:
+        return False
+    if not file or not spec.has_location:
+        return not file and not spec.has_location  # a package without a file of its own
+    return os.path.realpath(spec.origin) == os.path.realpath(file)
+
+
+def _find(name, path):
+    for finder in sys.meta_path:
+        find = getattr(finder, "find_spec", importlib.machinery.PathFinder.find_spec)
+        spec = find(name, path)
+        if spec is not None:
+            return spec
+    return None

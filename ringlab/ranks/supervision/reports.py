@@ -1,0 +1,332 @@
+"""From facts to verdicts: the sentences that a learner reads when a call cannot finish."""
+
+import linecache
+import os
+import signal
+
+from ...trace import source
+from ...verdicts import (
+    PRECEDENCE,
+    BadFrame,
+    Mismatch,
+    NoResource,
+    RankException,
+    RankExited,
+    RankKilled,
+    Stall,
+    WrongResult,
+    waits,
+)
+from ...verdicts.wording import harmless, plural
+from ...wires import doings
+from ...wires.record import COLLECTIVES, INSIDE, RECV, SEND
+
+LONGEST = 200  # characters of somebody else's text in a sentence of ours
+ORDER = (*PRECEDENCE, "BAD_FRAME", "NO_RESOURCE", "WRONG_RESULT")
+SAME_CALLS = "every rank must call the same collectives in the same order"
+UNCHANGED = "nothing was returned, your inputs are unchanged"
+
+
+class Story:
+    """What the probe foretold of a run: rounds and chunks by rank and event. Without a probe it knows nothing.
+
+    function: what runs.  place: its name, or the file of one of ours.
+    """
+
+    def __init__(self, probe, function=None):
+        self.probe, self.function = probe, function
+        self.rounds = probe["rounds"] if probe else None
+        self.name = source.name_of(function) if function is not None else ""
+        self.place = os.path.basename(source.file_of(function) or "") if source.is_builtin(function) else self.name
+
+    @property
+    def messages(self):
+        """How many messages the run will send in all; None when unknown."""
+        if self.probe is None:
+            return None
+        return sum(kind != RECV for mine in self.probe["kinds"] for kind in mine)
+
+    @property
+    def events(self):
+        """How many sends and receives there will be in all; None when unknown."""
+        return None if self.probe is None else sum(map(len, self.probe["kinds"]))
+
+    def code(self, line):
+        """The text of a source line of the function; "" when it is not to be had."""
+        known = dict(source.source_of(self.function) or ()) if self.function is not None else {}
+        text = known.get(line, "").strip()
+        if source.is_builtin(self.function) and "send" not in text and "recv" not in text:
+            return ""  # a line of another file: one algorithm may call the next
+        return text
+
+    def round(self, rank, events):
+        """The round of the rank's next event, after `events` of them; None when unknown or past the end."""
+        if self.probe is None:
+            return None
+        starts = self.probe["starts"][rank]
+        return starts[events] if events < len(starts) else None
+
+    def chunk(self, rank, events, kinds=(RECV,)):
+        """The one chunk that the rank's next event, of one of these `kinds`, moves; None when unknown or several."""
+        if self.probe is None or events >= len(self.probe["kinds"][rank]):
+            return None
+        message = self.probe["messages"][rank][events]
+        if (
+            self.probe["kinds"][rank][events] not in kinds
+            or len(message) != 1
+            or not message[0]
+            or len(message[0]) != 1
+        ):
+            return None
+        return message[0][0][0]
+
+    def moment(self, rank, events):
+        """' in round 1 of 6' or ''."""
+        current = self.round(rank, events)
+        return "" if current is None else f" in round {current} of {self.rounds}"
+
+
+def waits_in_words(waiting, shown=4):
+    """'rank 3 waited for c1 from rank 2, rank 0 for c0 from rank 3'; '' for nobody.
+
+    >>> waits_in_words([(3, 2, 1), (0, 3, None)])
+    'rank 3 waited for c1 from rank 2, rank 0 for rank 3'
+    """
+    parts = [
+        f"rank {rank}{' waited' if not i else ''} for "
+        + (f"rank {peer}" if chunk is None else f"c{chunk} from rank {peer}")
+        for i, (rank, peer, chunk) in enumerate(waiting[:shown])
+    ]
+    more = len(waiting) - shown
+    return ", ".join(parts) + (f", and {more} more" if more > 0 else "")
+
+
+def _fresh(ranks):
+    if ranks is None:  # it ran in the kernel
+        return UNCHANGED
+    return f"{UNCHANGED}; the next call starts on {plural(ranks, 'fresh rank')}"
+
+
+def death(rank, code, story, events, *, waiting, seconds, ranks, text=""):
+    """KILLED or EXITED for a rank whose process ended with `code` (minus the signal's number, or an exit code).
+
+    text: what it gave to `sys.exit` instead of a code.
+    """
+    place = story.moment(rank, events)
+    who_waited = _chain(rank, waiting)
+    fields = {"rank": rank, "round": story.round(rank, events), "seconds": seconds, "waiting": waiting}
+    if code is None:
+        return RankKilled(
+            f"rank {rank} died{place}, and its exit status was lost",
+            *([who_waited] if who_waited else []),
+            _fresh(ranks),
+            details=["somebody else took the status: another reaper of processes, or SIGCHLD is ignored"],
+            **fields,
+        )
+    if code < 0:
+        try:
+            name = f" ({signal.Signals(-code).name})"
+        except ValueError:
+            name = ""
+        hint = {
+            9: "signal 9 that nobody sent on purpose often means: out of memory",
+            7: "signal 7 often means: shared memory is full",
+            11: "signal 11: C code on that rank touched memory that is not its own",
+        }.get(-code)
+        return RankKilled(
+            f"rank {rank} was killed by signal {-code}{name}{place}",
+            *([who_waited] if who_waited else []),
+            _fresh(ranks),
+            details=[hint] if hint else [],
+            **fields,
+        )
+    return RankExited(
+        f"rank {rank} left with {f'sys.exit: {_first_line(text)}' if text else f'exit code {code}'}{place}",
+        *([who_waited] if who_waited else []),
+        "an all-reduce needs every rank until its end: return from the function instead of exiting",
+        _fresh(ranks),
+        details=text.splitlines(),
+        **fields,
+    )
+
+
+def cut_off(rank, *, waiting, seconds, ranks):
+    """EXITED for a rank that can no longer say anything."""
+    return RankExited(
+        f"rank {rank} cannot answer: its line to the notebook was closed on that rank",
+        "leave a rank's open files alone: os.closerange and os.close take the lab's as well",
+        _fresh(ranks),
+        rank=rank,
+        seconds=seconds,
+        waiting=waiting,
+    )
+
+
+def _chain(rank, waiting):
+    """Who waited, those who waited for the lost rank first."""
+    direct = [wait for wait in waiting if wait[1] == rank]
+    others = [wait for wait in waiting if wait[1] != rank]
+    return waits_in_words(direct + others, shown=3)
+
+
+def raised(rank, message, story, events, *, waiting, seconds, ranks):
+    """EXCEPTION, EXITED, or the verdict of an exception of ours, for a rank whose code raised.
+
+    message: what `exceptions` tells of it.
+    """
+    if message["say"] == "left":
+        facts = {"waiting": waiting, "seconds": seconds, "ranks": ranks}
+        return death(rank, message["code"], story, events, text=message["text"], **facts)
+    place = story.moment(rank, events)
+    fields = {"rank": rank, "round": story.round(rank, events), "seconds": seconds, "waiting": waiting}
+    who_waited = _chain(rank, waiting)
+    if message["verdict"] == "BAD_FRAME":
+        return bad_frame(message["peer"], rank, message["detail"], fields["round"], waiting, seconds)
+    if message["verdict"] == "NO_RESOURCE":
+        head, *ways = message["text"].splitlines() or ["something was not to be had"]
+        return NoResource(f"rank {rank}: {head}", *ways, _fresh(ranks), **fields)
+    if message["verdict"] == "MISMATCH":
+        head, *ways = message["text"].splitlines()
+        return Mismatch(head, *(ways or [SAME_CALLS]), peer=message["peer"], **fields)
+    if message["verdict"] == "WRONG_RESULT":
+        head, *ways = message["text"].splitlines()
+        chunk = story.chunk(rank, events, (SEND, RECV))
+        where = f"{f', c{chunk}' if chunk is not None else ''}{place}"
+        who = "" if f"rank {rank}" in head else f"rank {rank}: "
+        return WrongResult(f"{who}{head}{where}", *ways, _fresh(ranks), details=message["traceback"], **fields)
+    did, *ways = message["instead"] or _what_was_raised(message)
+    linecache.checkcache(message["file"])
+    code = _first_line(linecache.getline(message["file"], message["line"]))  # in the kernel cells have their source
+    where = f"line {message['line']}: {code}" if code else f"line {message['line']}"
+    return RankException(
+        f"rank {rank} {did}{place}",
+        *([f"in {message['where']}, {where}"] if message["line"] else []),
+        *ways,
+        *([who_waited] if who_waited else []),
+        _fresh(ranks),
+        details=[
+            "the rank's own lines:",
+            *message["traceback"],
+            f"{message['type']}: {message['text']}",
+            *message["others"],
+        ],
+        **fields,
+    )
+
+
+def _what_was_raised(message):
+    """[the exception with the first line of its text, what else it says]: our own say what to do, line by line."""
+    first, *more = [line.strip() for line in message["text"].splitlines() if line.strip()] or [""]
+    did = f"raised {message['type']}{': ' + harmless(first, LONGEST) if first else ''}"
+    if message["ours"]:
+        return [did, *(harmless(line, LONGEST) for line in more)]
+    return [did, *([harmless("; ".join(more), LONGEST)] if more else [])]
+
+
+def _first_line(text):
+    """The first line that says something, for a sentence."""
+    return harmless(next((line.strip() for line in text.splitlines() if line.strip()), ""), LONGEST)
+
+
+def failed(message, story, seconds=None):
+    """The verdict for a virtual run that failed; message: its RankFailed or Deadlock as plain data."""
+    if message["rank"] is None:  # nobody raised: the run found that no rank can move
+        stuck = {wait[0]: waits.Wait(*wait) for wait in message["waits"]}
+        return deadlock(stuck, message["done"], story, shut=message["shut"], seconds=seconds)
+    rank, events = message["rank"], message["events"]
+    waiting = [(wait[0], wait[1], story.chunk(wait[0], wait[4])) for wait in message["waits"] if not wait[2]]
+    return raised(rank, message, story, events, waiting=waiting, seconds=seconds, ranks=None)
+
+
+def deadlock(stuck, done, story, shut=None, seconds=None):
+    """DEADLOCK for the `stuck` (dict rank -> Wait), told with rounds and source lines; None when they can still end."""
+    told = {}
+    for rank, wait in stuck.items():
+        foretold = story.round(rank, wait.events)
+        told[rank] = wait._replace(
+            round=wait.round if foretold is None else foretold, code=story.code(wait.line) if wait.line else ""
+        )
+    return waits.deadlock(told, done, story.place, shut=shut and tuple(shut), seconds=seconds)
+
+
+def out_of_step(blocks, stuck, done, seconds):
+    """MISMATCH for ranks that wait for ever because they are in different collectives, by their records; None else."""
+    tags, counts = ([block.state[word] for block in blocks] for word in (INSIDE, COLLECTIVES))
+    inside = [doings.Doing.read(block.doing(tag), tag) for block, tag in zip(blocks, tags, strict=True)]
+    found = doings.out_of_step(inside, counts, stuck, done)
+    if found is None:
+        return None
+    rank, peer, words = found
+    waiting = [(wait.rank, wait.peer, None) for wait in stuck.values()]
+    return Mismatch(words, SAME_CALLS, rank=rank, peer=peer, waiting=waiting, seconds=seconds)
+
+
+def bad_frame(src, dst, what, round, waiting, seconds):
+    """BAD_FRAME: a message from rank `src` to rank `dst` did not arrive as it was sent."""
+    return BadFrame(
+        f"a message from rank {src} to rank {dst} {what}",
+        UNCHANGED,
+        rank=dst,
+        peer=src,
+        round=round,
+        waiting=waiting,
+        seconds=seconds,
+    )
+
+
+def stall(rank, where, timeout, *, loading=0, line, round, waiting, seconds):
+    """STALL: `where` is the rank's stack, or None when it did not answer (stopped, or in C code).
+
+    loading: seconds that it had beyond its time limit, because it had still to load its function.
+    """
+    more = f" and {loading:g} s to load its function" if loading else ""
+    if where:
+        doing = f"it is at line {where[-1][1]} in {where[-1][2]}"
+    else:
+        doing = "it does not answer: it is stopped, or busy in C code" + (f" after line {line}" if line else "")
+    who_waited = _chain(rank, waiting)
+    return Stall(
+        f"rank {rank} has shown no event for {timeout + loading:g} s, its time limit{more}",
+        doing,
+        *([who_waited] if who_waited else []),
+        f"{UNCHANGED}; a longer limit: timeout=",
+        details=[f"  {file}, line {number}, in {name}" for file, number, name in where or []],
+        rank=rank,
+        round=round,
+        seconds=seconds,
+        waiting=waiting,
+    )
+
+
+def too_long(where, deadline, *, virtual, seconds, waiting, lines=None):
+    """STALL: ranks were busy for the whole `deadline`. where: rank -> its stack, or None, of those that were.
+
+    lines: rank -> the line of its last event, or 0. A loop that lets go of the GIL often and briefly, as numpy does,
+    can keep the thread that would tell the stack waiting for seconds.
+    """
+    known = [(rank, f"is at line {stack[-1][1]} in {stack[-1][2]}") for rank, stack in where.items() if stack]
+    known += [(rank, f"last sent or received at line {line}") for rank, line in (lines or {}).items() if line]
+    rank, place = known[0] if known else (0, None)
+    who = "it" if virtual or len(where) == 1 else f"rank {rank}"
+    return Stall(
+        f"the call was still busy after {deadline:g} s, the limit for a whole call",
+        f"{who} {place}" if place else "no rank says where it is",
+        "does it go round for ever? A longer limit: deadline=",
+        UNCHANGED,
+        details=[
+            f"  rank {rank}: {file}, line {number}, in {name}"
+            for rank, stack in where.items()
+            for file, number, name in stack or []
+        ],
+        rank=None if virtual else rank,
+        seconds=seconds,
+        waiting=waiting,
+    )
+
+
+def first(verdicts):
+    """The verdict that comes first in PRECEDENCE, of the lowest rank; the others are named in its details."""
+    ordered = sorted(verdicts, key=lambda v: (ORDER.index(v.verdict), v.rank or 0))
+    best = ordered[0]
+    best.details += tuple(f"also: {other.verdict}: {other.lines[0]}" for other in ordered[1:])
+    return best

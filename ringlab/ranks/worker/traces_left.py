@@ -1,0 +1,113 @@
+"""What learner code may change in a rank that is to serve again; which learner modules such a rank has loaded.
+
+Only where ranks cannot be forked from a clean process, so that a fresh one costs a fresh Python. What `pristine` puts
+back is not looked at here.
+"""
+
+import functools
+import os
+import signal
+import sys
+import sysconfig
+import threading
+
+from ...trace.source import PACKAGE
+
+OURS = "ringlab"  # names of our own threads begin so
+LIBRARIES = tuple(  # as they are called, and where they really are
+    os.path.normcase(os.path.join(where(sysconfig.get_path(name)), ""))
+    for where in (os.path.abspath, os.path.realpath)
+    for name in ("stdlib", "platstdlib", "purelib", "platlib")
+)
+INSTALLED = {"site-packages", "dist-packages"}  # folders of other Pythons whose libraries this one may use too
+
+
+@functools.lru_cache(4096)
+def is_learners(file):
+    """Whether a module's file is the learner's own: neither Python's, nor installed, nor ours."""
+    if file.startswith(PACKAGE) or os.path.normcase(file).startswith(LIBRARIES):  # most: this costs no look at the disk
+        return False
+    real = os.path.normcase(os.path.realpath(file))
+    return not real.startswith(LIBRARIES) and not INSTALLED.intersection(real.split(os.sep))
+
+
+def state():
+    """Name -> value of all that a call must leave as it was."""
+    return {
+        "working directory": _folder(),
+        "environment": hash(frozenset(os.environ.items())),
+        "signal handlers": tuple(_handler(number) for number in sorted(signal.valid_signals())),
+        "threads": sum(not thread.name.startswith(OURS) for thread in threading.enumerate()),
+        "module search path": tuple(sys.path),
+    }
+
+
+def changed(before, after):
+    """The names of what differs, sorted."""
+    return sorted(name for name in before if before[name] != after[name])
+
+
+def _folder():
+    try:
+        return os.getcwd()
+    except OSError:  # it has been deleted
+        return None
+
+
+def _handler(number):
+    try:
+        return signal.getsignal(number)
+    except ValueError:
+        return None
+
+
+class Modules:
+    """The learner's modules that this process has loaded: neither Python's own, nor installed, nor ours."""
+
+    def __init__(self):
+        self._seen = set()
+        self.files = {}  # file -> time of its last change, in nanoseconds, when it was noticed
+
+    def look(self):
+        """The files that were loaded since the last look, with their times."""
+        new = set(sys.modules) - self._seen
+        self._seen |= new
+        found = {}
+        for name in new:
+            file = getattr(sys.modules.get(name), "__file__", None)
+            if not file or not is_learners(file):
+                continue
+            try:
+                found[file] = os.stat(file).st_mtime_ns
+            except OSError:
+                continue
+        self.files.update(found)
+        return found
+
+
+class Traces:
+    """What learner code leaves in a process that is to serve again: as far as it can be seen."""
+
+    def __init__(self):
+        self._clean, self._modules = state(), Modules()
+        self._modules.look()
+
+    def begin(self):
+        """What is changed now is no trace."""
+        self._clean = state()
+
+    def found(self):
+        """dirty: names of what has changed.  modules: the learner's files that were loaded since, with their times."""
+        return {"dirty": changed(self._clean, state()), "modules": self._modules.look()}
+
+
+def edited(files):
+    """Those of `files` (file -> time) that have changed or gone since."""
+    found = []
+    for file, time in files.items():
+        try:
+            if os.stat(file).st_mtime_ns != time:
+                found.append(file)
+        except OSError:
+            found.append(file)
+    return found
