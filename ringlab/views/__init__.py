@@ -16,6 +16,7 @@ import importlib
 PLACES = {
     "show": "player.player",
     "live": "player.live",
+    "plot": "figures.plot",
     "timeline": "figures.timeline",
     "wall": "figures.bricks",
     "wait_graph": "figures.waitgraph",

@@ -30,6 +30,11 @@ LARGEST, MOST = 40_000, 20_000  # bytes and numbers of a still picture: a run of
 FIRST, SECOND, THIRD = "#5b9bea", "#f7b733", "#38b28a"
 
 
+def literal(text: object) -> str:
+    """Escape text so that Plotly shows it as typed, rather than as markup or TeX."""
+    return escape(str(text), quote=False).replace("$", "&#36;")
+
+
 def painted(colour, shape):
     """A bar's colour with a pattern over it, dark enough to be seen on the colour in every theme."""
     return {"color": colour, "pattern": {"shape": shape, "fillmode": "overlay", "fgcolor": "#3a2a00"}}
@@ -54,7 +59,7 @@ class Figure:
         return self.text
 
     def _repr_mimebundle_(self, include=None, exclude=None):
-        plotly = {"data": self.data, "layout": self.layout}
+        plotly = {"data": self.data, "layout": self.layout, "config": {"displayModeBar": False}}
         return {"text/plain": self.text, "text/html": self.still(), MIME: plotly}
 
     def in_words(self):
@@ -87,7 +92,7 @@ def _break_titles(layout):
     broken = [_in_lines(unescape(place[name])) for place, name in titles]
     most = max(map(len, broken))
     for (place, name), lines in zip(titles, broken):
-        place[name] = "<br>".join([*map(escape, lines), *[" "] * (most - len(lines))])
+        place[name] = "<br>".join([*map(literal, lines), *[" "] * (most - len(lines))])
     layout["title"]["pad"] = {"t": 12 if most == 1 else 22}  # plotly raises a title of several lines
     return most
 

@@ -7,7 +7,7 @@ bytes depend on the figure only. Of a figure with a slider it shows the state th
 from .axes import Scale, axis_of, shown
 from .marks import DARK, Patterns, bars, heat, label, outline, scatter, stroke
 
-WIDTH, RIGHT, LETTER = 760, 20, 6.7  # pixels: of the picture, right of the axes, of a letter
+WIDTH, LETTER = 760, 6.7  # pixels: of the picture, of a letter
 GRID, SOFT = "#dcdce2", "#5a5a62"
 STYLE = f"text{{font:12px system-ui,sans-serif;fill:{DARK}}}.t{{font-size:15px;font-weight:600}}.s{{fill:{SOFT}}}"
 ROW, SLIDER = 20, 80  # of the legend, and of a slider, which a picture has not
@@ -96,7 +96,7 @@ class _Picture:
     def _scale(self, name):
         axis = self.layout[name]
         low, high = axis.get("domain", (0, 1))
-        begin, end = (self.left, WIDTH - RIGHT) if name[0] == "x" else (self.bottom, self.top)
+        begin, end = (self.left, WIDTH - self.layout["margin"]["r"]) if name[0] == "x" else (self.bottom, self.top)
         return Scale(name, axis, self.data, begin + low * (end - begin), begin + high * (end - begin))
 
     def _square(self):
@@ -125,13 +125,21 @@ class _Picture:
             elif trace["type"] == "heatmap":
                 parts.append(heat(trace, x, y))
             elif trace.get("mode") != "none":
-                parts.append(scatter(trace, x, y, self.patterns))
+                parts.append(self._clipped(scatter(trace, x, y, self.patterns), trace, y))
         parts += [self._annotation(one) for one in self.layout.get("annotations", ())]
         size = f'width="{WIDTH}" height="{self.height}" viewBox="0 0 {WIDTH} {self.height}"'
         return (
             f'<svg xmlns="http://www.w3.org/2000/svg" {size}><style>{STYLE}</style><defs>{self.patterns.svg()}</defs>'
             f'<rect width="100%" height="100%" rx="8" fill="#fff"/>{"".join(parts)}</svg>'
         )
+
+    def _clipped(self, drawn, trace, y):
+        """Cut a trace off where it leaves the range of its y axis."""
+        top, bottom = sorted((y.start, y.end))
+        if all(at is None or top - 1 <= at <= bottom + 1 for at in map(y.at, trace["y"])):
+            return drawn
+        high = f"{bottom - top:.1f}"
+        return f'<svg y="{top:.1f}" width="{WIDTH}" height="{high}" viewBox="0 {top:.1f} {WIDTH} {high}">{drawn}</svg>'
 
     def _legend(self):
         each, _ = legend_rows([name for name, _ in self.names], WIDTH - 40)
@@ -182,4 +190,8 @@ class _Picture:
     def _annotation(self, one):
         """A text at a place; on a logarithmic axis plotly gives the place as a logarithm."""
         x, y = self.scales["xaxis"], self.scales["yaxis"]
-        return label(x.pixels(one["x"]), y.pixels(one["y"]) + 4, one["text"], "middle")
+        a, b = x.pixels(one["x"]), y.pixels(one["y"])
+        if "ax" not in one:
+            return label(a, b + 4, one["text"], "middle")
+        leader = f'<path stroke="{one["arrowcolor"]}" d="M{a:.1f} {b:.1f}l{one["ax"]} {one["ay"]}"/>'
+        return leader + label(a + one["ax"] + 2, b + one["ay"] + 4, one["text"])

@@ -45,10 +45,10 @@ def tick_texts(ticks, unit=""):
     """What stands at the ticks. unit: "s" or "B" for times and bytes in their units, else plain numbers.
 
     >>> tick_texts([1e-4, 1e-3], "s"), tick_texts([0.01, 1000.0, 20000.0]), tick_texts([1e-7, 1e-3])
-    (['100 us', '1 ms'], ['0.01', '1,000', '20,000'], ['10⁻⁷', '10⁻³'])
+    (['100 µs', '1 ms'], ['0.01', '1,000', '20,000'], ['10⁻⁷', '10⁻³'])
     """
     if unit in UNITS:
-        return [in_unit(tick, UNITS[unit], 3) for tick in ticks]
+        return [in_unit(tick, UNITS[unit], 3).replace("us", "µs") if tick else "0" for tick in ticks]
     if all(tick == 0 or 1e-4 <= abs(tick) < 1e7 for tick in ticks):
         return [f"{tick:,.10g}" for tick in ticks]
     return [_power(tick) for tick in ticks]

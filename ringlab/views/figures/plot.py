@@ -1,0 +1,258 @@
+"""`rl.plot`: lines and points for data computed in a notebook, each series labelled where it ends."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+import numpy as np
+from numpy.typing import ArrayLike
+
+from ...verdicts import BadInput
+from . import figures
+from .figures import INK, Figure, literal
+from .ticks import UNITS, linear_ticks, log_ticks
+
+PALETTE = ("#3b82d9", "#e08a00", "#1f9e77", "#d6558e", "#9270dc", "#a9743f", "#22a5c4", "#8a9a1b")
+SYMBOLS = ("circle", "square", "diamond", "triangle-up", "x", "star")
+MAX_SERIES, MAX_POINTS, TEXT_ROWS = 64, 200_000, 12
+HEIGHT, LABEL_HEIGHT, LETTER_WIDTH, LEADER = 380, 17, 7.4, 16  # pixels
+
+Values = ArrayLike | tuple[ArrayLike, ArrayLike]
+Spec = dict[str, Any]  # part of a Plotly figure
+
+
+@dataclass(frozen=True)
+class Series:
+    """A named line or set of points."""
+
+    name: str
+    kind: str  # "line" or "points"
+    x: list[float]
+    y: list[float]
+
+
+class Plot(Figure):
+    """A figure whose plain text holds no values, so it is the same on every machine. `in_words()` lists them."""
+
+    series: Sequence[Series] = ()
+
+    def in_words(self) -> str:
+        """Return the text alternative: the description and evenly spaced values of every series."""
+        rows = [self.text]
+        for one in self.series:
+            picked = np.linspace(0, len(one.x) - 1, min(TEXT_ROWS, len(one.x))).round().astype(int)
+            rows.append(f"{one.name} ({one.kind}): " + ", ".join(f"({one.x[i]:.4g}, {one.y[i]:.4g})" for i in picked))
+        return "\n".join(rows)
+
+
+def plot(
+    x: ArrayLike | None = None,
+    lines: Mapping[Any, Values] | None = None,
+    points: Mapping[Any, Values] | None = None,
+    *,
+    title: str = "",
+    xlabel: str = "",
+    ylabel: str = "",
+    logx: bool = False,
+    logy: bool = False,
+    xunit: str = "",
+    yunit: str = "",
+    xticks: Sequence[float] | None = None,
+    ylim: tuple[float, float] | None = None,
+    dashed: Collection[Any] = (),
+    vlines: Mapping[Any, float] | None = None,
+    alt: str = "",
+) -> Plot:
+    """Draw named series as lines, points or both.
+
+    Values that an axis cannot show (NaN, infinity, zero or less on a logarithmic axis) leave a gap.
+
+    Parameters
+    ----------
+    x
+        The x values that the series share. The default is 0, 1, 2, ...
+    lines
+        ``{name: y}``, or ``{name: (x, y)}`` for a series with its own x values.
+    points
+        The same, drawn as markers. A name that is also in `lines` shares that line's colour and label.
+    title, xlabel, ylabel
+        Plain text; markup is shown as typed.
+    logx, logy
+        Whether the axis is logarithmic.
+    xunit, yunit
+        "s" for seconds or "B" for bytes, to get ticks such as "10 µs" and "1 MB".
+    xticks
+        Positions of the ticks on the x axis.
+    ylim
+        The lowest and the highest y to show.
+    dashed
+        Names of the lines to draw dashed.
+    vlines
+        ``{label: x}``: labelled vertical markers.
+    alt
+        A sentence on what the figure shows, added to its text alternative.
+
+    Returns
+    -------
+    Plot
+        A figure that Jupyter draws when it is the last expression of a cell.
+
+    Raises
+    ------
+    BadInput
+        If a series is not numeric or does not match `x`, or with more than 64 series or 200,000 points.
+
+    Examples
+    --------
+    >>> plot([1, 2, 4], {"fit": [3, 5, 9]}, {"measured": [3.1, 4.8, 9.2]}, xlabel="size", ylabel="time")
+    Figure: time against size. Series: fit; measured.
+    """
+    series = [*_read(lines, "line", x), *_read(points, "points", x)]
+    names = list(dict.fromkeys(one.name for one in series))
+    if not names:
+        raise BadInput("There is nothing to plot. Pass lines={'name': y} or points={'name': y}.")
+    if len(names) > MAX_SERIES or sum(len(one.x) for one in series) > MAX_POINTS:
+        raise BadInput(f"A plot holds at most {MAX_SERIES} series and {MAX_POINTS:,} points. Plot a sample.")
+    dashes = {str(name) for name in ([dashed] if isinstance(dashed, str) else dashed)}
+    data = [_trace(one, names.index(one.name), one.name in dashes, logx, logy) for one in series]
+    vlines = _mapping(vlines, "vlines")
+    markers = {k: at for k, at in zip(vlines, _numbers(list(vlines.values()), "vlines")) if _drawable(at, logx)}
+
+    xaxis = _axis(xlabel, logx, xunit, [*(v for t in data for v in t["x"]), *markers.values()], 0.02)
+    if xticks is not None:
+        xaxis["tickvals"] = [tick for tick in _numbers(xticks, "xticks") if _drawable(tick, logx)]
+    shown = [v for t in data for v in t["y"]] if ylim is None else _limits(ylim, logy)
+    yaxis = _axis(ylabel, logy, yunit, shown, 0.06 if ylim is None else 0)
+    axes = f"{ylabel or 'y'} against {xlabel or 'x'}"
+    layout = figures.layout(str(title or axes), xaxis, yaxis, showlegend=False, height=HEIGHT)
+    layout["annotations"] = _end_labels(data, xaxis, yaxis)
+    layout["margin"]["r"] = round(LEADER + 10 + LETTER_WIDTH * min(36, max(map(len, names))))
+    data += [_vertical(label, at, row, xaxis, yaxis) for row, (label, at) in enumerate(markers.items())]
+
+    heading = f"{title} ({axes})" if title else axes
+    figure = Plot(f"Figure: {heading}. Series: {'; '.join(names)}. {alt}".strip(), data, layout)
+    figure.series = series
+    return figure
+
+
+def _mapping(value: Mapping[Any, Any] | None, what: str) -> Mapping[Any, Any]:
+    if value is not None and not isinstance(value, Mapping):
+        raise BadInput(f"{what} must be a dict from names to values, not {type(value).__name__}.")
+    return value or {}
+
+
+def _numbers(values: Any, what: str) -> list[float]:
+    try:
+        if len(values) <= MAX_POINTS:
+            array = np.asarray(list(values), dtype=float)
+            if array.ndim == 1:
+                return [float(value) for value in array]
+    except (TypeError, ValueError, OverflowError):
+        pass
+    raise BadInput(f"{what} must be a one-dimensional sequence of at most {MAX_POINTS:,} numbers.")
+
+
+def _read(given: Mapping[Any, Values] | None, kind: str, shared: ArrayLike | None) -> list[Series]:
+    found = []
+    for name, values in _mapping(given, "lines" if kind == "line" else kind).items():
+        own = isinstance(values, tuple) and len(values) == 2 and isinstance(values[0], Collection)
+        x, y = values if own else (shared, values)
+        ys = _numbers(y, f"Series {name!r}")
+        xs = _numbers(range(len(ys)) if x is None else x, "x")
+        if len(xs) != len(ys):
+            raise BadInput(f"Series {name!r} has {len(ys)} y values for {len(xs)} x values.")
+        found.append(Series(str(name), kind, xs, ys))
+    return found
+
+
+def _limits(ylim: tuple[float, float], log: bool) -> list[float]:
+    ends = _numbers(ylim, "ylim")
+    if len(ends) != 2 or not ends[0] < ends[1] or not all(_drawable(end, log) for end in ends):
+        raise BadInput(f"ylim must be (low, high) with low < high, positive on a logarithmic axis; got {ylim!r}.")
+    return ends
+
+
+def _drawable(value: float, log: bool) -> bool:
+    return 1e-250 < value < 1e250 if log else abs(value) < 1e250  # the padded range must not overflow
+
+
+def _trace(series: Series, index: int, dashed: bool, logx: bool, logy: bool) -> Spec:
+    colour = PALETTE[index % len(PALETTE)]
+    trace: Spec = {"type": "scatter", "name": literal(series.name), "line": {"color": colour}}
+    trace["x"] = [float(f"{v:.12g}") if _drawable(v, logx) else None for v in series.x]
+    trace["y"] = [float(f"{v:.9g}") if _drawable(v, logy) else None for v in series.y]
+    if series.kind == "line":
+        trace["line"] |= {"width": 1.8, "dash": "dash"} if dashed else {"width": 2.4}
+        return {**trace, "mode": "lines"}
+    marker = {"color": colour, "symbol": SYMBOLS[index % len(SYMBOLS)], "size": 8 if len(series.x) <= 60 else 5}
+    return {**trace, "mode": "markers", "marker": marker}
+
+
+def _axis(label: str, log: bool, unit: str, values: Sequence[float | None], padding: float) -> Spec:
+    if unit not in ("", *UNITS):
+        raise BadInput(f"The unit of an axis is 's' or 'B', not {unit!r}. Put any other unit in the axis label.")
+    places = [math.log10(v) if log else v for v in values if v is not None] or [0.0]
+    low, high = min(places), max(places)
+    room = padding * (high - low) if high > low else 0.5 if log else abs(low) / 2 or 0.5
+    low, high = low - room, high + room
+    ticks = log_ticks(0.999 * 10**low, 1.001 * 10**high) if log else linear_ticks(low, high, 8)
+    if not log and all(place % 1 == 0 for place in places) and high - low > 2:
+        ticks = [tick for tick in ticks if tick % 1 == 0]
+    axis = figures.log(literal(label), unit) if log else {**figures.title(literal(label)), "ticksuffix": unit}
+    return {**axis, "range": [low, high], "tickvals": ticks}
+
+
+def _place(value: float, axis: Spec) -> float:
+    """Return a value in the coordinates of Plotly's ranges and annotations."""
+    return math.log10(value) if axis.get("type") == "log" else value
+
+
+def _share(place: float, axis: Spec) -> float:
+    low, high = axis["range"]
+    return float((place - low) / (high - low))
+
+
+def _end_labels(data: list[Spec], xaxis: Spec, yaxis: Spec) -> list[Spec]:
+    """Label each name at its rightmost visible point, moving labels apart where they would overlap."""
+    labels: dict[str, Spec] = {}
+    for trace in data:
+        drawn = [(_place(a, xaxis), _place(b, yaxis)) for a, b in zip(trace["x"], trace["y"]) if None not in (a, b)]
+        end = max((p for p in reversed(drawn) if 0 <= _share(p[1], yaxis) <= 1), key=lambda p: p[0], default=None)
+        name = trace["name"]
+        if end and name and (name not in labels or end[0] > labels[name]["x"]):
+            leader = {"arrowcolor": trace["line"]["color"], "arrowhead": 0, "arrowwidth": 1, "standoff": 4}
+            labels[name] = {"x": end[0], "y": end[1], "text": name, "xanchor": "left", "ax": LEADER, **leader}
+
+    pixels = HEIGHT - 120
+    placed: list[tuple[float, float]] = []
+    for label in sorted(labels.values(), key=lambda one: one["y"]):
+        across, wanted = _share(label["x"], xaxis), pixels * _share(label["y"], yaxis)
+        lift = 0 if across > 0.9 else 12  # inside the axes, a label keeps clear of the lines that go on
+        height = max([wanted + lift, *(h + LABEL_HEIGHT for a, h in placed if abs(a - across) < 0.25)])
+        placed.append((across, height))
+        label["ay"] = round(wanted - height)
+    ceiling, previous = pixels + 8.0, 1.0
+    for label, (across, height) in zip(sorted(labels.values(), key=lambda one: one["y"])[::-1], placed[::-1]):
+        if abs(across - previous) < 0.25:  # a stack that grew past the top moves back down
+            label["ay"] += round(max(0, height - ceiling))
+            ceiling, previous = min(height, ceiling) - LABEL_HEIGHT, across
+    return list(labels.values())
+
+
+def _vertical(label: Any, at: float, row: int, xaxis: Spec, yaxis: Spec) -> Spec:
+    low, high = yaxis["range"]
+    heights = [low, high - (high - low) * (0.04 + 0.07 * (row % 3)), high]
+    side = "left" if _share(_place(at, xaxis), xaxis) > 0.75 else "right"
+    return {
+        "type": "scatter",
+        "mode": "lines+text",
+        "x": [at] * 3,
+        "y": [10**h if yaxis.get("type") == "log" else h for h in heights],
+        "text": ["", f" {literal(label)} ", ""],
+        "textposition": f"middle {side}",
+        "line": {"color": INK, "width": 1.2, "dash": "dot"},
+        "hoverinfo": "skip",
+    }
