@@ -1,0 +1,50 @@
+"""Limits, encodings and format versions shared by all readers."""
+
+import pytest
+
+from ringlab.verdicts import BadInput
+from ringlab.verdicts.stored_files import MAX_DEPTH, FileTooLarge, NewerVersion, parse_json, read_json, save_json
+
+
+@pytest.fixture
+def path(tmp_path):
+    return tmp_path / "file.json"
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-be", "utf-32", "cp1252"])
+def test_common_encodings_read_alike(path, encoding):
+    path.write_bytes('{\r\n"name": "Zoë"}\r\n'.encode(encoding))
+    assert read_json(path, "report", version=1) == {"name": "Zoë"}
+
+
+def test_the_size_limit_is_exact(path):
+    path.write_text("[12]")
+    assert read_json(path, "report", max_bytes=4) == [12]
+    with pytest.raises(FileTooLarge):
+        read_json(path, "report", max_bytes=3)
+
+
+def test_the_nesting_limit_is_exact():
+    assert parse_json("[" * MAX_DEPTH + "]" * MAX_DEPTH, "text")
+    for depth in (MAX_DEPTH + 1, 100_000):
+        with pytest.raises(BadInput, match="nested more than 64"):
+            parse_json('{"a":' * depth + "1" + "}" * depth, "text")
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"), [(" ", "empty"), ("{", "line 1"), ("9" * 101, "digits"), ('{"version": true}', "version")]
+)
+def test_the_error_names_the_cause(path, text, reason):
+    path.write_text(text)
+    with pytest.raises(BadInput, match=f"is not a valid report: .*{reason}"):
+        read_json(path, "report", version=1)
+
+
+def test_a_newer_file_is_neither_read_nor_overwritten(path):
+    save_json(path, {"a": 1}, "report", version=1)
+    save_json(path, {"a": 2}, "report", version=2)
+    with pytest.raises(NewerVersion):
+        read_json(path, "report", version=1)
+    with pytest.raises(NewerVersion):
+        save_json(path, {"a": 3}, "report", version=1)
+    assert read_json(path, "report", version=2) == {"version": 2, "a": 2}
