@@ -12,6 +12,7 @@ from ..views.widgets.frontend import in_jupyter
 from .jsonfiles import change_json, read_json
 from .lab.copies import ROOT
 from .poll import sending
+from .question_ids import question_id
 
 FILE = ".ringlab-progress.json"
 KINDS = ("predictions", "exercises")  # question -> {"said": a choice, "right": bool or None}; name -> whether solved
@@ -52,6 +53,9 @@ def keep(kind, key, value):
         nonlocal before
         entries = _entries(found)[kind]
         before = entries.get(key)
+        if kind == "predictions":  # a new guess replaces one made under another wording
+            same = question_id(key, value)
+            entries = {text: entry for text, entry in entries.items() if question_id(text, entry) != same}
         return found | _entries(found) | {kind: entries | {key: before is True or value}}
 
     if not change_json(path, enter):
@@ -67,7 +71,9 @@ def forget(folder, **keys):
     def leave_out(found):
         left = {kind: entries for kind, entries in _entries(found).items() if kind in found}
         for kind in left:
-            left[kind] = {key: value for key, value in left[kind].items() if key not in keys.get(kind, ())}
+            left[kind] = {
+                key: value for key, value in left[kind].items() if question_id(key, value) not in keys.get(kind, ())
+            }
         return found | left
 
     change_json(Path(folder) / FILE, leave_out)

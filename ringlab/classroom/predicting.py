@@ -17,6 +17,7 @@ from .answering import how_far, number_in, one_line, orders, plain, same, severa
 from .claims import claims
 from .poll.codes import code_of
 from .progress import lessons
+from .question_ids import guesses_by_id, question_id
 
 __all__ = ["Prediction", "claims", "predict"]
 
@@ -26,14 +27,26 @@ FIRST = "Your guess first: choose above, and the answer appears here. (Or run th
 _answered: dict = {}
 
 
-def predict(question, choices=None, *, number=None, order=None):
-    """A `Prediction`, shown at once: a question and one button per choice. The guess may be changed until the answer.
+def predict(question, choices=None, *, number=None, order=None, id=None):
+    """Ask for a prediction before an experiment. The guess can be changed until `reveal` shows the answer.
 
-    question: text.  choices: at least two different values (numbers, text, truth values, tuples of these).
-    Instead of choices, number="rounds" asks for any number of rounds, and order=["ring", "star"] for an order of two
-    to four things. Raises BadInput when the question is empty, or fewer than two choices or equal ones are given, or
-    not exactly one of the three.
+    Give exactly one of `choices`, `number` and `order`.
 
+    Parameters
+    ----------
+    question
+        The text of the question.
+    choices
+        At least two different values (numbers, text, booleans or tuples of these), shown as buttons.
+    number
+        Ask for a number in this unit, such as "rounds".
+    order
+        Ask for a ranking of these two to four things.
+    id
+        A stable name, such as "03-2", under which the guess is found again after the question is reworded.
+
+    Examples
+    --------
     >>> g = predict("How many bytes?", [192, 384, 768])
     How many bytes?  [192 | 384 | 768]
     >>> g.reveal(384)
@@ -45,6 +58,10 @@ def predict(question, choices=None, *, number=None, order=None):
         raise BadInput("a prediction has choices, a number or an order", "give one of them")
     kind = chosen[0] if chosen else Prediction
     asked = kind(question, kinds[kind])
+    if id is not None:
+        if not isinstance(id, str) or not id.strip():
+            raise BadInput(f"id={id!r} is not a question id", 'use text such as "03-2"')
+        asked.id = id
     if repr(asked) in _answered and _answered[repr(asked)].is_forgotten():
         del _answered[repr(asked)]
     asked = _answered.get(repr(asked), asked)
@@ -62,6 +79,7 @@ class Prediction:
 
     def __init__(self, question, choices):
         self.question = one_line(question)
+        self.id = question_id(self.question)
         self.choices = several_choices(choices)
         self.answer = None  # its text, once revealed
         self.right = None  # which choice that is
@@ -81,7 +99,7 @@ class Prediction:
     @property
     def code(self):
         """The guess as a code to read out, such as 03-2B: lesson 03, question 2, choice B; None before there is one."""
-        return None if self.guessed is None else code_of(self.question, self.guessed, lessons())
+        return None if self.guessed is None else code_of(self.id, self.guessed, lessons(retired=True))
 
     @property
     def urged(self):
@@ -164,15 +182,18 @@ class Prediction:
 
     def recall(self):
         """Take the guess of an earlier day, when there is one and none of today."""
-        said = ledger.read(ledger.file())["predictions"].get(self.question)
-        said = said.get("said") if isinstance(said, dict) else None
+        stored = self._stored()
+        said = stored and stored.label_among(self.labels)
         if self.guessed is None and self.answer is None and isinstance(said, str):
             self._remembered(said)
             self._written = True
 
     def is_forgotten(self):
         """Whether `rl.reset` took the guess out of the ledger, here or in another notebook: then it counts no more."""
-        return self._written and self.question not in ledger.read(ledger.file())["predictions"]
+        return self._written and self._stored() is None
+
+    def _stored(self):
+        return guesses_by_id(ledger.read(ledger.file())["predictions"]).get(self.id)
 
     def _remembered(self, said):
         if said in self.labels:
@@ -214,9 +235,10 @@ class Prediction:
         self._refresh()
         if self.guessed is not None and not self.is_forgotten():
             right = None if self.answer is None else self.guessed == self.right
-            self._written = ledger.keep(
-                "predictions", self.question, {"said": self.labels[self.guessed], "right": right}
-            )
+            entry = {"said": self.labels[self.guessed], "right": right}
+            if self.id != self.question:
+                entry |= {"id": self.id, "choice": self.guessed}
+            self._written = ledger.keep("predictions", self.question, entry)
 
     def _refresh(self):
         if self._widget is not None:
@@ -289,7 +311,7 @@ class Number(Said):
     @property
     def code(self):
         """The guess as a code to read out, such as 03-2=300; None before there is one."""
-        return None if self.guess is None else code_of(self.question, self.guess, lessons(), typed=True)
+        return None if self.guess is None else code_of(self.id, self.guess, lessons(retired=True), typed=True)
 
     def index(self, value):
         """0 when the guess is near `value`, or None."""

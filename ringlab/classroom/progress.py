@@ -7,6 +7,7 @@ and `rl.exercises.NAME.check(...)`. What became of each stands in the learner's 
 import ast
 import csv
 import json
+import re
 from html import escape
 from pathlib import Path
 from typing import NamedTuple
@@ -16,9 +17,11 @@ from ..verdicts.wording import listed
 from . import ledger
 from .answering import orders
 from .lab import copies
+from .question_ids import guesses_by_id, question_id, released
 
 HEAD = ("lesson", "predicted", "solved", "open")
 ENTRY = ("lesson", "kind", "what", "said", "right")  # right: whether a guess was, or an exercise is solved
+RETIRED_EXERCISES = dict.fromkeys(("opening", "bounded", "touched", "repeat"), "16")  # name -> its lesson
 KINDS = ("markdown", "code")  # of a notebook's cells
 
 
@@ -33,6 +36,20 @@ class Asked(NamedTuple):
     questions: tuple
     exercises: tuple
     choices: tuple = ()
+    ids: tuple = ()
+
+    @property
+    def keys(self):
+        """Per question, the id under which its guess is found."""
+        return self.ids or tuple(map(question_id, self.questions))
+
+    @property
+    def codes(self):
+        """Per question, what a class calls it: its id if that looks like 03-2, otherwise its position."""
+        return tuple(
+            key if re.fullmatch(r"\d\d[a-z]?-\d\d?", key) else f"{self.number}-{place}"
+            for place, key in enumerate(self.keys, 1)
+        )
 
     @property
     def number(self):
@@ -50,12 +67,14 @@ def asked_in(path):
     cells = json.loads(Path(path).read_text(encoding="utf-8"))["cells"]
     prose, code = (["".join(cell["source"]) for cell in cells if cell["cell_type"] == kind] for kind in KINDS)
     title = next((line[2:].strip() for text in prose for line in text.split("\n") if line[:2] == "# "), "")
-    questions, choices, exercises, short, lists = [], [], [], {}, {}
+    questions, choices, ids, exercises, short, lists = [], [], [], [], {}, {}
     for node in (node for text in code for node in _nodes(text)):
         match node:
             case ast.Call(ast.Attribute(ast.Name("rl"), "predict"), [ast.Constant(str(question)), *rest], named):
                 questions.append(" ".join(question.split()))
-                choices.append(_labels(rest, {word.arg: word.value for word in named}, lists))
+                keywords = {word.arg: word.value for word in named}
+                choices.append(_labels(rest, keywords, lists))
+                ids.append(question_id(questions[-1], {"id": getattr(keywords.get("id"), "value", None)}))
             case ast.Call(ast.Attribute(ast.Name("rl"), "check"), [ast.Name(name), *_]):
                 exercises.append(name)
             case ast.Call(ast.Attribute(ast.Attribute(ast.Attribute(ast.Name("rl"), "exercises"), name), "check")):
@@ -66,7 +85,7 @@ def asked_in(path):
                 short[name] = exercise
             case ast.Call(ast.Attribute(ast.Name(name), "check")) if name in short:
                 exercises.append(short[name])
-    return Asked(Path(path).stem, title, tuple(questions), tuple(exercises), tuple(choices))
+    return Asked(Path(path).stem, title, tuple(questions), tuple(exercises), tuple(choices), tuple(ids))
 
 
 def _labels(arguments, named, lists):
@@ -94,38 +113,70 @@ def progress():
     It is kept in `.ringlab-progress.json` beside the notebooks of the learner. Without a clone of the project the
     learner's own notebooks say what is asked.
     """
-    return Progress(lessons(), ledger.read(ledger.file()))
+    path = ledger.file()
+    return Progress(lessons(), ledger.read(path), copies.update_notice(path.parent) if path else "")
 
 
-def lessons():
-    """The register of the masters, or of the notebooks that lie here."""
+def lessons(retired=False):
+    """The register of the masters, or of the notebooks that lie here.
+
+    retired: include the questions that only older copies of the lessons ask.
+    """
     try:
-        return register(copies.masters_folder())
+        found = register(copies.masters_folder())
     except FileNotFoundError:
-        return register(Path.cwd())
+        found = register(Path.cwd())
+    return _with_retired(found) if retired else found
+
+
+def _with_retired(current):
+    by_number = {asked.number: asked for asked in current}
+    known = {key for asked in current for key in asked.keys}
+    for old in released().values():
+        asked = by_number.get(old.id.partition("-")[0])
+        if asked and old.id not in known:
+            known.add(old.id)
+            by_number[asked.number] = asked._replace(
+                questions=(*asked.questions, old.text), choices=(*asked.choices, old.choices), ids=(*asked.keys, old.id)
+            )
+    return list(by_number.values())
 
 
 class Progress:
     """rows: per lesson (Asked, questions that were predicted, those that were right, exercises that are solved)."""
 
-    def __init__(self, lessons, kept):
-        said = {question: found for question, found in kept["predictions"].items() if isinstance(found, dict)}
-        self._kept = {"predictions": said, "exercises": kept["exercises"]}
+    def __init__(self, lessons, kept, note=""):
+        self._guesses, self._exercises, self._note = guesses_by_id(kept["predictions"]), kept["exercises"], note
+        current = {key for asked in lessons for key in asked.keys}
+        self._others = {key: guess for key, guess in self._guesses.items() if key not in current}
         self.rows = []
         for asked in lessons:
-            predicted = tuple(question for question in asked.questions if question in said)
-            right = tuple(question for question in predicted if said[question].get("right") is True)
-            solved = tuple(name for name in asked.exercises if kept["exercises"].get(name) is True)
-            self.rows.append((asked, predicted, right, solved))
+            said = {text: self._guesses[key] for text, key in zip(asked.questions, asked.keys) if key in self._guesses}
+            right = tuple(text for text, guess in said.items() if guess.right is True)
+            solved = tuple(name for name in asked.exercises if self._exercises.get(name) is True)
+            self.rows.append((asked, tuple(said), right, solved))
 
     def entries(self):
-        """Per question and exercise of the course a tuple as named by ENTRY; None is what was not done."""
+        """Per question and exercise a tuple as named by ENTRY; None is what was not done.
+
+        An answered question is worded as the learner saw it. Work that today's lessons do not ask for comes last.
+        """
         for asked, *_ in self.rows:
-            for question in asked.questions:
-                found = self._kept["predictions"].get(question, {})
-                yield asked.number, "prediction", question, found.get("said"), found.get("right")
+            for text, key in zip(asked.questions, asked.keys):
+                guess = self._guesses.get(key)
+                yield (
+                    asked.number,
+                    "prediction",
+                    *((guess.text, guess.said, guess.right) if guess else (text, None, None)),
+                )
             for name in asked.exercises:
-                yield asked.number, "exercise", name, None, self._kept["exercises"].get(name)
+                yield asked.number, "exercise", name, None, self._exercises.get(name)
+        for key, guess in self._others.items():
+            yield "" if key == guess.text else key.partition("-")[0], "prediction", guess.text, guess.said, guess.right
+        current = {name for asked, *_ in self.rows for name in asked.exercises}
+        for name, solved in self._exercises.items():
+            if name not in current:
+                yield RETIRED_EXERCISES.get(name, ""), "exercise", name, None, solved
 
     def save(self, path):
         """Write all entries into a file: a table (.csv) or JSON (.json). BadInput when that cannot be."""
@@ -142,8 +193,10 @@ class Progress:
     def lines(self):
         """Per lesson: its title, what was predicted, what was solved, and the exercises that are open."""
         for asked, predicted, right, solved in self.rows:
-            known = [question for question in predicted if self._kept["predictions"][question].get("right") is not None]
+            known = any(self._guesses[key].right is not None for key in asked.keys if key in self._guesses)
             guesses = f"{len(predicted)} of {len(asked.questions)}" + (f", {len(right)} right" if known else "")
+            if earlier := sum(key.startswith(f"{asked.number}-") for key in self._others):
+                guesses += f" (+{earlier} in an older version)"
             left = [name for name in asked.exercises if name not in solved]
             work = f"{len(solved)} of {len(asked.exercises)}" if asked.exercises else "-"
             yield (
@@ -156,7 +209,8 @@ class Progress:
     def __repr__(self):
         rows = [HEAD, *self.lines()]
         widths = [max(len(row[i]) for row in rows) for i in range(3)]
-        return "\n".join("  ".join([*(f"{x:{w}}" for x, w in zip(row, widths)), row[3]]).rstrip() for row in rows)
+        lines = ["  ".join([*(f"{x:{w}}" for x, w in zip(row, widths)), row[3]]).rstrip() for row in rows]
+        return "\n".join([*lines, self._note]).rstrip()
 
     def _repr_html_(self):
         left = 'style="text-align:left"'
@@ -167,4 +221,4 @@ class Progress:
             return f'<tr><th scope="{"col" if kind == "th" else "row"}" {left}>{first}</th>{cells}</tr>'
 
         rows = "".join(row("td", texts) for texts in self.lines())
-        return f"<table><thead>{row('th', HEAD)}</thead><tbody>{rows}</tbody></table>"
+        return f"<table><thead>{row('th', HEAD)}</thead><tbody>{rows}</tbody></table><p>{escape(self._note)}</p>"

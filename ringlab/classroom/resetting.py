@@ -27,10 +27,12 @@ def reset(what=None):
         number += 1
         mine = path.with_name(f"{path.stem}-mine-{number}.ipynb")
     shutil.copyfile(path, mine)
-    about = progress.asked_in(master)
+    about = next(
+        (one for one in progress.lessons(retired=True) if one.lesson == master.stem), progress.asked_in(master)
+    )
     if exercise is None:
         copies.put_back(master, path)
-        ledger.forget(path.parent, predictions=about.questions, exercises=about.exercises)
+        ledger.forget(path.parent, predictions=about.keys, exercises=about.exercises)
     else:
         _put_back(path, exercise)
         ledger.forget(path.parent, exercises=[exercise.name])

@@ -262,5 +262,6 @@ def test_the_lab_tells_of_newer_lessons(masters, tmp_path, monkeypatch, capsys):
     renew(masters)
     assert __main__.main(arguments) == 0
     assert capsys.readouterr().out == (
-        "There is a newer version of 00_start_here. Yours stays; for the new one: ringlab new-copy 00\n"
+        "There is a newer version of 00_start_here. "
+        "Your work is unchanged; to get the new version beside it: ringlab new-copy 00\n"
     )

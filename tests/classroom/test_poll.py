@@ -254,7 +254,7 @@ def test_a_code_names_lesson_question_and_choice():
 
 
 def test_a_guess_knows_its_code(monkeypatch, capsys):
-    monkeypatch.setattr(predicting, "lessons", lambda: LESSONS)
+    monkeypatch.setattr(predicting, "lessons", lambda retired: LESSONS)
     g = rl.predict(SIZE, [192, 384])
     assert g.code is None
     g.guess = 384
@@ -267,8 +267,8 @@ def test_a_guess_knows_its_code(monkeypatch, capsys):
         ("2B", "no code"),
         ("３-1B", "no code"),
         ("04-1A", "no lesson 04"),
-        ("03-2A", "lesson 03 asks 1 question"),
-        ("03-0A", "lesson 03 asks 1 question"),
+        ("03-2A", "lesson 03 asks 03-1"),
+        ("03-0A", "lesson 03 asks 03-1"),
         ("03-1D", "no choice D"),
         ("11b-1A", "no choice A"),  # its choices stand in no list
     ],
@@ -314,7 +314,7 @@ def seat(name, said=(), last="", **more):
 
 
 def test_thirty_guesses_are_counted_and_places_named(tmp_path, capsys, monkeypatch):
-    monkeypatch.setattr(progress, "lessons", lambda: LESSONS)
+    monkeypatch.setattr(progress, "lessons", lambda retired: LESSONS)
     for number in range(28):
         (tmp_path / f"seat-{number}.json").write_text(seat(f"s{number}", [(WHO, "01"[number % 4 == 0])], WHO))
     (tmp_path / "seat-a.json").write_text(seat("ann", [(SIZE, "192")], SIZE))
@@ -341,7 +341,7 @@ def test_codes_lie_in_any_text_file(tmp_path):
     found = seen(tmp_path)
     assert gathering.counted(found, WHO, ("0", "1")) == {"0": 1, "1": 2}
     assert gathering.current(found) == WHO
-    assert found.left_out == [("monday.txt", "03-9A: lesson 03 asks 1 question")]
+    assert found.left_out == [("monday.txt", "03-9A: lesson 03 asks 03-1")]
 
 
 def test_a_class_that_went_on_to_an_exercise_has_guessed_all_the_same():
@@ -359,7 +359,7 @@ def test_a_chat_that_was_saved_is_read_and_any_other_text_takes_one_line(tmp_pat
     found = seen(tmp_path)
     assert found.guesses == [(WHO, "1"), (WHO, "0")]
     assert found.left_out == [
-        ("chat.txt", "03-7A: lesson 03 asks 1 question and 2 more like it"),
+        ("chat.txt", "03-7A: lesson 03 asks 03-1 and 2 more like it"),
         ("constraints.txt", "no codes in it"),
         ("noise.txt", "no codes in it"),
     ]
@@ -400,7 +400,7 @@ def test_what_is_nearly_a_code_is_told(tmp_path):
 
 
 def test_codes_need_no_folder_and_a_comma_in_a_number_parts_nothing(capsys, monkeypatch):
-    monkeypatch.setattr(progress, "lessons", lambda: LESSONS)
+    monkeypatch.setattr(progress, "lessons", lambda retired: LESSONS)
     assert main(["class", "--codes", "03-1B,03-1B", "03-1A,", "oops"]) == 0
     shown = capsys.readouterr().out
     assert "3 guesses\nleft out: codes: 'oops' is no code\n" in shown
@@ -422,7 +422,7 @@ def test_a_folder_that_is_gone_for_a_moment_does_not_end_the_watch(tmp_path, cap
     folder, page = tmp_path / "class", tmp_path / "p.html"
     folder.mkdir()
     (folder / "seat-a.json").write_text(seat("ann", [(WHO, "1")], WHO))
-    monkeypatch.setattr(progress, "lessons", lambda: LESSONS)
+    monkeypatch.setattr(progress, "lessons", lambda retired: LESSONS)
     steps = iter([lambda: folder.rename(tmp_path / "away"), lambda: (tmp_path / "away").rename(folder)])
 
     def meanwhile(_):

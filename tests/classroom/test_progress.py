@@ -43,7 +43,14 @@ def test_the_cells_are_read_and_not_run(tmp_path):
     )
     lesson(tmp_path, "explorer.ipynb", "rl.check(another)")
     assert progress.register(tmp_path) == [
-        ("03_mine", "A lesson", ("How many bytes?",), ("my_ring", "star", "deadlock"), (("1", "2"),)),
+        (
+            "03_mine",
+            "A lesson",
+            ("How many bytes?",),
+            ("my_ring", "star", "deadlock"),
+            (("1", "2"),),
+            ("How many bytes?",),
+        ),
     ]
 
 

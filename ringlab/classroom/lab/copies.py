@@ -11,6 +11,7 @@ import shutil
 import sys
 from pathlib import Path
 
+from ...verdicts.wording import listed
 from ..jsonfiles import change_json, read_json
 
 FOLDER, AT_HOME = "my-lessons", "ringlab-lessons"
@@ -99,8 +100,43 @@ def outdated(masters=None, folder=None):
     masters = Path(masters) if masters else masters_folder()
     folder = Path(folder) if folder else copies_folder()
     known = read_written(folder)
-    files = sorted(masters.glob("*.ipynb"))
-    return [file.stem for file in files if known.get(file.name, {}).get("master", _mark(file)) != _mark(file)]
+
+    def is_current(copy, master):
+        recorded = known.get(copy.name, {}).get("master")
+        return recorded == _mark(master) if recorded else _prose(master) <= _prose(copy)
+
+    return [
+        master.stem
+        for master in sorted(masters.glob("*.ipynb"))
+        if (folder / master.name).exists()
+        and not any(
+            is_current(copy, master) for copy in (folder / master.name, *folder.glob(f"{master.stem}-[0-9]*.ipynb"))
+        )
+    ]
+
+
+def _prose(path):
+    """The texts of a notebook's Markdown cells, which date a copy that the index does not know. Empty if unreadable."""
+    try:
+        cells = json.loads(path.read_bytes())["cells"]
+        return {"".join(cell["source"]).strip() for cell in cells if cell["cell_type"] == "markdown"}
+    except (OSError, ValueError, LookupError, TypeError, RecursionError):
+        return set()
+
+
+def update_notice(folder):
+    """What to tell the owner of `folder` about lessons that have a newer version; "" when there are none."""
+    try:
+        names = outdated(folder=folder)
+    except OSError:
+        return ""
+    if not names:
+        return ""
+    numbers = " ".join(name.split("_")[0] for name in names)
+    return (
+        f"There is a newer version of {listed(names)}. Your work is unchanged; "
+        f"to get the new version beside it: ringlab new-copy {numbers}"
+    )
 
 
 def read_written(folder):
@@ -197,4 +233,6 @@ def command(options):
         print(path)
     if not new:
         print(f"{copies_folder()} has all the lessons already; for a fresh one name it: ringlab new-copy 03")
+    if not names and (notice := update_notice(copies_folder())):
+        print(notice)
     return 0

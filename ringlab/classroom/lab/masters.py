@@ -97,6 +97,16 @@ def cleaned(notebook):
     return notebook
 
 
+def stamped(notebook, name):
+    """The notebook, changed in place, with its lesson id, and with the code of questions and answers folded."""
+    if name[0].isdigit():
+        notebook.metadata["ringlab"] = {"lesson": name.partition("_")[0]}
+    for cell in notebook.cells:
+        if {"question", "answer"} & set(cell.metadata.get("tags", ())):
+            cell.metadata["jupyter"] = {"source_hidden": True}
+    return notebook
+
+
 def joined(outputs):
     """The outputs with neighbouring pieces of a stream made one: where a stream breaks depends on timing."""
     whole = []
@@ -131,7 +141,7 @@ def refresh(path):
         resources={"metadata": {"path": str(path.parent)}},
     )
     client.execute(env={**os.environ, "RINGLAB_PROGRESS": "off"})  # no bars among the outputs
-    after = nbformat.writes(cleaned(notebook)) + "\n"
+    after = nbformat.writes(stamped(cleaned(notebook), path.stem)) + "\n"
     if after == before:
         return False
     path.write_text(after, encoding="utf-8")
@@ -144,8 +154,9 @@ def main(argv=None):
     from nbclient.exceptions import CellExecutionError
 
     words = sys.argv[1:] if argv is None else list(argv)
-    for path in page.write():
-        print(f"{path.name:<45} saved")
+    if not words or "claims" in words:
+        for path in page.write():
+            print(f"{path.name:<45} saved")
     if words == ["claims"]:
         return 0
     everything = sorted(copies.masters_folder().glob("*.ipynb"))

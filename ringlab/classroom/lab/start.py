@@ -17,7 +17,6 @@ import threading
 from pathlib import Path
 
 from ringlab.classroom.lab import copies
-from ringlab.verdicts.wording import listed
 
 PORT = 8888
 
@@ -46,9 +45,8 @@ def command(options):
         )
     if new:
         print(f"Your copies of the lessons are in {folder} ({len(new)} new); nothing overwrites your work.")
-    if renewed := copies.outdated(folder=folder):
-        new_one = f"ringlab new-copy {renewed[0].split('_')[0]}"
-        print(f"There is a newer version of {listed(renewed)}. Yours stays; for the new one: {new_one}")
+    if notice := copies.update_notice(folder):
+        print(notice)
     port = port_of(argv)
     if port and is_busy(port):
         return refuse(

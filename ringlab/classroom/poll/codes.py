@@ -4,7 +4,7 @@ import re
 from typing import NamedTuple
 
 from ...verdicts import BadInput
-from ...verdicts.wording import plural
+from ...verdicts.wording import listed
 from ..answering import number_in
 
 LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWX"  # 24: the orders of four things
@@ -34,12 +34,12 @@ class Guess(NamedTuple):
 def code_of(question, guess, lessons, typed=False):
     """The code of a guess at a question that one of `lessons` (a list of Asked) asks, or None.
 
-    guess: which choice it is, or the number itself where one was typed.
+    question: its id.  guess: which choice it is, or the number itself where one was typed.
     """
     for asked in lessons:
-        if question in asked.questions:
+        if question in asked.keys:
             end = f"={guess}" if typed else LETTERS[guess] if guess < len(LETTERS) else None
-            return end and f"{asked.number}-{asked.questions.index(question) + 1}{end}"
+            return end and asked.codes[asked.keys.index(question)] + end
     return None
 
 
@@ -53,23 +53,33 @@ def number_of(lesson):
     return lesson.lower().zfill(3 if lesson[-1:].isalpha() else 2)
 
 
+def question_called(lesson, number, lessons):
+    """(text, labels of the choices) of the question with a code such as 03-2; None when there is none."""
+    code = f"{number_of(lesson)}-{int(number)}"
+    for asked in lessons:
+        if code in asked.codes:
+            place = asked.codes.index(code)
+            return asked.questions[place], asked.choices[place]
+    return None
+
+
 def read_code(code, lessons):
     """The Guess that a code stands for; BadInput when it stands for none."""
     found = CODE.fullmatch(code.strip())
     if found is None:
         raise BadInput(f"{code!r} is no code", "such as 03-2B: lesson 03, question 2, choice B")
-    number, place = number_of(found[1]), int(found[2])
+    number = number_of(found[1])
     asked = next((asked for asked in lessons if asked.number == number), None)
     if asked is None:
         raise BadInput(f"{code}: there is no lesson {number}")
-    if not 1 <= place <= len(asked.questions):
-        raise BadInput(f"{code}: lesson {number} asks {plural(len(asked.questions), 'question')}")
-    labels = asked.choices[place - 1]
+    if (called := question_called(number, found[2], lessons)) is None:
+        raise BadInput(f"{code}: lesson {number} asks {listed(asked.codes) if asked.codes else 'nothing'}")
+    question, labels = called
     if found[4]:
         if labels or number_in(found[4]) is None:
             raise BadInput(f"{code}: that question has letters" if labels else f"{code}: {found[4]} is no number")
-        return Guess(asked.questions[place - 1], str(number_in(found[4])))
+        return Guess(question, str(number_in(found[4])))
     letter = LETTERS.index(found[3].upper())
     if letter >= len(labels):
         raise BadInput(f"{code}: that question has no choice {LETTERS[letter]}")
-    return Guess(asked.questions[place - 1], labels[letter])
+    return Guess(question, labels[letter])

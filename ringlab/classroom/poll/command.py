@@ -8,7 +8,7 @@ from ...verdicts import BadInput
 from .. import progress
 from ..jsonfiles import write_whole
 from . import showing
-from .codes import number_of
+from .codes import question_called
 from .gathering import current, gather
 
 EVERY = 2  # seconds between two looks
@@ -29,7 +29,7 @@ def command(options):
         raise BadInput("whose guesses?", "name the class's folder, or give codes: ringlab class --codes 03-1B 03-1A")
     if options.folder is not None and not Path(options.folder or "?").is_dir():
         raise BadInput(f"there is no folder {options.folder!r}", "make one that the whole class can write to")
-    lessons, before = progress.lessons(), None
+    lessons, before = progress.lessons(retired=True), None
     while True:
         try:
             text = show(options, lessons, first=before is None)
@@ -65,10 +65,9 @@ def look(options, lessons):
 def named(text, lessons):
     """The question that "03-2" names."""
     number, _, place = text.partition("-")
-    for asked in lessons:
-        if asked.number == number_of(number) and place.isdecimal() and 1 <= int(place) <= len(asked.questions):
-            return asked.questions[int(place) - 1]
-    raise BadInput(f"there is no question {text}", "such as 03-2: lesson 03, second question")
+    if place.isdecimal() and (called := question_called(number, place, lessons)):
+        return called[0]
+    raise BadInput(f"there is no question {text}", "such as 03-2: the id of a question in lesson 03")
 
 
 def _bar():

@@ -16,6 +16,7 @@ from ...verdicts import BadInput
 from ...verdicts.wording import harmless
 from ..answering import number_in
 from ..jsonfiles import decoded, parsed
+from ..question_ids import guesses_by_id, question_id
 from .codes import found_in, read_code
 from .sending import PREFIX
 
@@ -115,7 +116,12 @@ def seat_from(found, lessons):
     exercises = {name for asked in lessons for name in asked.exercises}
     last = found.get("last")
     known = isinstance(last, list) and len(last) == 2 and all(isinstance(word, str) for word in last)
-    said = {question: _said(entry, choices[question]) for question, entry in _items(found, "predictions", choices)}
+    texts = {key: text for asked in lessons for key, text in zip(asked.keys, asked.questions)}
+    predictions = found["predictions"] if isinstance(found.get("predictions"), dict) else {}
+    guesses = {texts[key]: guess for key, guess in guesses_by_id(predictions).items() if key in texts}
+    said = {question: _said(guess, choices[question]) for question, guess in guesses.items()}
+    if known:
+        last = [last[0], texts.get(question_id(last[1], predictions.get(last[1])), last[1])]
     return Seat(
         harmless(" ".join(name.split()), LONGEST),
         tuple(last) if known and (last[1] in choices or last[1] in exercises) else ("", ""),
@@ -129,9 +135,9 @@ def _items(found, kind, known):
     return [(key, value) for key, value in entries.items() if key in known] if isinstance(entries, dict) else []
 
 
-def _said(entry, labels):
+def _said(guess, labels):
     """The label that was chosen, if it is one; where the lesson's source does not say its labels, any short text."""
-    said = entry.get("said") if isinstance(entry, dict) else None
+    said = guess.label_among(labels)
     if not isinstance(said, str) or (labels and said not in labels):
         return None
     return harmless(said, 60)

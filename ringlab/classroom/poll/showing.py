@@ -51,7 +51,7 @@ def view(gathered, lessons, question):
     for asked in lessons:
         if question in asked.questions:
             place = asked.questions.index(question)
-            title, labels = f"Lesson {asked.number}, question {place + 1}", asked.choices[place]
+            title, labels = "Lesson " + asked.codes[place].replace("-", ", question "), asked.choices[place]
     votes = counted(gathered, question, labels)
     bars = [
         Bar(LETTERS[labels.index(label)] if label in labels[: len(LETTERS)] else "", label, count)
@@ -67,9 +67,9 @@ def _places(seats, lessons):
     """Where everybody was last, in the order of the course, and who has solved what."""
     found: list = []
     for asked in lessons:
-        for number, text in enumerate(asked.questions, 1):
+        for code, text in zip(asked.codes, asked.questions):
             here = [seat.name for seat in seats if seat.last[1] == text]
-            found += [(f"{asked.number} question {number}", here, None)] * bool(here)
+            found += [(code.replace("-", " question "), here, None)] * bool(here)
         for name in asked.exercises:
             here = [seat.name for seat in seats if seat.last[1] == name and not seat.exercises.get(name)]
             solved = sum(seat.exercises.get(name) is True for seat in seats)

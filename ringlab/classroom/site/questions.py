@@ -32,7 +32,8 @@ def connect(cells):
                 output = open_.pop(name)
                 output.metadata["question"] = {"number": number, **_question(output.data["text/plain"], answer)}
                 cell.metadata.setdefault("answers", []).append(number)
-        if told and len(shown) == sum(asks for _, asks in told) == len(ast.parse(cell.source).body):
+        only_asks = told and len(shown) == sum(asks for _, asks in told) == len(ast.parse(cell.source).body)
+        if only_asks or "answer" in cell.metadata.get("tags", ()):
             cell.metadata["transient"] = {"remove_source": True}
 
 
