@@ -275,3 +275,13 @@ def test_nobody_is_blamed_for_the_order_in_which_an_algorithm_adds(compress):
 def test_what_is_no_way_to_compress_is_told(compress, said):
     with pytest.raises(BadInput, match=said):
         train(compress)
+
+
+def test_low_rank_trains_the_layers_below_a_zero_initialized_layer():
+    model = rl.training.model
+    start = model.start((64, 16, 16, 10))
+    start[-2][:] = 0  # the first gradient of every earlier layer is zero
+    own = {"model": (model.scores, model.gradients), "params": start}
+    run = rl.training.train(2, "virtual", epochs=1, compress=compression.low_rank(1), progress=False, **own)
+    for before, after in zip(start, model.unflatten(run.weights, start), strict=True):
+        assert np.abs(after - before).max() > 1e-3

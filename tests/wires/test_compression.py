@@ -293,3 +293,14 @@ def test_what_two_factors_make_no_smaller_goes_whole():
     assert method.factors((8, 3, 2, 2)) == (8, 12, 2)
     square = np.arange(4.0).reshape(2, 2)
     assert method.reduce([square], [None], lambda x: 3 * x)[0][0].tolist() == [[0, 3], [6, 9]]
+
+
+@pytest.mark.parametrize("dtype", [np.float32, np.float64])
+@pytest.mark.parametrize("fill", [0.0, 1.0, 1e-200, np.nan, np.inf], ids=["zero", "rank 1", "tiny", "nan", "inf"])
+def test_low_rank_recovers_from_a_degenerate_gradient(fill, dtype):
+    rng, method = np.random.default_rng(0), compression.low_rank(2)
+    with np.errstate(all="ignore"):
+        *_, previous = method.reduce([np.full((12, 9), fill, dtype)], [None], lambda x: x)
+    matrix = (rng.normal(size=(12, 2)) @ rng.normal(size=(2, 9))).astype(dtype)
+    (result,), _, _ = method.reduce([matrix], previous, lambda x: x)
+    np.testing.assert_allclose(result, matrix, atol=1e-4)

@@ -55,8 +55,16 @@ class LowRank:
         _, m, columns = self.factors(shape)
         return uniform(m * columns, self.seed, number).reshape(m, columns) * 2 - 1
 
-    def _fits(self, flat, shape):
-        return flat is not None and flat.shape == self.factors(shape)[1:]
+    def _warm_start(self, previous, shape, number):
+        """Return the previous step's q, with random columns in place of those that are zero or not finite.
+
+        Power iteration never leaves such a column, so one zero, rank-deficient or overflowed gradient would disable it
+        for the rest of the run. All ranks hold the same q and draw the same replacement.
+        """
+        if previous is None or previous.shape != self.factors(shape)[1:]:
+            return self.first(shape, number)
+        usable = previous.any(axis=0) & np.isfinite(previous).all(axis=0)
+        return previous if usable.all() else np.where(usable, previous, self.first(shape, number))
 
     def reduce(self, arrays, flats, allreduce):
         """(sums over all ranks, this rank's parts of them, flats for the next step), each a list as long as `arrays`.
@@ -66,7 +74,7 @@ class LowRank:
         """
         matrices = [x.reshape(len(x), -1) if self.factors(x.shape) else None for x in arrays]
         before = [
-            None if m is None else flat if self._fits(flat, x.shape) else self.first(x.shape, i)
+            None if m is None else self._warm_start(flat, x.shape, i)
             for i, (x, m, flat) in enumerate(zip(arrays, matrices, flats, strict=True))
         ]
         talls = summed([x if m is None else m @ q for x, m, q in zip(arrays, matrices, before, strict=True)], allreduce)
