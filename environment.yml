@@ -11,6 +11,7 @@ dependencies:
   - ipywidgets>=8.1
   - jupyterlab>=4.4
   - latex2mathml>=3.77  # formulas on exported pages
+  - lazy-loader>=0.4
   - ml_dtypes>=0.5  # bfloat16 and the 8-bit floats, which numpy lacks
   - multiprocess>=0.70.17
   - nbval>=0.11

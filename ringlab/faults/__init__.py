@@ -7,23 +7,6 @@
 How a failure is found and told is not in here: `ranks` watches, `verdicts` has the words.
 """
 
-import importlib
+from ..verdicts import exports
 
-PLACES = {  # beside the faults to order
-    **dict.fromkeys(("young", "daly", "waste", "intervals"), "recovery.intervals"),
-    **dict.fromkeys(("save", "load"), "recovery.checkpoints"),
-    "deadlines": "recovery.deadlines",
-    "witness": "recovery.witness",
-}
-
-
-def __getattr__(name):
-    """What the files offer, loaded late: ranks import what is in here, and need it light."""
-    offered = importlib.import_module(f".{PLACES.get(name, 'orders')}", __name__)
-    if name not in PLACES and name not in offered.__all__:
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    return getattr(offered, name)
-
-
-def __dir__():
-    return sorted([*importlib.import_module(".orders", __name__).__all__, *PLACES])
+__getattr__, __dir__, __all__ = exports.attach(__name__, __file__)  # the names are in __init__.pyi

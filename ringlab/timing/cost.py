@@ -17,6 +17,9 @@ from ..verdicts.given import whole
 from .closed_forms import ALLREDUCES, OWN_PORTS, Cost, Question
 from .collectives import OTHERS, POWERS_ONLY
 
+__all__ = ["Bounds", "Cost", "busiest_port", "bytes_per_rank", "cost", "critical_bytes", "lower_bounds", "rounds"]
+__all__ += ["algbw", "busbw", "crossover", "fastest", "half_peak", "in_network_gain", "seconds", "switch_point"]
+
 LONGEST = 3600  # seconds per message, per byte or per byte added: nobody waits longer
 # for one port per rank and equal links; of two that take equally long the first one wins
 RIVALS = ("doubling", "halving", "ring", "torus", "pass_around", "direct", "tree", "star", "pipelined_star")

@@ -14,21 +14,6 @@
 No framework is needed: gradients are numpy arrays.
 """
 
-import importlib
-import importlib.util
+from ..verdicts import exports
 
-PLACES = {"Survived": "elastic", "train": "elastic", "recoveries": "comparing", "live": "watching"}  # all else: `loop`
-
-
-def __getattr__(name):
-    """What these files offer, loaded late: ranks import what is in here, and need it light."""
-    if importlib.util.find_spec(f".{name}", __name__):  # whichever of them is the first that somebody asks for
-        return importlib.import_module(f".{name}", __name__)
-    offered = importlib.import_module(f".{PLACES.get(name, 'loop')}", __name__)
-    if name not in PLACES and name not in offered.__all__:
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    return getattr(offered, name)
-
-
-def __dir__():
-    return sorted({*importlib.import_module(".loop", __name__).__all__, *PLACES})
+__getattr__, __dir__, __all__ = exports.attach(__name__, __file__)  # the names are in __init__.pyi

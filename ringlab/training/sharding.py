@@ -26,6 +26,8 @@ from ..verdicts.wording import plural
 from . import model as network
 from .handwritten import digits, split
 
+__all__ = ["Stage", "Stages", "adam", "bars", "compare", "memory", "parts", "train", "volume"]
+
 STAGES = (0, 1, 2, 3)
 NAMES = ("DDP", "ZeRO-1", "ZeRO-2", "ZeRO-3")
 RATE, FIRST, SECOND, SMALL = 1e-3, 0.9, 0.999, 1e-8  # Adam's usual numbers

@@ -7,7 +7,7 @@ So this is the first that `import ringlab` does, and it needs nothing that a fil
 import os
 import sys
 
-OTHERS = ("numpy", "ringlab", "cloudpickle", "multiprocess", "greenlet")
+OTHERS = ("numpy", "ringlab", "cloudpickle", "multiprocess", "greenlet", "lazy_loader")
 NEEDED = {  # by a run; a file with the name of any other module does no harm
     *("array", "ast", "atexit", "base64", "bdb", "binascii", "bisect", "bz2", "collections", "contextlib"),
     *("contextvars", "copy", "copyreg", "ctypes", "dataclasses", "datetime", "decimal", "dis", "enum", "fcntl"),
@@ -16,7 +16,7 @@ NEEDED = {  # by a run; a file with the name of any other module does no harm
     *("pathlib", "pickle", "platform", "random", "re", "reprlib", "resource", "secrets", "select", "selectors"),
     *("shlex", "shutil", "signal", "socket", "string", "struct", "subprocess", "sysconfig", "tempfile", "textwrap"),
     *("threading", "token", "tokenize", "traceback", "types", "typing", "urllib", "uuid", "warnings", "weakref"),
-    *("zlib", *OTHERS),
+    *("importlib", "ipaddress", "ntpath", "zlib", *OTHERS),
 }
 
 

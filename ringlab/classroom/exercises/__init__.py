@@ -6,15 +6,6 @@ A check gives an Outcome: true when it passed, and a text that says what to look
 a stub is "not written yet", so that a lesson runs from top to bottom. (All-reduces are judged by `rl.check`.)
 """
 
-import importlib
+from ...verdicts import exports
 
-from .outcome import Outcome
-
-__all__ = ["Outcome"]
-
-
-def __getattr__(name):
-    try:
-        return importlib.import_module(f".{name}", __name__)
-    except ModuleNotFoundError:
-        raise AttributeError(f"there is no exercise {name!r}") from None
+__getattr__, __dir__, __all__ = exports.attach(__name__, __file__)  # the names are in __init__.pyi

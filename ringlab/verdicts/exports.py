@@ -1,0 +1,59 @@
+"""Lazy exports. A package's `__init__.pyi` is the one list of its public names, for Python and for editors.
+
+To export a name, add `from .module import name as name` to the stub. The module is imported on first use.
+"""
+
+import importlib
+import importlib.util
+import sys
+from collections.abc import Callable
+from types import ModuleType
+from typing import Any
+
+import lazy_loader
+
+from . import StartupFailed, shadows
+from .interrupts import held_back
+
+
+def attach(package: str, file: str) -> tuple[Callable[[str], Any], Callable[[], list[str]], list[str]]:
+    """Return `__getattr__`, `__dir__` and `__all__` for a package, from the stub beside its `file`."""
+    load_export, list_names, names = lazy_loader.attach_stub(package, file)
+
+    def load(name: str) -> Any:
+        if name not in names:
+            return importlib.import_module(f"{package}.{name}")
+        try:
+            return load_export(name)
+        except AttributeError as error:
+            # lazy_loader reads `from .timing import cost` as an attribute, but `cost` is a submodule.
+            if error.name == name and isinstance(error.obj, ModuleType) and hasattr(error.obj, "__path__"):
+                return importlib.import_module(f"{error.obj.__name__}.{name}")
+            raise
+
+    def get_attribute(name: str) -> Any:
+        if name not in names and not _is_submodule(package, name):
+            raise AttributeError(f"module {package!r} has no attribute {name!r}")
+        try:
+            with held_back():
+                value = load(name)
+        except (ImportError, AttributeError):
+            if explanation := shadows.sentence():  # a learner's own queue.py, for example
+                raise StartupFailed(*explanation) from None
+            raise
+        if isinstance(value, ModuleType):
+            complete_public_names(value)
+        setattr(sys.modules[package], name, value)
+        return value
+
+    return get_attribute, list_names, names
+
+
+def complete_public_names(module: ModuleType) -> None:
+    """Make tab completion offer a module's `__all__`, and not the names that it imports."""
+    if "__all__" in vars(module):
+        vars(module).setdefault("__dir__", lambda: list(module.__all__))
+
+
+def _is_submodule(package: str, name: str) -> bool:
+    return name.isidentifier() and name[0] != "_" and importlib.util.find_spec(f"{package}.{name}") is not None
