@@ -19,6 +19,7 @@ from .pairwise import pairwise_gossip
 from .parameter_server import parameter_server_allreduce
 from .pass_around import pass_around_allreduce
 from .push_sum import push, push_sum
+from .rabenseifner import rabenseifner_allreduce
 from .ring import all_gather, reduce_scatter, ring_allreduce
 from .sites import call_hub, collect, hand_out, sites_allreduce
 from .star import pipelined_star_allreduce, star_allreduce
@@ -44,6 +45,7 @@ ALGORITHMS = {
     "parameter_server": parameter_server_allreduce,
     "switch": switch_allreduce,
     "nvls": nvls_allreduce,
+    "rabenseifner": rabenseifner_allreduce,
 }
 
 __all__ = [
@@ -70,6 +72,7 @@ __all__ = [
     "pipelined_star_allreduce",
     "push",
     "push_sum",
+    "rabenseifner_allreduce",
     "reduce",
     "reduce_scatter",
     "ring_allreduce",

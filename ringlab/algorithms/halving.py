@@ -13,6 +13,8 @@ is 2 log2 p rounds and 2(p - 1)/p * S bytes per rank, the least possible.
 When p is no power of two (as in MPICH) the first ranks make pairs, the even one hands its whole buffer to the odd one
 and sits out, and gets the sum at the end: two more rounds, with S bytes each. The players then share the p chunks as
 evenly as whole chunks allow.
+
+MPICH's all-reduce starts with the nearest partner instead, which suits real networks better: see rabenseifner.py.
 """
 
 

@@ -72,11 +72,18 @@ CARDS = {
         'print(rl.run("doubling", ranks=8, wire="virtual").trace.state(1))',
     ),
     "halving": Words(
-        "Halving and doubling (Rabenseifner)",
+        "Halving and doubling, farthest partner first",
         "Swap halves, quarters, eighths while adding; then the same backwards, copying.",
         "powers of two, from some tens of kilobytes on: the bytes of the ring in 2 log2 P rounds.",
         "other P (two whole buffers more) and networks where far partners share a cable.",
         'print(rl.run("halving", ranks=8, wire="virtual").trace.state(2))',
+    ),
+    "rabenseifner": Words(
+        "Rabenseifner's algorithm, nearest partner first",
+        "Reduce-scatter by recursive halving, then all-gather by recursive doubling, in the order that MPICH uses.",
+        "medium and large buffers: the bytes of the ring in 2 log2 P rounds, most of them between nearby ranks.",
+        "when P is not a power of two, which adds two rounds that each carry the whole buffer.",
+        'rl.show(rl.run("rabenseifner", ranks=8, wire="virtual"))',
     ),
     "direct": Words(
         "Direct",

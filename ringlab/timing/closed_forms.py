@@ -9,6 +9,7 @@ virtual wire to the last digit. Where the seconds are an estimate, `least` and `
 them the wire's time lies.
 """
 
+import math
 from fractions import Fraction
 from types import MappingProxyType
 from typing import Any, NamedTuple
@@ -167,13 +168,7 @@ def halves(p):
     >>> halves(8), halves(6)
     ([4, 2, 1], [3, 2])
     """
-    players = 1 << (p.bit_length() - 1)
-    first = [i * p // players for i in range(players + 1)]
-    found, distance = [], players // 2
-    while distance:
-        found.append(max(first[i + distance] - first[i] for i in range(0, players, distance)))
-        distance //= 2
-    return found
+    return [-(-p >> step) for step in range(1, p.bit_length())]
 
 
 def halving(q):
@@ -189,6 +184,14 @@ def halving(q):
     if q.even:
         return Cost(seconds, sent, port)
     return Cost(seconds + 2 * q.message(q.S) + q.add(q.S), sent, port, Fraction(3, 4), Fraction(5, 4))
+
+
+def rabenseifner(q: Question) -> Cost:
+    """As `halving`. If p is not a power of two, rank 1 sends most: it is paired, and always keeps the larger half."""
+    if q.even:
+        return halving(q)
+    sent = q.S + sum([q.p, *halves(q.p)][:-1]) * q.share
+    return halving(q)._replace(sent=sent, port=2 * sent if q.ports == 1 else 2 * q.S)
 
 
 def direct(q):
@@ -212,7 +215,7 @@ def square(p):
     >>> square(64), square(12), square(7)
     ((8, 8), (4, 3), (7, 1))
     """
-    shorter = max(side for side in range(1, p + 1) if p % side == 0 and side * side <= p)
+    shorter = next(side for side in range(math.isqrt(p), 0, -1) if p % side == 0)
     return p // shorter, shorter
 
 
@@ -321,6 +324,7 @@ ALLREDUCES = {
         parameter_server,
         switch,
         nvls,
+        rabenseifner,
     )
 }
 WITH_SWITCH = ("switch", "nvls")  # their last rank is no worker

@@ -194,3 +194,10 @@ def test_groups_must_divide_the_ranks(name):
 
     with pytest.raises(rl.verdicts.RankException, match="4 ranks"):
         rl.run(play, ranks=4, wire="virtual")
+
+
+def test_rabenseifner_sends_its_largest_message_to_the_nearest_rank():
+    trace = rl.run("rabenseifner", ranks=8, size=8, wire="virtual").trace
+    for rank in range(8):
+        sends = [(event.peer ^ rank, event.nbytes) for event, _ in trace.by_rank(rank) if event.kind == "send"]
+        assert sends == [(1, 32), (2, 16), (4, 8), (4, 8), (2, 16), (1, 32)]
