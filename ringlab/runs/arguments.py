@@ -106,7 +106,7 @@ def check_inputs(inputs, ranks, size, virtual=False):
         ):
             if mine != first:
                 raise Mismatch(
-                    f"rank 0 came with {what} {first}, rank {rank} with {mine}",
+                    f"rank 0 has {what} {first}, but rank {rank} has {mine}",
                     "an all-reduce adds element by element: give every rank the same shape and dtype",
                     "no data was moved",
                     rank=rank,
@@ -139,7 +139,7 @@ def check_count(ranks, virtual, name="ranks"):
 def asked_or_of(world, ranks, wire):
     """(ranks, wire) as the caller asked; where it did not, those of its world, else 4 and "pipe"."""
     if world is not None and (isinstance(world, type) or not hasattr(world, "ready")):
-        raise BadInput(f"world={given.shown(world)} is no World", "make one: rl.World(ranks=4)")
+        raise BadInput(f"world={given.shown(world)} is not a World", "make one: rl.World(ranks=4)")
     size, kind = (4, "pipe") if world is None else (world.size, world.wire)
     wire = kind if wire is None else wire
     if world is not None and wire != "virtual" and (wire == "mpi") != (kind == "mpi"):

@@ -84,7 +84,7 @@ def _ask(views, orders, limits):
                 raise BadInput("an engine does not stop", "restart the cluster: it is busy in C code")
     except KeyboardInterrupt:
         client.send_signal(signal.SIGINT)
-        raise Interrupted("the call was given up; your inputs are unchanged") from None
+        raise Interrupted("the call was interrupted; your inputs are unchanged") from None
     return [told[rank] for rank in range(len(results))]
 
 

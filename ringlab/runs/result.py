@@ -51,8 +51,12 @@ class Run:
         text += f"{self.algorithm}, {ranks} over {self.wire}{self._model()}: "
         text += f"{plural(sum(self.messages), 'message')}, {sum(self.sent)} bytes"
         if self.sent and any(self.messages) and not self._foretold():
-            why = "made other calls than its probe" if followed(self._probe) else "sends not only whole chunks"
-            return f"{text}, {self.words} (terms unknown: it {why})"
+            why = (
+                "communicates differently for different data"
+                if followed(self._probe)
+                else "sends something other than whole chunks"
+            )
+            return f"{text}, {self.words} (contributions not traced: it {why})"
         return f"{text}, {self.words}"
 
     def _model(self):

@@ -93,7 +93,7 @@ def _run_here(function, buffers, network, story, options):
             verdict.left = story.probe, error.programs
             raise verdict from error.__cause__
         except KeyboardInterrupt:
-            raise Interrupted("the call was given up; your inputs are unchanged") from None
+            raise Interrupted("the call was interrupted; your inputs are unchanged") from None
     return returned, wire.events, max(wire.now)
 
 

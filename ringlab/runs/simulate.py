@@ -67,7 +67,7 @@ def play_ours(ranks, network, play):
     try:
         return wire.run([play(wire, rank) for rank in range(ranks)]), wire
     except KeyboardInterrupt:
-        raise Interrupted("the call was given up; your inputs are unchanged") from None
+        raise Interrupted("the call was interrupted; your inputs are unchanged") from None
 
 
 def simulate_program(program, args, ranks, network, watch=None, **wire_options):

@@ -102,7 +102,7 @@ def _time(value):
             return Fraction(value)
         except (ValueError, ZeroDivisionError):
             pass
-    _need(given.as_number(value) is not None, f"{given.shown(value)} is no time")
+    _need(given.as_number(value) is not None, f"{given.shown(value)} is not a valid time")
     return value
 
 
@@ -143,7 +143,7 @@ def _below(value, end, what):
 
 
 def _list(value):
-    _need(isinstance(value, (list, tuple)), f"{given.shown(value)} is no list")
+    _need(isinstance(value, (list, tuple)), f"{given.shown(value)} is not a list")
     return value
 
 

@@ -6,6 +6,7 @@ from ..verdicts import BadInput, given
 from ..verdicts.wording import plural
 from . import order, saved
 from .events import chunk_name, slots
+from .phases import phase_names
 
 
 class Trace:
@@ -108,13 +109,19 @@ class Trace:
                     kinds.add("copying" if came.get(chunk) == terms else "adding")
         return kinds.pop() if len(kinds) == 1 else "mixed" if kinds else "moving"
 
+    @functools.cached_property
+    def phase_names(self):
+        """The standard names of this run's phases, such as {"adding": "reduce-scatter", "copying": "all-gather"}."""
+        return phase_names(self)
+
     def table(self, round=None):
         """Text: what each rank sends, gets and then holds in one round, or in all rounds."""
         if round is None:
             tables = [self.table(r) for r in range(self.rounds)] or [f"{self!r}: nothing moved"]
             return "\n\n".join(tables + ([f"This is {self.lacks}."] if self.missing else []))
         round = self._check("round", round, max(1, self.rounds))
-        head = f"round {round}, {self.phase(round)}" if self.provenance else f"round {round}"
+        phase = self.phase(round)
+        head = f"round {round}, {self.phase_names.get(phase, phase)}" if self.provenance else f"round {round}"
         rows = {"sends": [""] * self.ranks, "gets": [""] * self.ranks, "then holds": [""] * self.ranks}
         for event, changes in zip(self.events, self.changes, strict=True):
             if event.round != round:

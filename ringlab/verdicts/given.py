@@ -27,7 +27,7 @@ def whole(name, value, least=1, most=None, advice=None):
     number = as_whole(value)
     low, high = -LARGEST if least is None else least, LARGEST if most is None else most
     if number is None or not low <= number <= high:
-        wrong = "is no whole number" if number is None else "is out of range"
+        wrong = "is not an integer" if number is None else "is out of range"
         reach = "" if least is None else f" from {least} up" if most is None else f" from {least} to {most}"
         raise BadInput(f"{name}={shown(value)} {wrong}", advice or f"use a whole number{reach}")
     return number
@@ -44,7 +44,13 @@ def number(name, value, unit="", above=None, least=0, most=LARGEST, advice=None)
     low = least if above is None else above
     if found is None or found < low or found > most or (above is not None and found == above):
         reach = f"{low} or more" if above is None else f"above {low}"
-        wrong = f"is no number of {unit}" if unit else "is no number" if found is None else "is out of range"
+        wrong = (
+            f"is not a valid number of {unit}"
+            if unit
+            else "is not a valid number"
+            if found is None
+            else "is out of range"
+        )
         raise BadInput(
             f"{name}={shown(value)} {wrong}",
             advice or f"use a finite number, {reach}" + (f", up to {most:g}" if most != LARGEST else ""),
@@ -56,7 +62,7 @@ def timeout(value, name="timeout"):
     """Seconds of patience, as a float: more than 0, and never endless, or a call that hangs would say nothing."""
     found = as_number(value)
     if found is None or not 0 < found <= LONGEST:
-        raise BadInput(f"{name}={shown(value)} is no time", f"use seconds, a positive number up to {LONGEST}")
+        raise BadInput(f"{name}={shown(value)} is not a valid time", f"use seconds, a positive number up to {LONGEST}")
     return float(found)
 
 
@@ -102,11 +108,11 @@ def choice(name, value, options, advice=None):
 def several(name, values, what="values", least=1):
     """The parts of a list, tuple, array or range as a list, at least so many."""
     if isinstance(values, (str, bytes, dict)) or not hasattr(values, "__iter__"):
-        raise BadInput(f"{name}={shown(values)} is no list", f"give a list of {what}")
+        raise BadInput(f"{name}={shown(values)} is not a list", f"give a list of {what}")
     try:
         found = list(values)
     except TypeError:  # an array without dimensions, a class
-        raise BadInput(f"{name}={shown(values)} is no list", f"give a list of {what}") from None
+        raise BadInput(f"{name}={shown(values)} is not a list", f"give a list of {what}") from None
     if not found and least:
         raise BadInput(f"{name} is empty", f"give a list of {what}")
     if len(found) < least:
@@ -186,5 +192,5 @@ def places_to_write(**paths):
 def place(path, name="path"):
     """A path as text; a number is none, although `open` would take it for a file that is open."""
     if not isinstance(path, (str, os.PathLike)) or "\0" in os.fspath(path):
-        raise BadInput(f"{name}={shown(path)} is no path of a file", "give it as text, or as a Path")
+        raise BadInput(f"{name}={shown(path)} is not a file path", "give it as text, or as a Path")
     return os.fspath(path)

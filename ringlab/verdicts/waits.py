@@ -70,21 +70,21 @@ def deadlock(waits, done, name="", shut=None, **fields):
     first = found[0]
     if shut:
         head = f"rank {first.rank} waits for {first.peer}, but {shut[1]}"
-        tail = "no rank can move"
+        tail = "no rank can proceed"
     elif first.peer in done:
         head = f"rank {first.peer} finished while rank {first.rank} still waits for it"
         head += " to receive" if first.sending else ""
-        tail = f"rank {first.rank} can never move"
+        tail = f"rank {first.rank} cannot proceed"
     else:
         head = ", ".join(describe(wait) for wait in found[:SHOWN_WAITS])
         head += f", ... ({len(found)} ranks in the cycle)" if len(found) > SHOWN_WAITS else ""
-        tail = "none of them can ever move" if len(found) > 1 else f"rank {first.rank} can never move"
+        tail = "none of them can proceed" if len(found) > 1 else f"rank {first.rank} cannot proceed"
     place = places(found, name)
     everybody = [waits[rank] for rank in sorted(waits)]
     return Deadlock(
         head,
         *([place] if place else []),
-        f"{tail}, so the call was ended; your inputs are unchanged",
+        f"{tail}, so the call was aborted; your inputs are unchanged",
         cycle=[(wait.rank, wait.peer) for wait in found],
         waits=everybody,
         done=done,

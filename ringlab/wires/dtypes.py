@@ -57,7 +57,8 @@ def dtype_of(name, what="dtype"):
         return np.dtype(getattr(ml_dtypes, name))
     except (AttributeError, TypeError):
         raise BadInput(
-            f"{what}={given.shown(name)} is no number type", f"use a numpy dtype, or one of {', '.join(SHORT_NAMES)}"
+            f"{what}={given.shown(name)} is not a numeric dtype",
+            f"use a numpy dtype, or one of {', '.join(SHORT_NAMES)}",
         ) from None
 
 

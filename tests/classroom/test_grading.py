@@ -384,9 +384,9 @@ def test_a_judge_that_says_nothing_is_given_up(limit, tmp_path, monkeypatch):
         ([__file__, "--due", "soon"], "--due 'soon' is no time"),
         ([__file__, "--lesson", "99"], "no lesson is called '99'"),
         ([__file__, "--csv", __file__], "would be written over"),
-        ([__file__, "--late", "-3"], "--late=-3.0 is no number of percent"),
+        ([__file__, "--late", "-3"], "--late=-3.0 is not a valid number of percent"),
         ([__file__, "--out-of", "10"], "--out-of needs to know what was set"),
-        ([__file__, "--lesson", "04", "--out-of", "-5"], "--out-of=-5.0 is no number of points"),
+        ([__file__, "--lesson", "04", "--out-of", "-5"], "--out-of=-5.0 is not a valid number of points"),
         ([__file__, "--jobs", "0"], "--jobs=0 is out of range"),
     ],
 )

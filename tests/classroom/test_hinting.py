@@ -37,17 +37,17 @@ def in_a_notebook(monkeypatch):
 
 
 def test_each_hint_is_new():
-    assert repr(rl.hint()) == "Nothing was checked yet: rl.check(my_ring)"
+    assert repr(rl.hint()) == "Nothing has been checked yet: rl.check(my_ring)"
     verdict = rl.check(wrong.adds_in_copying, ranks=4)
-    assert verdict.lines[-1] == "hints: rl.hint(), and again for more"
+    assert verdict.lines[-1] == "call rl.hint() for a hint, and again for the next"
     where, what, how = asked = [rl.hint() for _ in range(3)]
     assert repr(where).startswith("Look at round 3")
-    assert "complete already" in what
+    assert "already complete" in what
     assert "instead of +=" in how
     assert rl.hint() == "That was the last hint."
     assert verdict.hint == "\n".join(asked)
     rl.check(right.one_loop, ranks=4)
-    assert rl.hint() == "It passed: nothing to mend."
+    assert rl.hint() == "It passed: nothing to fix."
 
 
 @pytest.mark.usefixtures("in_a_notebook")

@@ -32,7 +32,7 @@ def my_ring(chunks, rank, send, recv):
 
 def test_a_stub_is_not_written_yet():
     verdict = rl.check(my_ring)
-    assert repr(verdict) == "not written yet: adding 0 of 12 messages, copying 0 of 12"
+    assert repr(verdict) == "not written yet: reduce-scatter 0 of 12 messages, all-gather 0 of 12"
     assert not verdict
     assert verdict.credit == 0
 
@@ -47,14 +47,14 @@ def test_a_right_ring_passes_with_its_grade():
         "passed with 1, 2, 3, 4, 5 and 8 ranks: every rank holds the sum",
         "with 8 ranks: 14 rounds, each rank sends 14 messages and 1.75 S, the fewest bytes possible",
     ]
-    assert repr(verdict.hint) == "It passed: nothing to mend."
+    assert repr(verdict.hint) == "It passed: nothing to fix."
 
 
 def test_a_wrong_one_says_whose_gradient_is_where_since_when():
     verdict = rl.check(wrong.adds_in_copying, ranks=FEW)
     assert (verdict.verdict, verdict.ranks, verdict.rank, verdict.round, verdict.chunk) == ("WRONG_RESULT", 4, 0, 3, 0)
     assert "rank 0's gradient is in c0 twice on rank 0, since round 3" in repr(verdict)
-    assert "adding 12 of 12 messages, copying 0 of 12" in repr(verdict)
+    assert "reduce-scatter 12 of 12 messages, all-gather 0 of 12" in repr(verdict)
 
 
 def test_each_time_it_is_asked_a_hint_says_one_thing_more():
@@ -63,7 +63,7 @@ def test_each_time_it_is_asked_a_hint_says_one_thing_more():
     where, what, how = asked[2].splitlines()
     assert asked == [where, f"{where}\n{what}", f"{where}\n{what}\n{how}", f"{where}\n{what}\n{how}"]
     assert where.startswith("Look at round 3")
-    assert "complete already" in what
+    assert "already complete" in what
     assert "instead of +=" in how
     assert repr(asked[0]) == where  # without quotes at the end of a cell
 
@@ -90,7 +90,7 @@ def test_a_verdict_is_plain_data_on_demand_and_spends_no_hint():
     [
         (
             wrong.doubling_of_any_number,
-            "right with 1, 2, 4 and 8 ranks, wrong with 3 and 5: numbers that are no power of two",
+            "right with 1, 2, 4 and 8 ranks, wrong with 3 and 5: numbers that are not powers of two",
         ),
         (wrong.two_at_a_time, "right with 2, 4 and 8 ranks, wrong with 1, 3 and 5: odd numbers"),
         (wrong.always_sends_its_own, "right with 1 and 2 ranks, wrong with 3, 4, 5 and 8"),
@@ -111,7 +111,7 @@ def test_replicas_that_differ_in_bits_pass_with_a_note():
     assert verdict.passed
     (note,) = [note for note in verdict.notes if "bits" in note]
     assert note.startswith("with 4 ranks, ranks 0 and 1 differ in the last bits of ")
-    assert note.endswith("they add in different orders. Training on such replicas drifts apart")
+    assert note.endswith("they add in different orders. In training, the replicas would drift")
     assert not rl.check("ring", ranks=4).notes
 
 
@@ -152,7 +152,7 @@ def test_the_earliest_of_several_exceptions_is_told():
     [
         ({"ranks": ()}, "ranks is empty"),
         ({"ranks": (0,)}, "out of range"),
-        ({"ranks": 4.5}, "no whole number"),
+        ({"ranks": 4.5}, "not an integer"),
         ({"what": "gossip"}, "what='gossip'"),
         ({"wire": "string"}, "wire='string'"),
         ({"at_most": "light"}, "at_most='light'"),
@@ -208,7 +208,7 @@ def test_grades_count_messages_bytes_rounds_and_ports():
 def test_the_bound_can_be_made_part_of_passing():
     verdict = rl.check("star", at_most="ring")
     assert (verdict.verdict, verdict.credit) == ("OVER_BOUND", 0.75)
-    assert "with 8 ranks rank 0 moves 14 S (7 S out, 7 S in); the bound is 1.75 S each way" in repr(verdict)
+    assert "with 8 ranks rank 0 moves 14 S (7 S out, 7 S in); the lower bound is 1.75 S each way" in repr(verdict)
     assert rl.check("direct", at_most="ring", ranks=FEW)
     assert "right, but with 8 ranks rank 0 moves 14 S" in repr(rl.check("star"))
     too_dear = rl.check(right.too_many_copies, at_most="ring", ranks=FEW)
@@ -224,8 +224,8 @@ def test_who_is_dear_at_some_numbers_of_ranks_is_told_so():
 def test_a_puzzle_with_par():
     par = {"rounds": 6, "bytes": 1.75}
     assert rl.check("halving", ranks=8, at_most=par)
-    assert "it takes 14 rounds; allowed are 6 rounds" in repr(rl.check("ring", ranks=8, at_most=par))
-    assert "(3 S out, 3 S in); the bound is 1.75 S each way" in repr(rl.check("doubling", ranks=8, at_most=par))
+    assert "it takes 14 rounds; the limit is 6 rounds" in repr(rl.check("ring", ranks=8, at_most=par))
+    assert "(3 S out, 3 S in); the lower bound is 1.75 S each way" in repr(rl.check("doubling", ranks=8, at_most=par))
     assert rl.check("ring", ranks=4, at_most={"messages": 6})
     assert not rl.check("ring", ranks=4, at_most={"messages": 5})
 
@@ -344,12 +344,15 @@ def test_right_numbers_are_right():
     ("change", "words"),
     [
         (lambda out, into: out[1].__setitem__(0, out[1][0] - into[2][0]), "c0 on rank 1, lacks the gradient of rank 2"),
-        (lambda out, into: out[0].__setitem__(6, out[0][6] + into[1][6]), "c2 on rank 0, has that of rank 1 twice"),
-        (lambda out, into: out[0].__setitem__(2, out[0][3]), "is what belongs into element 3"),
+        (
+            lambda out, into: out[0].__setitem__(6, out[0][6] + into[1][6]),
+            "c2 on rank 0, includes the gradient of rank 1 twice",
+        ),
+        (lambda out, into: out[0].__setitem__(2, out[0][3]), "holds the value that belongs in element 3"),
         (lambda out, into: out[0].__setitem__(2, 0), "is 0"),
-        (lambda out, into: out[2].__setitem__(1, np.inf), "too large"),
+        (lambda out, into: out[2].__setitem__(1, np.inf), "overflowed"),
         (lambda out, into: out[2].__setitem__(1, out[2][1] / 3), "it is the mean"),
-        (lambda out, into: out[2].__setitem__(1, out[2][1] + 1), "digits are lost"),
+        (lambda out, into: out[2].__setitem__(1, out[2][1] + 1), "precision was lost"),
         (lambda out, into: out.__setitem__(1, out[1][:-1]), "returns 6 elements"),
     ],
 )
@@ -402,8 +405,10 @@ def test_a_mean_that_is_cut_off_where_it_is_returned_is_rounded_down():
 
 
 def test_what_was_done_to_complete_chunks_is_named():
-    assert "returns its chunks in the wrong order: c2 comes as c0" in repr(rl.check(wrong.returns_them_backwards, 3))
-    assert "something that is nobody's gradient was added to c0" in repr(rl.check(wrong.adds_one_at_the_end, 3))
+    assert "returns its chunks in the wrong order: c2 is in place of c0" in repr(
+        rl.check(wrong.returns_them_backwards, 3)
+    )
+    assert "a value that is not part of any gradient was added to c0" in repr(rl.check(wrong.adds_one_at_the_end, 3))
 
 
 def test_numbers_that_differ_are_written_with_digits_that_do():
@@ -460,12 +465,12 @@ def test_useful_messages_of_a_ring_are_those_of_the_lesson():
 @pytest.mark.parametrize(
     ("work", "seconds", "rank", "said", "hint"),
     [
-        (0, 10, 0, "rank 0 sends and receives without end", "Rank 0 stops in round"),
+        (0, 10, 0, "rank 0 never stops sending and receiving", "Rank 0 stops in round"),
         (
             200_000,
             0.5,
             None,
-            "it goes on sending or receiving without end",
+            "it never stops sending or receiving",
             "Look at its loops. Line",
         ),  # too slow to count
     ],
@@ -505,3 +510,17 @@ def test_a_round_of_adding_too_many_that_only_a_ring_of_one_shows():
     verdict = rl.check(adds_once_more)
     assert (verdict.ranks, verdict.finding.family) == (1, "adds_too_long")
     assert "right with 2, 3, 4, 5 and 8 ranks, wrong with 1" in str(verdict)
+
+
+def test_a_discarded_message_that_is_not_one_chunk_is_called_a_message():
+    def updates_a_copy(chunks, rank, send, recv):
+        p, copy = len(chunks), np.array(chunks[:])
+        for k in range(2 * (p - 1)):
+            first = (rank - k) % p
+            send(copy[first : first + 1].copy(), (rank + 1) % p)
+            copy[first - 1] += recv((rank - 1) % p)[0]
+        return chunks
+
+    verdict = rl.check(updates_a_copy, ranks=4)
+    assert verdict.family == "ignored"
+    assert "None" not in " ".join([*verdict.lines, *verdict.to_dict()["hints"]])

@@ -73,7 +73,7 @@ def test_a_wrong_one_fails_with_exit_code_1_and_its_own_line(file, capsys):
     assert "in round 0 rank 0 raised IndexError: list index out of range" in out
     assert "line 23: return chunks[len(chunks)]" in out
     assert "hints: add --hints 1, then 2, then 3" in out
-    assert "take the number % p" not in out
+    assert "take the index % p" not in out
 
 
 def test_hints_come_one_by_one(file, capsys):
@@ -86,7 +86,7 @@ def test_hints_come_one_by_one(file, capsys):
 
 def test_a_stub_is_not_written_yet(file, capsys):
     assert main(["check", f"{file}:stub"]) == 1
-    assert capsys.readouterr().out == "not written yet: adding 0 of 12 messages, copying 0 of 12\n"
+    assert capsys.readouterr().out == "not written yet: reduce-scatter 0 of 12 messages, all-gather 0 of 12\n"
 
 
 def test_json_tells_everything(file, capsys):
@@ -128,7 +128,7 @@ def test_what_names_no_function_is_said_in_a_sentence(file, tmp_path, capsys, te
 
 def test_numbers_of_ranks_must_be_numbers(file, capsys):
     assert main(["check", f"{file}:my_ring", "--ranks", "2,four"]) == 1
-    assert "no list of numbers" in capsys.readouterr().err
+    assert "not a list of numbers" in capsys.readouterr().err
 
 
 def test_reading_a_file_executes_nothing(tmp_path):

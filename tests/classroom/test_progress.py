@@ -113,7 +113,7 @@ def test_it_can_be_taken_along_as_a_table_or_as_json(tmp_path):
         ("nowhere/mine.csv", "cannot be written: No such file"),
         ("mine.xlsx", "is no .csv and no .json"),
         ("", "is no .csv and no .json"),
-        (None, "is no path of a file"),
+        (None, "is not a file path"),
     ],
 )
 def test_where_it_cannot_be_saved_is_told(tmp_path, monkeypatch, name, said):

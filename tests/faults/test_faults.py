@@ -18,7 +18,7 @@ def test_signals(name, round):
 
 
 def test_leaving_and_failing():
-    with pytest.raises(verdicts.RankExited, match="rank 1 left with exit code 7 in round 2 of 6"):
+    with pytest.raises(verdicts.RankExited, match="rank 1 exited with code 7 in round 2 of 6"):
         rl.run("ring", wraps=[orders.leave(1, 2, code=7)])
     with pytest.raises(verdicts.RankException, match="rank 1 raised RuntimeError: a fault to order in round 2 of 6"):
         rl.run("ring", wraps=[orders.fail(1, 2)])
@@ -70,9 +70,9 @@ def test_a_fault_says_what_it_is_and_refuses_nonsense():
     assert repr(orders.delay(0, 0, 1.5)) == "delay(rank=0, round=0, seconds=1.5)"
     with pytest.raises(verdicts.BadInput, match="rank=-1 is out of range"):
         orders.crash(-1, 0)
-    with pytest.raises(verdicts.BadInput, match=r"round=1.5 is no whole number"):
+    with pytest.raises(verdicts.BadInput, match=r"round=1.5 is not an integer"):
         orders.stop(0, 1.5)
-    with pytest.raises(verdicts.BadInput, match="seconds=-1 is no number of seconds"):
+    with pytest.raises(verdicts.BadInput, match="seconds=-1 is not a valid number of seconds"):
         orders.delay(0, 0, -1)
 
 

@@ -48,13 +48,13 @@ def test_youngs_interval_loses_least_when_it_is_played():
 @pytest.mark.parametrize(
     ("call", "says"),
     [
-        (lambda: rl.faults.young(0, 1), "cost=0 is no number of seconds"),
-        (lambda: rl.faults.daly(1, -1), "between=-1 is no number of seconds"),
+        (lambda: rl.faults.young(0, 1), "cost=0 is not a valid number of seconds"),
+        (lambda: rl.faults.daly(1, -1), "between=-1 is not a valid number of seconds"),
         (lambda: rl.faults.intervals(choices=[]), "choices is empty"),
-        (lambda: rl.faults.intervals(choices=[1, "often"]), "choices='often' is no number"),
+        (lambda: rl.faults.intervals(choices=[1, "often"]), "choices='often' is not a valid number"),
         (lambda: rl.faults.deadlines([0, 0]), "silences are all 0"),
         (lambda: rl.faults.deadlines([1]), "silences has 1 times"),
-        (lambda: rl.faults.deadlines(fixed=[0]), "fixed=0 is no number of seconds"),
+        (lambda: rl.faults.deadlines(fixed=[0]), "fixed=0 is not a valid number of seconds"),
         (lambda: rl.faults.witness(), "faults is empty"),
         (lambda: rl.faults.witness("crash"), "'crash' strikes nobody here"),
         (lambda: rl.faults.witness(rl.faults.crash(4, 0)), r"crash\(rank=4.* never strike\n.*ranks 0 to 3"),

@@ -99,10 +99,10 @@ def back_by_adding(chunks, rank, send, recv):
 @pytest.mark.parametrize(
     ("wrong", "how"),
     [
-        (rl.ring_allreduce, "let a rank talk to one that is twice as far away as before"),
-        (swaps_whole_buffers, "nobody needs to send or receive more than its share"),
-        (back_by_adding, "hand it on by replacing (=), not by adding (+=)"),
-        (keeps_the_wrong_half, "Take the same number for a chunk on both sides of a message"),
+        (rl.ring_allreduce, "distance between partners"),
+        (swaps_whole_buffers, "rather than the whole buffer"),
+        (back_by_adding, "store it (=) rather than adding it (+=)"),
+        (keeps_the_wrong_half, "same chunk index"),
     ],
 )
 def test_each_wrong_way_gets_a_hint_of_its_own(wrong, how):

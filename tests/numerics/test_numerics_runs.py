@@ -163,11 +163,11 @@ def test_how_far_off_is_said_only_where_it_can_be_seen():
 @pytest.mark.parametrize(
     ("options", "says"),
     [
-        ({"accumulate": "floot16"}, "accumulate='floot16' is no number type"),
+        ({"accumulate": "floot16"}, "accumulate='floot16' is not a numeric dtype"),
         ({"accumulate": "int64"}, "accumulate='int64' cannot hold float64"),
         ({"accumulate": object}, "accumulate='object' cannot hold float64"),
         ({"wire_dtype": "int8"}, "wire_dtype='int8' cannot hold float64"),
-        ({"wire_dtype": 8}, "wire_dtype=8 is no number type"),
+        ({"wire_dtype": 8}, "wire_dtype=8 is not a numeric dtype"),
         ({"inputs": [np.ones(3, complex)] * 2, "accumulate": "float64"}, "cannot hold complex128"),
     ],
 )

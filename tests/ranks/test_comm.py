@@ -270,7 +270,7 @@ def test_an_all_reduce_names_what_it_cannot_take(options, says):
     [
         (-1, "shape=-1 is out of range\nin"),
         ((2, -3), "shape=-3 is out of range\nin"),
-        (2.5, "shape=2.5 is no list\nin"),
+        (2.5, "shape=2.5 is not a list\nin"),
     ],
 )
 def test_no_array_has_fewer_than_no_elements(wire, shape, says):
@@ -350,7 +350,7 @@ def test_what_is_lost_on_the_ranks_is_told_in_the_kernel(wire, op, dtype, value,
 
 def test_infinities_of_both_signs_are_told():
     _, heard = told(lambda comm: comm.allreduce(np.array([np.inf, 1]) * (1 - 2 * comm.rank)).tolist())
-    assert heard == [(NotFinite, "infinities of both signs were added up: their sum is no number")]
+    assert heard == [(NotFinite, "infinities of both signs were added up: their sum is NaN")]
 
 
 def test_an_algorithm_of_ones_own_that_adds_up_nothing_is_told_for_integers():

@@ -106,11 +106,11 @@ def test_the_learners_line_is_told_and_not_that_of_a_library():
 @pytest.mark.parametrize(
     ("left", "code", "words"),
     [
-        (SystemExit(), 0, "left with exit code 0"),
-        (SystemExit(True), 1, "left with exit code 1"),
-        (SystemExit(-1), 255, "left with exit code 255"),
-        (SystemExit("give me more data\nplease"), 1, "left with sys.exit: give me more data"),
-        (SystemExit(("a", 1)), 1, "left with sys.exit: ('a', 1)"),
+        (SystemExit(), 0, "exited with code 0"),
+        (SystemExit(True), 1, "exited with code 1"),
+        (SystemExit(-1), 255, "exited with code 255"),
+        (SystemExit("give me more data\nplease"), 1, "exited with sys.exit: give me more data"),
+        (SystemExit(("a", 1)), 1, "exited with sys.exit: ('a', 1)"),
     ],
 )
 def test_sys_exit_keeps_its_code_or_its_text(left, code, words):
@@ -127,7 +127,7 @@ def test_sys_exit_on_a_virtual_rank_keeps_its_text():
             sys.exit("give me more data")
         comm.barrier()
 
-    with pytest.raises(verdicts.RankExited, match=r"^rank 2 left with sys\.exit: give me more data"):
+    with pytest.raises(verdicts.RankExited, match=r"^rank 2 exited with sys\.exit: give me more data"):
         rl.launch(leaves, ranks=4, wire="virtual")
 
 

@@ -79,7 +79,7 @@ def test_leaving_names_the_code(leave, code):
             exec(f"import os, sys; {leave}")
         return rl.ring_allreduce(chunks, rank, send, recv)
 
-    with pytest.raises(verdicts.RankExited, match=f"rank 2 left with exit code {code}"):
+    with pytest.raises(verdicts.RankExited, match=f"rank 2 exited with code {code}"):
         rl.run(leaver)
 
 
@@ -140,7 +140,7 @@ def test_a_loop_is_a_stall_with_its_line():
 
     with pytest.raises(verdicts.Stall) as caught:
         rl.run(loops, timeout=0.5)
-    assert caught.value.lines[0] == "rank 2 has shown no event for 0.5 s, its time limit"
+    assert caught.value.lines[0] == "rank 2 made no progress for 0.5 s, its time limit"
     assert caught.value.lines[1].startswith("it is at line ") and "in loops" in caught.value.lines[1]
     assert caught.value.lines[2] == "rank 3 waited for rank 2, rank 0 for rank 3, rank 1 for rank 0"
 
@@ -151,7 +151,7 @@ def test_a_stopped_rank_is_a_stall_without_an_answer():
             os.kill(os.getpid(), signal.SIGSTOP)
         return rl.ring_allreduce(chunks, rank, send, recv)
 
-    with pytest.raises(verdicts.Stall, match="rank 3 has shown no event"):
+    with pytest.raises(verdicts.Stall, match="rank 3 made no progress"):
         rl.run(stops, timeout=0.5)
 
 
@@ -264,7 +264,7 @@ def test_an_interrupt_ends_the_call_and_the_next_one_works():
     out, _ = script(code).communicate(timeout=60)
     assert out.splitlines() == [
         "False True",
-        "the call was given up; your inputs are unchanged",
+        "the call was interrupted; your inputs are unchanged",
         " in spin",
         "the next call starts on fresh ranks",
         "ring_allreduce, 4 ranks over pipe: 24 messages, 384 bytes, every rank holds the sum",

@@ -334,7 +334,7 @@ def test_a_rank_that_closed_its_line_is_told_so(world):
         if comm.rank == 1:
             os.closerange(3, 4096)
 
-    with pytest.raises(verdicts.RankExited, match="rank 1 cannot answer: its line to the notebook was closed"):
+    with pytest.raises(verdicts.RankExited, match="rank 1 cannot answer: its connection to the notebook was closed"):
         world.launch(program)
 
 

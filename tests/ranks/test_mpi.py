@@ -189,7 +189,7 @@ def test_an_interrupt_ends_the_job(world):
 
     presser = threading.Thread(target=press)
     presser.start()
-    with pytest.raises(Interrupted, match="the call was given up; your inputs are unchanged"):
+    with pytest.raises(Interrupted, match="the call was interrupted; your inputs are unchanged"):
         world.launch(program)
     presser.join()
     assert not crew.running

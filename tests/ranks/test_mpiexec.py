@@ -103,7 +103,7 @@ def test_hosts_come_in_a_file_or_a_list(tmp_path):
         (["-x"], "hosts has '-x' in line 1, which is no host"),
         ([3], "hosts has 3, which is no name of a host"),
         (["a:2", "b:1"], "hosts has room for 3 ranks, and 4 are asked for"),
-        (7, "hosts=7 is no list"),
+        (7, "hosts=7 is not a list"),
     ],
 )
 def test_hosts_that_cannot_be(hosts, says):

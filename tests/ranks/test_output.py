@@ -160,6 +160,6 @@ def test_a_rank_that_only_prints_is_stalled(capsys):
             print("still here")
         return comm.recv(1)
 
-    with pytest.raises(verdicts.Stall, match="rank 1 has shown no event"):
+    with pytest.raises(verdicts.Stall, match="rank 1 made no progress"):
         rl.launch(chatters, ranks=2, timeout=1)
     assert "[rank 1] still here" in capsys.readouterr().out

@@ -76,7 +76,7 @@ def test_ranks_start_in_two_ways(start):
         assert world.run("ring").outputs[2].tolist() == [111] * 8
         with pytest.raises(verdicts.RankKilled, match="rank 1 was killed by signal 9"):
             world.run("ring", wraps=[rl.faults.crash(1, 1)])
-        with pytest.raises(verdicts.RankExited, match="rank 2 left with exit code 4"):
+        with pytest.raises(verdicts.RankExited, match="rank 2 exited with code 4"):
             world.run("ring", wraps=[rl.faults.leave(2, 1, code=4)])
         assert world.run("ring").verdict is None
 
@@ -296,7 +296,7 @@ def test_a_rank_that_finishes_while_another_waits_for_it_is_a_deadlock():
     [
         ({"program": 3}, "program is a int, not a function"),
         ({"program": print, "ranks": 0}, "ranks=0 is out of range"),
-        ({"program": print, "timeout": -1}, "timeout=-1 is no time"),
+        ({"program": print, "timeout": -1}, "timeout=-1 is not a valid time"),
     ],
 )
 def test_bad_launches(arguments, says):

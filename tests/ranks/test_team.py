@@ -112,7 +112,7 @@ def test_who_was_stopped_before_it_read_is_blamed_and_not_the_message(wire, tmp_
 
         stopping = threading.Thread(target=stop)
         stopping.start()
-        with pytest.raises(verdicts.Stall, match="rank 1 has shown no event for 1 s, its time limit"):
+        with pytest.raises(verdicts.Stall, match="rank 1 made no progress for 1 s, its time limit"):
             rl.launch(program, world=team, timeout=1)
         stopping.join()
 
@@ -126,7 +126,7 @@ def test_who_was_stopped_at_rest_costs_a_time_limit_and_no_more(wire):
         assert run() == [7.0] * 3
         for place in (1, 3):
             os.kill(team._bench.places[place].process.pid, signal.SIGSTOP)
-        with pytest.raises(verdicts.Stall, match="rank 1 has shown no event for 1 s") as caught:
+        with pytest.raises(verdicts.Stall, match="rank 1 made no progress for 1 s") as caught:
             run()
         assert team.repair(caught.value.rank) == [1]
         assert team.spares == ()

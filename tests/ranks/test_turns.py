@@ -261,5 +261,5 @@ def test_an_interrupted_call_is_told_in_our_words(monkeypatch):
         raise KeyboardInterrupt
 
     monkeypatch.setattr(Supervisor, "_look", interrupt)
-    with pytest.raises(verdicts.Interrupted, match="the call was given up"):
+    with pytest.raises(verdicts.Interrupted, match="the call was interrupted"):
         rl.launch(ranks_wait_for_ever, ranks=2)

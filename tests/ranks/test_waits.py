@@ -70,7 +70,7 @@ def test_places_differ_where_the_lines_do():
     assert waits.deadlock(where, (), "mine").lines == (
         "0 waits for 1 to receive, 1 waits for 0",
         "in mine: rank 0 at line 4 in round 0, rank 1 at line 7 in round 2",
-        "none of them can ever move, so the call was ended; your inputs are unchanged",
+        "none of them can proceed, so the call was aborted; your inputs are unchanged",
     )
     many = waits.places([Wait(rank, 0, line=rank) for rank in range(1, 8)])
     assert many == "rank 1 at line 1, rank 2 at line 2, rank 3 at line 3, rank 4 at line 4, and 3 more"
@@ -113,7 +113,7 @@ def test_receive_first_has_the_same_words_at_any_size_on_every_wire(wire, size):
     assert verdict_of(receives_first, wire=wire, size=size).lines == (
         "0 waits for 3, 3 waits for 2, 2 waits for 1, 1 waits for 0",
         f"each of them at line {line} in receives_first, round 0: came = recv((rank - 1) % p)",
-        "none of them can ever move, so the call was ended; your inputs are unchanged",
+        "none of them can proceed, so the call was aborted; your inputs are unchanged",
     )
 
 
@@ -124,7 +124,7 @@ def test_send_first_has_the_same_words_where_sends_wait(wire, size):
     assert verdict_of(sends_first, size=size, eager=0, wire=wire).lines == (
         "0 waits for 1 to receive, 1 waits for 2 to receive, 2 waits for 3 to receive, 3 waits for 0 to receive",
         f"each of them at line {line} in sends_first, round 0: return rl.ring_allreduce(chunks, rank, send, recv)",
-        "none of them can ever move, so the call was ended; your inputs are unchanged",
+        "none of them can proceed, so the call was aborted; your inputs are unchanged",
     )
 
 
@@ -151,7 +151,7 @@ def test_a_rank_that_finished_is_named_with_the_one_that_waits(wire):
     assert told.lines == (
         "rank 1 finished while rank 2 still waits for it",
         f"rank 2 at line {line} in rank_1_returns_early, round 3: return rl.ring_allreduce(chunks, rank, send, recv)",
-        "rank 2 can never move, so the call was ended; your inputs are unchanged",
+        "rank 2 cannot proceed, so the call was aborted; your inputs are unchanged",
     )
     assert (told.rank, told.peer, told.round) == (2, 1, 3)
     assert 1 in told.done

@@ -49,7 +49,7 @@ def test_what_is_no_plain_function_says_what_it_is(function, says):
 def test_a_program_that_does_not_take_its_arguments_says_so():
     with pytest.raises(BadInput, match=r"^<lambda> takes \(comm\); it is called with comm and 2 arguments"):
         rl.launch(lambda comm: 1, args=(1, 2))
-    with pytest.raises(BadInput, match=r"^args=5 is no list"):
+    with pytest.raises(BadInput, match=r"^args=5 is not a list"):
         rl.launch(lambda comm, x: x, args=5)
 
 
@@ -69,7 +69,7 @@ def test_a_world_is_asked_for_no_more_ranks_than_it_has():
         with pytest.raises(BadInput, match=r"^3 ranks are asked for, and this world has 2"):
             world.launch(lambda comm: comm.rank, ranks=3)
         assert world.run("ring", [np.full(2, 5.0)]).outputs[0].tolist() == [5, 5], "fewer are fine"
-    with pytest.raises(BadInput, match=r"^world='big' is no World"):
+    with pytest.raises(BadInput, match=r"^world='big' is not a World"):
         rl.run("ring", world="big")
 
 
@@ -100,7 +100,7 @@ def test_an_argument_like_no_other_hears_what_there_is():
 
 @pytest.mark.parametrize("timeout", [0, -1, np.nan, np.inf, True, "5", None, 10**7])
 def test_a_timeout_is_a_number_of_seconds_that_ends(timeout):
-    with pytest.raises(BadInput, match=r"^timeout=.* is no time\nuse seconds"):
+    with pytest.raises(BadInput, match=r"^timeout=.* is not a valid time\nuse seconds"):
         rl.run("ring", timeout=timeout)
 
 
@@ -175,8 +175,8 @@ def test_a_trace_says_which_numbers_it_has():
         ("failure", {"rank": 7}, "its failure names rank 7"),
         ("programs", [[], [[[1, "send", 5, [0], None, 8, 0, 1, 0, 1], []]]], "rank 1 has the event"),
         ("programs", [[], [[[1, "send", 0, [9], None, 8, 0, 1, 0, 1], []]]], "it has no chunk 9"),
-        ("programs", [[], [[[1, "send", 0, [0], None, 8, 0, 1, "1/0", 1], []]]], "'1/0' is no time"),
-        ("programs", [[], [[[1, "send", 0, [0], None, 8, 0, 1, 0, float("inf")], []]]], "inf is no time"),
+        ("programs", [[], [[[1, "send", 0, [0], None, 8, 0, 1, "1/0", 1], []]]], "'1/0' is not a valid time"),
+        ("programs", [[], [[[1, "send", 0, [0], None, 8, 0, 1, 0, float("inf")], []]]], "inf is not a valid time"),
         ("programs", [[], [[[1, "send", 0, [0], None, 8, 0, 1, 2, 1], []]]], "rank 1 has an event that ends before it"),
     ],
 )
@@ -220,7 +220,7 @@ def test_files_that_cannot_be_read_or_written_say_why(tmp_path):
         trace.save(tmp_path / "nowhere" / "ring.json")
     with pytest.raises(BadInput, match="cannot be read: Is a directory"):
         rl.load(tmp_path)
-    with pytest.raises(BadInput, match=r"^path=0 is no path of a file"):
+    with pytest.raises(BadInput, match=r"^path=0 is not a file path"):
         rl.load(0)
     (tmp_path / "picture").write_bytes(b"\x89PNG\xff\xfe")
     with pytest.raises(BadInput, match="picture is no text"):
@@ -249,8 +249,8 @@ def test_a_file_is_read_in_the_encoding_it_declares(tmp_path, data):
 @pytest.mark.parametrize(
     ("data", "says"),
     [
-        (RING.encode("utf-16"), "is no text in the encoding it declares"),
-        (b"# coding: klingon\n", "is no text in the encoding it declares"),
+        (RING.encode("utf-16"), "is not valid text in the encoding it declares"),
+        (b"# coding: klingon\n", "is not valid text in the encoding it declares"),
         (RING.encode() + b"\0", "null bytes"),
         (b"def ring(:\n", "line 1: invalid syntax"),
         (b"return 5\n", "line 1: 'return' outside function"),
@@ -305,7 +305,7 @@ def test_a_world_decides_what_its_caller_left_open():
 
 @pytest.mark.parametrize("call", [lambda **o: rl.run("ring", **o), lambda **o: rl.launch(lambda comm: 1, **o)])
 def test_a_class_is_no_world(call):
-    with pytest.raises(BadInput, match=r"^world=<class 'ringlab.runs.world.World'> is no World\nmake one: rl.World"):
+    with pytest.raises(BadInput, match=r"^world=<class 'ringlab.runs.world.World'> is not a World\nmake one: rl.World"):
         call(world=rl.World)
 
 

@@ -187,7 +187,9 @@ def test_code_that_looks_at_the_data_says_that_its_terms_are_unknown():
 
     run = rl.run(skips_zeros, [np.full(8, 5.0)] * 4)
     assert run.trace.events[0].terms is None
-    assert repr(run).endswith("every rank holds the sum (terms unknown: it made other calls than its probe)")
+    assert repr(run).endswith(
+        "every rank holds the sum (contributions not traced: it communicates differently for different data)"
+    )
 
 
 def test_code_that_halves_its_chunks_can_say_so():
@@ -195,7 +197,9 @@ def test_code_that_halves_its_chunks_can_say_so():
         return rl.two_way_ring_allreduce(chunks, rank, send, recv)
 
     run = rl.run(mine)
-    assert repr(run).endswith("every rank holds the sum (terms unknown: it sends not only whole chunks)")
+    assert repr(run).endswith(
+        "every rank holds the sum (contributions not traced: it sends something other than whole chunks)"
+    )
     with pytest.raises(rl.verdicts.BadInput, match=r"my_ring\.pieces = 2"):
         run.trace.state(0)
     mine.pieces = 2
@@ -245,13 +249,13 @@ def test_large_chunks_cross_each_other(megabytes):
         ({"algorithm": 3}, "algorithm is a int, not a function"),
         ({"ranks": 0}, "ranks=0 is out of range"),
         ({"ranks": 65}, "ranks=65 is out of range"),
-        ({"ranks": 2.5}, "ranks=2.5 is no whole number"),
-        ({"ranks": True}, "ranks=True is no whole number"),
+        ({"ranks": 2.5}, "ranks=2.5 is not an integer"),
+        ({"ranks": True}, "ranks=True is not an integer"),
         ({"size": -1}, "size=-1 is out of range"),
         ({"op": "product"}, "op='product' is no operation"),
         ({"wire": "carrier pigeon"}, "wire='carrier pigeon' is not known"),
-        ({"timeout": 0}, "timeout=0 is no time"),
-        ({"timeout": float("nan")}, "timeout=nan is no time"),
+        ({"timeout": 0}, "timeout=0 is not a valid time"),
+        ({"timeout": float("nan")}, "timeout=nan is not a valid time"),
         ({"inputs": []}, "inputs is empty"),
         ({"inputs": "abcd"}, "inputs is a str"),
         ({"inputs": [None, None]}, "rank 0's input has dtype object"),
@@ -273,9 +277,9 @@ def test_bad_input_is_named_before_anything_moves(arguments, says):
 @pytest.mark.parametrize(
     ("inputs", "says"),
     [
-        ([np.ones(4), np.ones(3)], r"rank 0 came with shape \(4,\), rank 1 with \(3,\)"),
-        ([np.ones((1, 2)), np.ones((2, 1))], r"shape \(1, 2\), rank 1 with \(2, 1\)"),
-        ([np.ones(2, "i8"), np.ones(2, "i8"), np.ones(2, "u1")], "rank 0 came with dtype int64, rank 2 with uint8"),
+        ([np.ones(4), np.ones(3)], r"rank 0 has shape \(4,\), but rank 1 has \(3,\)"),
+        ([np.ones((1, 2)), np.ones((2, 1))], r"shape \(1, 2\), but rank 1 has \(2, 1\)"),
+        ([np.ones(2, "i8"), np.ones(2, "i8"), np.ones(2, "u1")], "rank 0 has dtype int64, but rank 2 has uint8"),
     ],
 )
 def test_different_shapes_or_dtypes_are_a_mismatch(inputs, says):

@@ -123,7 +123,7 @@ def test_sizes():
         1000,
     ]
     for text in ("", "MB", "-4", "4.5KB", "4XB", "KB4"):
-        with pytest.raises(verdicts.BadInput, match="is no number of bytes"):
+        with pytest.raises(verdicts.BadInput, match="is not a valid number of bytes"):
             rows.parse_size(text)
 
 
@@ -364,7 +364,7 @@ def test_the_command_says_what_it_cannot_read(capsys):
     assert main("bench --ranks two --against none".split()) == 1
     assert "--ranks two are no numbers" in capsys.readouterr().err
     assert main("bench --sizes huge --against none".split()) == 1
-    assert "size 'huge' is no number of bytes" in capsys.readouterr().err
+    assert "size 'huge' is not a valid number of bytes" in capsys.readouterr().err
     assert main("bench --turns 0".split()) == 1
 
 

@@ -18,10 +18,10 @@ def ring():
 
 def test_round_one_of_four_ranks(ring):
     assert ring.table(round=1) == (
-        "round 1, adding   rank 0    rank 1    rank 2    rank 3\n"
-        "sends             c3 0··3   c0 01··   c1 ·12·   c2 ··23\n"
-        "gets              c2 ··23   c3 0··3   c0 01··   c1 ·12·\n"
-        "then holds        c2 0·23   c3 01·3   c0 012·   c1 ·123"
+        "round 1, reduce-scatter   rank 0    rank 1    rank 2    rank 3\n"
+        "sends                     c3 0··3   c0 01··   c1 ·12·   c2 ··23\n"
+        "gets                      c2 ··23   c3 0··3   c0 01··   c1 ·12·\n"
+        "then holds                c2 0·23   c3 01·3   c0 012·   c1 ·123"
     )
 
 
@@ -228,3 +228,10 @@ def test_a_beginning_holds_no_message_that_nobody_sent():
 def test_an_empty_trace_has_a_table():
     assert "nothing moved" in str(rl.run("ring", ranks=1).trace)
     assert isinstance(rl.run("ring", ranks=1).trace, Trace)
+
+
+@pytest.mark.parametrize("ranks", [2, 4, 6])
+@pytest.mark.parametrize("name", ["ring", "halving", "direct", "star", "pipelined_star", "tree"])
+def test_phases_have_their_standard_names(name, ranks):
+    expected = ["reduce-scatter", "all-gather"] if name in ("ring", "halving", "direct") else ["reduce", "broadcast"]
+    assert list(rl.run(name, ranks=ranks, wire="virtual").trace.phase_names.values()) == expected

@@ -145,7 +145,7 @@ def test_faults_of_steps_that_never_come_are_told(tmp_path):
 @pytest.mark.parametrize("fault", [rl.faults.stop, rl.faults.hang])
 def test_a_silent_rank_is_lost_at_the_time_limit(fault):
     run = train(3, timeout=1, epochs=1, faults={1: fault(1, 1)})
-    assert run.log[0].text == "rank 1 has shown no event for 1 s, its time limit"
+    assert run.log[0].text == "rank 1 made no progress for 1 s, its time limit"
     assert [ranks for ranks, _ in run.schedule] == [3, 2]
     check(run, epochs=1)
     assert repr(run).endswith("; 1 repair, every image counted 1 time")
@@ -179,7 +179,7 @@ def test_code_that_always_leaves_ends_the_training_and_not_the_evening(grow):
     def gradients(params, images, labels):
         sys.exit(3)
 
-    with pytest.raises((NoResource, RankExited), match="rank 0 left with exit code 3"):
+    with pytest.raises((NoResource, RankExited), match="rank 0 exited with code 3"):
         train(2, grow=grow, model=(model.scores, gradients), params=model.start())
 
 
@@ -423,7 +423,7 @@ def test_a_comparison_says_when_its_death_never_comes():
         ({"min_ranks": 5}, "min_ranks=5 is out of range"),
         ({"wire": "virtual"}, "wire='virtual' cannot lose a rank"),
         ({"faults": [3]}, r"faults=\[3\] is no dict"),
-        ({"faults": {3: 7}}, "faults=7 is no list"),
+        ({"faults": {3: 7}}, "faults=7 is not a list"),
         ({"every": 0}, "every=0 is out of range"),
         ({"shares": (1, 2, 3, 4)}, "shares= does not go together with on_failure="),
     ],

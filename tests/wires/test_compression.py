@@ -173,7 +173,7 @@ def test_whole_numbers_are_no_gradients(name):
         (lambda: compression.top_k(k=0), "k=0 is out of range"),
         (lambda: compression.top_k(0), "ratio=0 is out of range"),
         (lambda: compression.top_k(1.5), "ratio=1.5 is out of range"),
-        (lambda: compression.random_k(float("nan")), "ratio=nan is no number"),
+        (lambda: compression.random_k(float("nan")), "ratio=nan is not a valid number"),
         (lambda: compression.threshold(0), "least=0 is out of range"),
         (lambda: compression.qsgd(200), "s=200 is out of range"),
         (lambda: compression.qsgd(norm="l1"), "norm='l1' is not known"),

@@ -125,7 +125,7 @@ def test_a_warm_up_sends_less_and_less():
         (lambda: compression.plan([(0, compression.sign())]), "is no rule"),
         (lambda: compression.plan([(0, None, "sign")]), "is no rule"),
         (lambda: compression.plan([(-1, None, None)]), "step=-1 is out of range"),
-        (lambda: compression.plan([(0, [0.5], None)]), "layers=0.5 is no whole number"),
+        (lambda: compression.plan([(0, [0.5], None)]), "layers=0.5 is not an integer"),
         (lambda: compression.plan(compression.sign(), correct=True, feedback=False), "correct=True without feedback"),
         (lambda: compression.plan(compression.sign(), mask=True), "mask=True without correct"),
         (lambda: compression.plan(compression.sign(), clip=0), "clip=0 is out of range"),

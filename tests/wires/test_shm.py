@@ -454,7 +454,7 @@ def test_killed_while_lending(world):
 @pytest.mark.parametrize(
     ("what", "verdict", "says"),
     [
-        ("os._exit(3)", verdicts.RankExited, "rank 2 left with exit code 3"),
+        ("os._exit(3)", verdicts.RankExited, "rank 2 exited with code 3"),
         ("1 / 0", verdicts.RankException, "rank 2 raised ZeroDivisionError"),
         ("comm.recv(1); comm.recv(1); comm.recv(1); comm.recv(1)", verdicts.Deadlock, "waits for"),
         ("comm.barrier()", verdicts.Mismatch, r"rank 2 in its 2nd \(barrier"),
@@ -467,7 +467,7 @@ def test_every_end_while_lending(world, what, verdict, says):
 
 
 def test_stopped_while_lending(world):
-    with pytest.raises(verdicts.Stall, match="rank 2 has shown no event") as caught:
+    with pytest.raises(verdicts.Stall, match="rank 2 made no progress") as caught:
         world.launch(in_the_middle(f"os.kill(os.getpid(), {int(signal.SIGSTOP)})"), timeout=0.5)
     assert "it does not answer: it is stopped" in str(caught.value)
     next_call_is_right(world)
@@ -486,7 +486,7 @@ def test_a_reader_that_stops_is_blamed_and_not_its_lender(world):
             os.kill(os.getpid(), stop)
             wire.settle(lambda dst, number: None)
 
-    with pytest.raises(verdicts.Stall, match="rank 0 has shown no event") as caught:
+    with pytest.raises(verdicts.Stall, match="rank 0 made no progress") as caught:
         world.launch(program, args=(int(signal.SIGSTOP),), timeout=0.5)
     assert caught.value.rank == 0
     next_call_is_right(world)

@@ -151,9 +151,9 @@ def in_mid_stream(do):
     ("do", "verdict", "says"),
     [
         ("os.kill(os.getpid(), 9)", verdicts.RankKilled, r"rank 2 was killed by signal 9 \(SIGKILL\)"),
-        ("os._exit(3)", verdicts.RankExited, "rank 2 left with exit code 3"),
+        ("os._exit(3)", verdicts.RankExited, "rank 2 exited with code 3"),
         ("1 / 0", verdicts.RankException, "rank 2 raised ZeroDivisionError"),
-        (f"os.kill(os.getpid(), {int(signal.SIGSTOP)})", verdicts.Stall, "rank 2 has shown no event"),
+        (f"os.kill(os.getpid(), {int(signal.SIGSTOP)})", verdicts.Stall, "rank 2 made no progress"),
     ],
 )
 def test_every_end_in_mid_stream(world, do, verdict, says):
@@ -181,6 +181,6 @@ def test_who_waits_in_vain_for_a_reader_does_not_look_busy(world):
         x = np.ones(5_000_000)
         comm.allreduce(x)
 
-    with pytest.raises(verdicts.Stall, match=r"rank 1 has shown no event for 0\.5 s") as caught:
+    with pytest.raises(verdicts.Stall, match=r"rank 1 made no progress for 0\.5 s") as caught:
         world.launch(program, timeout=0.5, deadline=10)
     assert caught.value.rank == 1

@@ -462,7 +462,7 @@ def test_leaving_is_told_of_the_virtual_rank(leave, code):
             exec(leave)
         return rl.all_gather(chunks, rank, send, recv)
 
-    with pytest.raises(verdicts.RankExited, match=f"rank 1 left with exit code {code}"):
+    with pytest.raises(verdicts.RankExited, match=f"rank 1 exited with code {code}"):
         rl.run(leaves, wire="virtual")
 
 
@@ -472,7 +472,7 @@ def test_an_endless_loop_does_not_touch_the_kernel():
             pass
         return rl.ring_allreduce(chunks, rank, send, recv)
 
-    with pytest.raises(verdicts.Stall, match=r"rank 2 has shown no event for 0\.5 s"):
+    with pytest.raises(verdicts.Stall, match=r"rank 2 made no progress for 0\.5 s"):
         rl.run(loops, wire="virtual", timeout=0.5)
 
 

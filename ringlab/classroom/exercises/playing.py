@@ -40,5 +40,6 @@ def takes(function, *names):
         return None
     except TypeError:
         name = getattr(function, "__name__", "your function")
-        return Outcome(False, f"not right yet: it is called as {name}({', '.join(names)}) and does not take that")
+        call = f"{name}({', '.join(names)})"
+        return Outcome(False, f"not right yet: it is called as {call} and does not take that argument list")
     return None

@@ -9,7 +9,7 @@
     pairs.py      a way to compress: its two functions, on ranks that keep what was not sent
     experiments.py  an experiment for a claim: can it refute one that is wrong
     grades.py     messages, bytes, rounds, ports: counted, never timed
-    words.py      the sentences: what is wrong with it, how to mend it
+    words.py      the sentences: what is wrong with it, how to fix it
     verdict.py    what a learner gets back
     hinting.py    its hints, one at a time
     checking.py   `check`: first the marks, then real processes

@@ -43,22 +43,51 @@ def check(
     same_bits=False,
     seed=None,
 ):
-    """A Verdict on `f(chunks, rank, send, recv)`: right, or where it goes wrong first, and why.
+    """Test a collective and report where it first goes wrong.
 
-    f: any function, also from a notebook cell, or a name from `rl.ALGORITHMS`. It runs on ranks only: first on marks
-    that tell whose gradient went where, then on real processes with numbers, for every number in `ranks` and several
-    sizes.  what: "allreduce", "mean", "reduce_scatter" (any one-to-one ownership passes) or "all_gather" (rank r comes
-    with the complete chunk r + 1 - shift).  at_most: what passing may cost, at every number of ranks: the name of an
-    algorithm, as "ring" (the bytes of its busiest port), or a dict of "bytes" (per port, in buffers), "rounds",
-    "messages" (per rank).  wire: of the runs with numbers.  timeout: after how many seconds without any event a rank
-    has stalled.  same_bits: pass only when all ranks end with the same bits, as replicas in training must; without it
-    a note says when they do not.  seed: a whole number, for other numbers than everybody's: those of who grades.
+    The function runs only on ranks: first on symbolic data that shows whose gradient went where, then on real
+    processes with numbers and several buffer sizes.
 
-    f may be a pair (compress, decompress) as well, a way to send less: see `pairs`. at_most={"bytes": 0.25} then allows
-    a quarter of the plain bytes. Or f is an experiment, a function without arguments, and `what` the claim that it
-    tries: see `experiments`.
+    Parameters
+    ----------
+    f
+        A function `f(chunks, rank, send, recv)`, which may come from a notebook cell, or a name in `rl.ALGORITHMS`.
+        It can also be a pair `(compress, decompress)`, or an experiment of lesson 16 (a function without arguments).
+    ranks
+        The numbers of ranks to try.
+    what
+        "allreduce", "mean", "reduce_scatter" (any one-to-one assignment of chunks to ranks passes) or "all_gather".
+        For an experiment, the claim that it tests.
+    at_most
+        A limit on communication: the name of an algorithm, such as "ring", whose busiest rank sets the limit on bytes,
+        or a dict of "bytes" (per rank and direction, in buffer sizes), "rounds" and "messages" (per rank). For a
+        compressor, `{"bytes": 0.25}` allows a quarter of the uncompressed size.
+    wire
+        The transport for the runs with numbers.
+    shift
+        In an all-gather, rank r starts with the complete chunk r + 1 - shift.
+    timeout
+        Seconds that a rank may go without sending or receiving.
+    same_bits
+        Require bitwise identical results on all ranks. Otherwise a difference is only noted.
+    seed
+        Selects different test data, as used for grading.
 
-    Raises BadInput when the arguments cannot be used or `f` cannot travel to the ranks.
+    Returns
+    -------
+    Verdict
+        True if the function passed. `rl.show(verdict)` replays the run up to the first mistake.
+
+    Raises
+    ------
+    BadInput
+        If an argument is invalid or `f` cannot be sent to the ranks.
+
+    Examples
+    --------
+    ::
+
+        rl.check(my_ring, at_most="ring")
     """
     if isinstance(what, str) and what in CARDS:
         return check_experiment(f, what, check_options(wire, timeout))
@@ -150,13 +179,13 @@ class Check:
         return diagnose(seen, self.what, self.shift, limits)
 
     def _pattern(self, shipped, timeout):
-        """'odd numbers' or 'numbers that are no power of two', when it is those that go wrong; else ''."""
+        """'odd numbers' or 'numbers that are not powers of two', when it is those that go wrong; else ''."""
         wrong = {ranks for ranks in self.sizes if self.findings[ranks] is not None}
         right = {ranks for ranks in self.sizes if ranks > 1} - wrong
         if len(wrong) < 2 or not right or not all(ranks % 2 for ranks in wrong) or any(ranks % 2 for ranks in right):
             return ""
         six = self.findings[6] if 6 in self.findings else None if 1 in wrong else self.look(shipped, 6, timeout)
-        return "odd numbers" if six is None else "numbers that are no power of two"
+        return "odd numbers" if six is None else "numbers that are not powers of two"
 
     def _with_numbers(self, wire, timeout):
         """A run that does not end is the last one: its ranks are gone."""
@@ -194,9 +223,9 @@ def observe_on_a_rank(shipped, ranks, timeout):
     except RinglabError as error:
         if error.verdict != "STALL":
             raise
-        text = f"rank {error.rank} shows no sign of life in round {error.round}"
+        text = f"rank {error.rank} stopped making progress in round {error.round}"
         if error.rank is None:  # all are at it
-            text = "it goes on sending or receiving without end"
+            text = "it never stops sending or receiving"
         return _lost(error, "stalled", text, line=_line_of_stall(error))
     return Seen(replies[0]["value"])
 

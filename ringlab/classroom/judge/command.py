@@ -12,7 +12,7 @@ from .learnerfile import LearnerFunction
 
 def add_arguments(parser):
     """The options of `ringlab check`."""
-    parser.add_argument("function", metavar="FILE.py:function", help="what to judge; or one of our own, as ring")
+    parser.add_argument("function", metavar="FILE.py:function", help="function to check, or a built-in such as ring")
     parser.add_argument(
         "--ranks",
         default="1,2,3,4,5,8",
@@ -20,10 +20,10 @@ def add_arguments(parser):
         help="numbers of ranks (default: 1,2,3,4,5,8)",
     )
     parser.add_argument("--what", default="allreduce", choices=WHATS, help="what it must do (default: allreduce)")
-    parser.add_argument("--at-most", metavar="NAME", choices=sorted(ALGORITHMS), help="pass only for the bytes of this")
+    parser.add_argument("--at-most", metavar="NAME", choices=sorted(ALGORITHMS), help="allow no more bytes than NAME")
     parser.add_argument("--same-bits", action="store_true", help="pass only when all ranks end with the same bits")
     parser.add_argument("--wire", default="pipe", help="for the runs with numbers (default: pipe)")
-    parser.add_argument("--hints", type=int, default=0, choices=range(4), metavar="0-3", help="show so many hints")
+    parser.add_argument("--hints", type=int, default=0, choices=range(4), metavar="0-3", help="number of hints to show")
     parser.add_argument("--json", action="store_true", help="print the verdict as JSON, with its hints")
 
 
@@ -65,4 +65,4 @@ def _numbers(text):
     try:
         return [int(number) for number in text.split(",")]
     except ValueError:
-        raise BadInput(f"--ranks {text!r} is no list of numbers", "write it as in --ranks 2,4,8") from None
+        raise BadInput(f"--ranks {text!r} is not a list of numbers", "write it as in --ranks 2,4,8") from None

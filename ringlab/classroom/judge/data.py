@@ -152,10 +152,10 @@ def _explain(case, value, right, index, what):
     digits = _digits(value, float(right[index]), 7 if case.rounds else 15)
     says = f"is {value:.{digits}g}; the {'mean' if what == 'mean' else 'sum'} is {right[index]:.{digits}g}"
     if what == "all_gather":
-        says = f"is {value:.{digits}g}; its owner brought {right[index]:.{digits}g}"
+        says = f"is {value:.{digits}g}; its owner started with {right[index]:.{digits}g}"
     ranks = len(parts)
     if not np.isfinite(value):
-        return f"is {value}: too large for a dtype on the way", "rounded"
+        return f"is {value}: an intermediate dtype overflowed", "rounded"
     if value == 0:
         return "is 0", "only_here"
     if what == "mean" and value == np.floor(right[index]):
@@ -166,16 +166,16 @@ def _explain(case, value, right, index, what):
         return f"{says}: it is the sum", "sum_not_mean"
     elsewhere = np.flatnonzero(right == value)
     if len(elsewhere):
-        return f"is what belongs into element {elsewhere[0]}", "only_here"
+        return f"holds the value that belongs in element {elsewhere[0]}", "only_here"
     counts = _counts(value, parts)
     if counts is not None:
         missing = [rank for rank, count in enumerate(counts) if count == 0]
         twice = [rank for rank, count in enumerate(counts) if count > 1]
         words = [f"lacks the gradient of {ranks_of(missing)}"] if missing else []
-        words += [f"has that of {ranks_of(twice)} twice"] if twice else []
+        words += [f"includes the gradient of {ranks_of(twice)} twice"] if twice else []
         return " and ".join(words), "only_here"
     if abs(value - right[index]) < 1e-2 * max(1, abs(right[index])):
-        return f"{says}: digits are lost", "rounded"
+        return f"{says}: precision was lost", "rounded"
     return says, "only_here"
 
 

@@ -61,7 +61,7 @@ def _changed_at_return(seen, what, wrong):
         fault = faults.Fault("scrambled", rank, chunk, None, after=())
         return Finding("WRONG_RESULT", _scrambled_family(seen, what, fault), symptom(fault), **common)
     if final[rank] != seen.held[rank] and set(final[rank]) == set(seen.held[rank]):
-        text = f"rank {rank} returns its chunks in the wrong order: c{final[rank][chunk][0][0]} comes as c{chunk}"
+        text = f"rank {rank} returns its chunks in the wrong order: c{final[rank][chunk][0][0]} is in place of c{chunk}"
         return Finding("WRONG_RESULT", "reordered", text, **common)
     return None
 
@@ -87,7 +87,7 @@ def _uniform(seen, what, wrong, fault):
     """Findings about all chunks of all ranks at once: counted twice, mean for sum, in each other's places."""
     ranks = range(seen.ranks)
     weights = {tuple(seen.weights[rank][chunk]) for rank in ranks for chunk in ranks}
-    where = f"Look at round {fault.round}: what is added there is complete already." if fault.kind == "twice" else ""
+    where = f"Look at round {fault.round}: what is added there is already complete." if fault.kind == "twice" else ""
     where = where or "Look at any chunk of any rank at the end."
     common = {"rank": 0, "chunk": 0, "round": fault.round, "line": _line(fault.step), "where": where}
     pure = not any(foreign(seen.final[rank][chunk], chunk) for rank in ranks for chunk in ranks)
@@ -107,7 +107,7 @@ def _uniform(seen, what, wrong, fault):
             return Finding("WRONG_RESULT", "divided", text, **common)
     turns = {_turn(seen, rank, chunk) for rank in ranks for chunk in ranks}
     if what in ("allreduce", "mean") and len(turns) == 1 and None not in turns and seen.ranks > 1:
-        text = f"every chunk is complete but in another's place: c0 holds what belongs into c{turns.pop()}"
+        text = f"every chunk is complete but misplaced: c0 holds what belongs in c{turns.pop()}"
         return Finding("WRONG_RESULT", "shifted", text, **common)
     return None
 
@@ -166,13 +166,13 @@ def _where(step, fault, extra):
 def _symptom(seen, what, fault):
     """The headline of one fault."""
     if what == "all_gather" and fault.kind in ("never", "dropped"):
-        when = "never gets to" if fault.kind == "never" else f"is overwritten in round {fault.round} on"
+        when = "never reaches" if fault.kind == "never" else f"is overwritten in round {fault.round} on"
         return f"the complete c{fault.slot} {when} rank {fault.rank}"
     if fault.kind == "scrambled" and fault.after != ():
         weights = seen.weights[fault.rank][fault.slot]
         if 1 < seen.ranks <= 8 and any(weights) and max(map(abs, weights)) < 1000:
             shares = listed(_share(x) for x in weights)
-            return f"in c{fault.slot} on rank {fault.rank} the gradients of ranks 0, 1, ... weigh {shares}"
+            return f"in c{fault.slot} on rank {fault.rank} the gradients of ranks 0, 1, ... have weights {shares}"
     return symptom(fault)
 
 
@@ -191,7 +191,7 @@ def _agreeing(seen, what, wrong, fault):
     (number, (whose,)) = held[fault.slot][0]
     if what == "all_gather" or number != fault.slot:
         return None
-    return f"all ranks agree, but on one gradient only: c{number} is rank {whose}'s own part everywhere"
+    return f"all ranks agree, but the sums are lost: every copy of c{number} holds only rank {whose}'s gradient"
 
 
 def _forgot_own(seen, wrong):
@@ -217,7 +217,7 @@ def _forgot_own(seen, wrong):
         return f"rank {whose}'s own gradient is missing from every chunk, on every rank"
     owners = [{lacking[rank, chunk] for rank in range(seen.ranks)} for chunk in range(seen.ranks)]
     if all(len(mine) == 1 for mine in owners) and len(set.union(*owners)) == seen.ranks:
-        return f"each chunk lacks one gradient, on every rank: c0 that of rank {owners[0].pop()}"
+        return f"each chunk lacks one gradient, on every rank: c0 lacks that of rank {owners[0].pop()}"
     return None
 
 
@@ -239,8 +239,8 @@ def _never_family(seen, fault):
     if _reaches(seen, fault.whose, fault.rank, in_time=True):
         return "never", ""
     if _reaches(seen, fault.whose, fault.rank, in_time=False):
-        return "too_early", f"what rank {fault.rank} received was sent before anything of rank {fault.whose} was there"
-    return "no_way", f"nothing that rank {fault.whose} sends ever gets to rank {fault.rank}"
+        return "too_early", f"what rank {fault.rank} received was sent before rank {fault.whose}'s data had arrived"
+    return "no_way", f"nothing that rank {fault.whose} sends ever reaches rank {fault.rank}"
 
 
 def _reaches(seen, src, dst, in_time):

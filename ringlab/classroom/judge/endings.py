@@ -60,7 +60,7 @@ def unread(seen):
     step = sends[took]
     everybody = {dst for _, dst in seen.unread} == set(range(seen.ranks))
     shorter = len(seen.programs[dst]) < max(len(mine) for mine in seen.programs)
-    taken = f"took {took}" if took else "took none"
+    taken = f"received {took}" if took else "received none"
     return Finding(
         "UNREAD",
         "left_early" if shorter and not everybody else "unread",
@@ -93,14 +93,14 @@ def _raised(seen):
     where = f"Rank {rank} stops {place}."
     common = {"rank": rank, "round": round_of(seen, rank), "line": line, "where": where}
     if ended["kind"] == "exit":
-        return Finding("EXITED", "exited", f"{place} rank {rank} left with exit code {ended['code']}", **common)
+        return Finding("EXITED", "exited", f"{place} rank {rank} exited with code {ended['code']}", **common)
     if ended["kind"] == "endless":
         common["line"] = last_line(seen, rank)
-        return Finding("STALL", "endless", f"rank {rank} sends and receives without end", **common)
+        return Finding("STALL", "endless", f"rank {rank} never stops sending and receiving", **common)
     text = ended["text"].splitlines()[0][:160] if ended["text"] else ""
     error = f"{ended['type']}: {text}" if text else ended["type"]
     if _is_blank(ended):
-        return Finding("NOT_WRITTEN", "blank", "a blank is still open", **common)
+        return Finding("NOT_WRITTEN", "blank", "a blank has not been filled in", **common)
     fill = {"error": error, "mend": mend(ended["type"], text)}
     text = f"{place} rank {rank} raised {error}"
     return Finding("EXCEPTION", "raised", text, fill=fill, frames=frames, details=tuple(ended["traceback"]), **common)
@@ -130,16 +130,16 @@ def _is_blank(ended):
 def mend(kind, text):
     """How to mend code that raised: what this kind of error mostly comes from."""
     if kind == "IndexError":
-        return "Chunks have the numbers 0 to P-1: take the number % p, with p = len(chunks)."
+        return "Chunks are numbered 0 to P-1: take the index % p, where p = len(chunks)."
     if kind == "ValueError" and "ranks are 0 to" in text:
-        return "Ranks have the numbers 0 to P-1: take the number % p, or leave out a rank that is not there."
+        return "Ranks are numbered 0 to P-1: take the rank % p, or skip a partner that does not exist."
     if kind in ("NameError", "UnboundLocalError"):
-        return "Is that name spelt right? If it is, give it a value before this line, or in a cell before this one."
+        return "Check the spelling of that name, and define it before this line or in an earlier cell."
     if kind == "MemoryError":
-        return "Look for an array that grows without need."
+        return "Look for an array that keeps growing."
     if kind == "RecursionError":
-        return "The function calls itself without end."
-    return "Run it with rl.run: the error then comes with all its lines in err.full()."
+        return "The recursion never reaches a base case."
+    return "Run it with rl.run and catch the error: err.full() gives the whole traceback."
 
 
 def _blocked(seen):
@@ -173,9 +173,9 @@ def _blocked(seen):
     round = max(waits[rank].round for rank, _ in cycle)
     where = f"Rank {first} is left waiting for {f'rank {peer}' if first != peer else 'itself'} in round {round}."
     if family == "waits_for_another":
-        where += f" A message from rank {listed(lying)} to it lies unread."
+        where += f" A message from rank {listed(lying)} to it was never received."
     if family == "sent_elsewhere":
-        where += f" Rank {peer} has sent to rank {listed(elsewhere)}, where it lies unread."
+        where += f" Rank {peer} has sent to rank {listed(elsewhere)}, where it was never received."
     return Finding(
         "DEADLOCK",
         family,

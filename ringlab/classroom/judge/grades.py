@@ -15,8 +15,8 @@ from .finding import Finding
 HALVES = {"allreduce": 2, "mean": 2, "reduce_scatter": 1, "all_gather": 1}
 LIMITS = ("bytes", "rounds", "messages")
 MENDS = {
-    "bytes": "Cut the gradient: nobody needs to send or receive more than its share of every chunk.",
-    "rounds": "Fewer, larger messages: in each round let a rank talk to one that is twice as far away as before.",
+    "bytes": "Send individual chunks rather than the whole buffer, and spread the traffic evenly over the ranks.",
+    "rounds": "Use fewer, larger messages: double or halve the distance between partners in each round.",
     "messages": "Put several chunks into one message: send a list of them.",
 }
 
@@ -70,7 +70,9 @@ class Grade(NamedTuple):
             each = f"each rank sends {count} and {'' if len(set(self.sent)) == 1 else 'at most '}{in_s(self.peak)}"
             return f"with {self.ranks} ranks: {plural(self.rounds, 'round')}, {each}, the fewest bytes possible"
         star = f" (a star's root: {in_s(2 * self.star)})" if self.moved(self.busiest) != 2 * self.star else ""
-        return f"right, but with {self.ranks} ranks {self.excess()}; the bound is {in_s(self.bound)} each way{star}"
+        return (
+            f"right, but with {self.ranks} ranks {self.excess()}; the lower bound is {in_s(self.bound)} each way{star}"
+        )
 
     def moved(self, rank):
         """What goes through both ports of a rank, in S."""
@@ -119,7 +121,7 @@ def check_at_most(at_most):
             given.number(f"at_most[{name!r}]", limit)
         return
     raise BadInput(
-        f"at_most={given.shown(at_most)} is no limit",
+        f"at_most={given.shown(at_most)} is not a valid limit",
         f"use the name of an algorithm ({', '.join(ALGORITHMS)}), or a dict with some of {', '.join(LIMITS)}",
     )
 
@@ -145,7 +147,7 @@ def over(graded, at_most, what="allreduce", model=None):
         "rounds": lambda limit: plural(limit, "round"),
         "messages": lambda limit: plural(limit, "message"),
     }
-    bound = "the bound is" if broken == ["bytes"] and limits["bytes"] == graded.bound else "allowed are"
+    bound = "the lower bound is" if broken == ["bytes"] and limits["bytes"] == graded.bound else "the limit is"
     allowance = listed(allowed[name](limits[name]) for name in broken)
     text = f"{listed(words[name] for name in broken)}; {bound} {allowance}"
     where = f"Count what rank {rank} sends and receives in each round."

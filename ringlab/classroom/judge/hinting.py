@@ -1,15 +1,15 @@
 """How hints are asked for: by a button under the verdict in a notebook, by `rl.hint()` anywhere.
 
 A fault that is checked again goes on where its hints were, and the second time the next one comes by itself; the last,
-which says how to mend it, only when it is asked for. The text of a verdict never changes with that.
+which says how to fix it, only when it is asked for. The text of a verdict never changes with that.
 """
 
 from html import escape
 
 from ...views.widgets.frontend import Output, in_jupyter
 
-NAMES = ("where to look", "what is wrong", "how to mend it")
-LINE = "hints: rl.hint(), and again for more"
+NAMES = ("where to look", "what is wrong", "how to fix it")
+LINE = "call rl.hint() for a hint, and again for the next"
 
 _last: list = []  # the Verdict that was given last
 _faults: dict = {}  # name of a function -> (its last fault, the Verdict that told of it)
@@ -36,9 +36,9 @@ def remembered(verdict):
 
 
 def hint():
-    """The next hint for the last `rl.check`: where to look, then what is wrong, then how to mend it."""
+    """The next hint for the last `rl.check`: where to look, then what is wrong, then how to fix it."""
     if not _last:
-        return Hint("Nothing was checked yet: rl.check(my_ring)")
+        return Hint("Nothing has been checked yet: rl.check(my_ring)")
     (verdict,) = _last
     if verdict.passed:
         return verdict.hint

@@ -38,7 +38,7 @@ class LearnerFunction:
             where = f", line {error.lineno}" if error.lineno else ""
             raise BadInput(f"{path}{where}: {error.msg}", *([line] if line else [])) from None
         except (ValueError, RecursionError, MemoryError) as error:  # zero bytes, or brackets without end
-            raise BadInput(f"{path} is no Python: {error or 'it is nested too deeply'}") from None
+            raise BadInput(f"{path} is not valid Python: {error or 'it is nested too deeply'}") from None
         defined = _top_level_names(tree)
         node = defined.get(name)
         what = next((what for kind, what in NO_FUNCTIONS.items() if isinstance(node, kind)), None)
@@ -86,7 +86,7 @@ def _text_of(path):
     except OSError as error:
         raise BadInput(f"{path} cannot be read: {error.strerror or type(error).__name__}") from None
     except (SyntaxError, UnicodeDecodeError):  # an encoding that there is not, or bytes that are not in it
-        raise BadInput(f"{path} is no text in the encoding it declares", "save it as UTF-8") from None
+        raise BadInput(f"{path} is not valid text in the encoding it declares", "save it as UTF-8") from None
 
 
 _loaded: dict = {}  # in a rank: (path, text) -> its globals

@@ -20,7 +20,7 @@ class Hazard(NamedTuple):
         what = "an array" if self.chunk is None else f"c{self.chunk}"
         return (
             f"rank {self.rank} changes {what} while rank {self.reader}, to which it was sent, may still be reading it: "
-            "this would break without copying sends"
+            "this would be a data race with zero-copy sends"
         )
 
 

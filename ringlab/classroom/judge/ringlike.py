@@ -128,7 +128,8 @@ def mistake(seen, fault, what="allreduce"):
         return Mistake("added_in_copying" if adds == 2 * need else "adds_too_long", at_fault)
     if adds == 0 and letters[0] == "N":
         first = rows[0][0]
-        return Mistake("ignored", first.recv, f"rank 0 receives c{first.came} and does not keep it")
+        received = "a message" if first.came is None else f"c{first.came}"
+        return Mistake("ignored", first.recv, f"rank 0 receives {received} and does not keep it")
     if adds == 0:
         return Mistake("overwrote_in_adding" if copies >= 2 * need else "adding_missing", at_fault)
     if adds > need:
@@ -153,7 +154,7 @@ def _wrong_neighbour(seen, turn):
     loops = gcd(turn, seen.ranks)
     text = f"rank {step.rank} sends to rank {step.peer}"
     if loops > 1 and turn:
-        text += f": {loops} rings that do not know of each other"
+        text += f": {loops} disconnected rings"
     return Mistake("wrong_neighbour", step, text)
 
 
@@ -168,17 +169,17 @@ def _wrong_index(rows):
             rank = move.recv.rank
             if move.sent == before.slot:
                 if before.letter == "A" and _counts(move.send.parts[0]) == _counts(before.recv.parts[0]):
-                    text = f"rank {rank} sends c{move.sent} as it came, without what it has added to it"
+                    text = f"rank {rank} sends c{move.sent} as received, without its own contribution"
                     return Mistake("sent_as_it_came", move.send, text, move.sent)
                 continue
             turning = before.letter == "A" and move.letter != "A"
             family = "copies_incomplete" if turning else "stale_send" if before.letter == "A" else "stale_copy"
-            text = f"rank {rank} sends c{move.sent}, and has just received c{before.slot}"
+            text = f"rank {rank} sends c{move.sent} but has just received c{before.slot}"
             return Mistake(family, move.send, text, move.sent)
         for row in rows:
             move = row[k]
             if move.slot is not None and move.came is not None and move.came != move.slot:
-                does = "adds it to" if move.letter == "A" else "puts it into"
+                does = "adds it to" if move.letter == "A" else "stores it in"
                 text = f"rank {move.recv.rank} receives c{move.came} and {does} c{move.slot}"
                 return Mistake("misplaced" if move.letter == "A" else "misplaced_copy", move.recv, text, move.slot)
     return None

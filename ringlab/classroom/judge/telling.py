@@ -59,7 +59,7 @@ def _lines(judged, ranks, finding, milestones):
     if finding.family.startswith("not_written"):
         return [f"not written yet: {done}"]
     if finding.verdict == "OVER_BOUND":
-        lines = [f"right, but too much to pass: with {_ranks([ranks])} {finding.text}"]
+        lines = [f"correct, but over the limit: with {_ranks([ranks])} {finding.text}"]
     elif finding.verdict == "NOT_WRITTEN":
         lines = [f"not written yet: {finding.text}"]
     else:
@@ -118,10 +118,10 @@ def _milestones(judged):
 
 
 def _progress(milestones):
-    """'adding 12 of 12 messages, copying 0 of 12'."""
+    """'reduce-scatter 12 of 12 messages, all-gather 0 of 12'."""
     (added, adds), (copied, copies), _ = milestones
-    parts = [f"adding {added} of {adds} messages"] if adds else []
-    parts += [f"copying {copied} of {copies}" + ("" if adds else " messages")] if copies else []
+    parts = [f"reduce-scatter {added} of {adds} messages"] if adds else []
+    parts += [f"all-gather {copied} of {copies}" + ("" if adds else " messages")] if copies else []
     return ", ".join(parts)
 
 
@@ -136,7 +136,7 @@ def _notes(judged):
             break
     for ranks, finding in judged.drifting.items():
         notes.append(
-            f"with {ranks} ranks, {finding.text}: they add in different orders. Training on such replicas drifts apart"
+            f"with {ranks} ranks, {finding.text}: they add in different orders. In training, the replicas would drift"
         )
         break
     seen = judged.seen[judged.sizes[0]]

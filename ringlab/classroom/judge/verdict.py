@@ -32,7 +32,7 @@ class Verdict:
     rank, round, chunk: where it goes wrong first.  milestones, credit: how far it came.  grades: dict number of ranks
     to Grade, when the result is right.  notes: what to know about code that passes.  trace: the run up to the wrong
     step, for `rl.show`.  run: the run with numbers that went wrong, if it ended.  error: the error that says the same,
-    for `rl.wait_graph` say.  `hint` says where to look, asked again what is wrong there, and then how to mend it.
+    for `rl.wait_graph` say.  `hint` says where to look, asked again what is wrong there, and then how to fix it.
     borrowed: names of our own algorithms that did the sending, when the function called one: somebody who grades it
     wants to know.
     """
@@ -84,9 +84,9 @@ class Verdict:
 
     @property
     def hint(self):
-        """Where to look; asked again, what is wrong there as well; asked once more, how to mend it, too."""
+        """Where to look; asked again, what is wrong there as well; asked once more, how to fix it, too."""
         if self.passed:
-            return Hint("It passed: nothing to mend.")
+            return Hint("It passed: nothing to fix.")
         self.tell(self._asked + 1)
         return Hint("\n".join(self.told))
 

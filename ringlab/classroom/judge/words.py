@@ -1,214 +1,220 @@
-"""The sentences of the judge: what is wrong with it, and how to mend it, for every family of mistakes.
+"""The checker's hints for every family of mistakes.
 
-A learner meets them one at a time: the headline says what came out wrong; the first hint says where to look, the second
-what is wrong there, the third how to mend it. No number of a right index stands in the first two.
+A learner sees them one at a time: the headline says what came out wrong, the first hint where to look, the second what
+is wrong there, and the third how to fix it. Only the third may give away an index.
 """
 
 from ...verdicts.wording import times
 
-# family -> (what is wrong with it, how to mend it); {name}s are filled in by who found it
+# family -> (what is wrong, how to fix it); {placeholders} are filled in from `Finding.fill`
 FAMILIES = {
-    # -- not there yet
+    # -- not written yet
     "not_written_allreduce": (
-        "A ring has two halves: P-1 rounds that add, then P-1 rounds that copy. Neither has begun.",
+        "A ring has two phases of P-1 rounds each: a reduce-scatter, then an all-gather. Neither is written yet.",
         (
-            "Begin with one round: send one chunk to rank + 1, add (+=) what comes from rank - 1, both % p with "
-            "p = len(chunks). Then put it in a loop."
+            "Start with one round: send one chunk to (rank + 1) % p and add (+=) what you receive from (rank - 1) % "
+            "p, where p = len(chunks). Then put it in a loop."
         ),
     ),
     "not_written_within": (
-        "An all-reduce adds up every chunk somewhere, then brings the sums to all ranks. Neither has begun.",
+        "An all-reduce sums each chunk on some rank, then distributes the sums to all ranks. Neither is written yet.",
         (
-            "Begin with one round: choose a partner for each rank, send it some chunks, and add (+=) what comes back. "
-            "The fewer rounds are allowed, the more must travel in each."
+            "Start with one round: choose a partner for each rank, send it some chunks, and add (+=) what it sends "
+            "back. The fewer rounds you are allowed, the more data each must carry."
         ),
     ),
     "not_written_reduce_scatter": (
-        "This half of a ring has P-1 rounds that add. Afterwards each rank owns one complete chunk.",
+        "A ring reduce-scatter takes P-1 rounds and leaves one complete chunk on each rank.",
         (
-            "Begin with one round: send one chunk to rank + 1, add (+=) what comes from rank - 1, both % p with "
-            "p = len(chunks). Then put it in a loop."
+            "Start with one round: send one chunk to (rank + 1) % p and add (+=) what you receive from (rank - 1) % "
+            "p, where p = len(chunks). Then put it in a loop."
         ),
     ),
     "not_written_all_gather": (
-        "This half of a ring has P-1 rounds that copy. Rank r comes with the complete chunk r + 1.",
+        "A ring all-gather takes P-1 rounds. Each rank starts with one complete chunk.",
         (
-            "Begin with one round: send the complete chunk to rank + 1, put (=) what comes from rank - 1 in its place, "
-            "both % p with p = len(chunks). Then put it in a loop."
+            "Start with one round: send the complete chunk to (rank + 1) % p and store (=) what you receive from "
+            "(rank - 1) % p, where p = len(chunks). Then put it in a loop."
         ),
     ),
     "blank": (
-        "A blank is still there to be filled in.",
-        "Put a number of a chunk in its place. Which one? Send on what you just received.",
+        "One of the blanks has not been filled in.",
+        "Replace it with a chunk index. Each rank forwards the chunk it has just received.",
     ),
     "copying_missing": (
-        "The adding half is right: each rank has one complete chunk. The copying half is missing.",
-        "Send the complete chunk on round the ring, P-1 rounds, and replace (=) what is there by what comes.",
+        "The reduce-scatter is correct: each rank has one complete chunk. The all-gather is missing.",
+        "Pass the complete chunks around the ring for P-1 more rounds, and store (=) each one you receive.",
     ),
     "adding_missing": (
-        "What goes round was never added up: every rank hands on parts of single gradients.",
-        "First P-1 rounds that add (+=) what comes, then P-1 rounds that copy (=).",
+        "The chunks are passed around but never summed: the reduce-scatter is missing.",
+        "Add (+=) what you receive for P-1 rounds, then store (=) what you receive for P-1 rounds.",
     ),
     # -- the ring
     "added_in_copying": (
-        "What comes in the second half is complete already. Added (+=) to what is there, those ranks count twice.",
-        "In the copying half replace: chunks[...] = recv(...) instead of +=.",
+        "Chunks received in the all-gather are already complete. Adding one to a partial sum counts some ranks twice.",
+        "In the all-gather, overwrite the chunk: chunks[...] = recv(...) instead of +=.",
     ),
     "overwrote_in_adding": (
-        (
-            "What comes in the first half is a partial sum. Put in the place (=) of what was there, it wipes out the "
-            "rank's own part."
-        ),
-        "In the adding half add: chunks[...] += recv(...) instead of =.",
+        "Chunks received in the reduce-scatter are partial sums. Storing one with = discards this rank's contribution.",
+        "In the reduce-scatter, accumulate: chunks[...] += recv(...) instead of =.",
     ),
     "adds_too_long": (
         (
-            "The adding half goes on for too long: after P-1 rounds each rank has a complete chunk, and what is added "
-            "then is in it already."
+            "The reduce-scatter runs too long. After P-1 rounds each rank has a complete chunk, so further additions "
+            "count some ranks twice."
         ),
-        "P ranks add in P-1 rounds: range(p - 1).",
+        "The reduce-scatter takes P-1 rounds: range(p - 1).",
     ),
     "adds_too_short": (
-        "The adding half stops too early: copying begins while no chunk is complete.",
-        "P ranks add in P-1 rounds: range(p - 1).",
+        "The reduce-scatter stops too early, before any chunk is complete.",
+        "The reduce-scatter takes P-1 rounds: range(p - 1).",
     ),
     "copies_too_short": (
-        "The copying half stops too early: the last chunks have not come round to everybody.",
-        "One complete chunk is there, P-1 others must come: range(p - 1) rounds of copying.",
+        "The all-gather stops too early, before every chunk has reached every rank.",
+        "Each rank has one complete chunk and needs the other P-1: loop over range(p - 1).",
     ),
     "copies_incomplete": (
-        "The copying half opens with a chunk that is not complete on that rank: a part goes round instead of the sum.",
+        "The all-gather starts from a chunk that is not complete on that rank, so a partial sum is distributed.",
         (
-            "Open the copying half with the chunk that the last addition completed. Send on what you just received: "
-            "in numbers (rank - k + 1) % p, when both halves count k from 0."
+            "Start the all-gather with the chunk that the last addition completed. If both phases count k from 0, "
+            "send chunk (rank - k + 1) % p."
         ),
     ),
     "stale_send": (
-        "A rank sends a chunk other than the one that it has just received and added to.",
+        "A rank sends a different chunk from the one it has just added to.",
         (
-            "Send on what you just received: what comes in step k leaves in step k + 1. In numbers, k from 0: send "
-            "(rank - k) % p, add into (rank - k - 1) % p."
+            "Forward in round k + 1 the chunk you received in round k. With k counted from 0, send chunk (rank - k) %"
+            " p and add into chunk (rank - k - 1) % p."
         ),
     ),
     "stale_copy": (
-        "A rank sends a chunk other than the one that it has just received.",
+        "A rank sends a different chunk from the one it has just received.",
         (
-            "Send on what you just received, in the copying half, too. In numbers, k from 0: send (rank - k + 1) % p, "
-            "copy into (rank - k) % p."
+            "The all-gather also forwards the chunk just received. With k counted from 0, send chunk (rank - k + 1) %"
+            " p and store into chunk (rank - k) % p."
         ),
     ),
     "sent_as_it_came": (
-        "What goes round is never more than one rank's part: the sum stays behind.",
-        "Add first, and send the chunk that you have added to: chunks[...], not what recv gave.",
+        "Each message carries only one rank's contribution: the partial sum is never forwarded.",
+        "Add first, then send the updated chunks[...] rather than the array that recv returned.",
     ),
     "misplaced": (
-        "What comes is put into a chunk of another number: sender and receiver do not mean the same chunk.",
-        "The rank before you sends its (rank - k), and its rank is yours minus 1: it arrives at (rank - k - 1) % p.",
+        "The received data is added to the wrong chunk: sender and receiver disagree on the index.",
+        (
+            "Substitute rank - 1 into the sender's index. If each rank sends chunk rank - k, you receive chunk (rank "
+            "- k - 1) % p."
+        ),
     ),
     "misplaced_copy": (
-        "What comes is put into a chunk of another number: sender and receiver do not mean the same chunk.",
-        "The rank before you sends its (rank - k + 1), and its rank is yours minus 1: it arrives at (rank - k) % p.",
+        "The received data is stored in the wrong chunk: sender and receiver disagree on the index.",
+        (
+            "Substitute rank - 1 into the sender's index. If each rank sends chunk rank - k + 1, you receive chunk "
+            "(rank - k) % p."
+        ),
     ),
     "against": (
-        "The messages go one way round and the numbers of the chunks the other way.",
+        "The messages travel one way around the ring, but the chunk indices assume the other.",
         "Send to (rank + 1) % p and receive from (rank - 1) % p, or turn every - k into + k.",
     ),
     "wrong_neighbour": (
-        "These ranks do not talk to the rank next to them, so some gradients find no way to some ranks.",
-        "In a ring everybody sends to (rank + 1) % p and receives from (rank - 1) % p.",
+        "The ranks do not send to their immediate neighbours, so some gradients never reach some ranks.",
+        "In a ring, every rank sends to (rank + 1) % p and receives from (rank - 1) % p.",
     ),
     # -- any algorithm
     "twice": (
-        "What was added there already held a part of what it was added to.",
-        "Add each gradient once. Once a sum is complete, hand it on by replacing (=), not by adding (+=).",
+        "The two partial sums added there both contain the same rank's gradient.",
+        "Add each gradient once. When a complete sum arrives, store it (=) rather than adding it (+=).",
     ),
     "dropped": (
-        "There an assignment replaced a sum by one that lacks a gradient.",
-        "While a sum is not complete, add (+=) to it; replace (=) only what is worth less than what comes.",
+        "An assignment there overwrote a partial sum with one that lacks a gradient.",
+        "Accumulate (+=) partial sums. Overwrite (=) a chunk only if the message already includes everything in it.",
     ),
     "foreign": (
-        "Numbers of one chunk were put into another.",
-        "Take the same number for a chunk on both sides of a message.",
+        "Data from one chunk was written into a different chunk.",
+        "Use the same chunk index on the sender and the receiver.",
     ),
     "strange": (
-        "What was added there is nobody's gradient: the same number, in every element.",
-        "Add what recv gives, and nothing else.",
+        "A constant that is not part of any gradient was added to every element.",
+        "Add only what recv returns.",
     ),
     "reordered": (
-        "Every chunk is complete, but they come back in another order.",
-        "Return the chunks in the order in which they came: return chunks",
+        "Every chunk is complete, but they are returned in the wrong order.",
+        "Return the chunks in their original order: return chunks",
     ),
     "shifted": (
-        "Every chunk is complete, but each stands in another's place.",
-        "Write what comes to the number that it had where it was sent from.",
+        "Every chunk is complete, but each is stored at the wrong index.",
+        "Store each received chunk at the index it had on the sender.",
     ),
     "never": (
-        "No message that holds this gradient and is added up, or copied, gets there.",
-        "Follow this gradient from rank to rank: somebody must send it on, and somebody must add it.",
+        "No message containing this gradient is ever added to or stored in that chunk.",
+        "Follow this gradient from rank to rank: at each hop it must be sent, and then added or stored.",
     ),
     "ignored": (
-        "What came there was neither added to the rank's own nor put in its place.",
-        "Keep what every message brings: add (+=) it while the sum is not complete, else copy (=) it.",
+        "The message received there never ends up in `chunks`. It may have been written to a copy.",
+        "Write every message into `chunks`: add (+=) a partial sum, and store (=) a complete one.",
     ),
     "too_early": (
-        "What is handed on there left its sender before that gradient had arrived.",
-        "First collect what is to be handed on, then hand it on; and stay for as many rounds as the last one needs.",
+        "The message was sent before that gradient had reached its sender.",
+        "Receive a contribution before forwarding it, and run enough rounds for the last one to arrive.",
     ),
     "no_way": (
-        "No message leads from the one rank to the other, not even by way of third ones.",
-        "Every rank's gradient needs a way to every other rank: check whom each rank sends to.",
+        "No chain of messages leads from the first rank to the second.",
+        "Every gradient needs a path to every other rank: check the destination of each send.",
     ),
     "forgot_own": (
-        "Each such sum lacks the gradient of the rank that formed it: the sum starts from what came, not from its own.",
-        "Start from what the rank holds itself, and add to that: chunks[i] += ..., not chunks[i] = ... .",
+        "Each of these sums lacks the gradient of the rank that computed it.",
+        "Start from the rank's own data and add to it: use chunks[i] += ... rather than an assignment.",
     ),
     "counted": (
-        "A complete sum was added up again, as if it were one rank's gradient.",
-        "All-reduce once. Summing what is summed already multiplies it by the number of ranks.",
+        "A complete sum was reduced again, as if it were one rank's gradient.",
+        "All-reduce only once. A second all-reduce multiplies the sum by the number of ranks.",
     ),
     "sum_not_mean": (
-        "Every rank holds the sum; asked for is the mean.",
-        "Divide by the number of ranks, once, at the end: chunks[i] /= p on every rank.",
+        "Every rank holds the sum, but the mean is required.",
+        "Divide by the number of ranks once, at the end: chunks[i] /= p on every rank.",
     ),
     "mean_not_sum": (
-        "Every rank holds the mean; asked for is the sum.",
-        "Leave the division out.",
+        "Every rank holds the mean, but the sum is required.",
+        "Remove the division.",
     ),
     "divided": (
-        "All gradients count alike, but not as much as they should.",
-        "For a mean divide once by the number of ranks; for a sum not at all.",
+        "All gradients have the same weight, but the result is scaled by the wrong factor.",
+        "For a mean, divide once by the number of ranks. For a sum, do not divide.",
     ),
     "weighed": (
-        "The gradients do not count alike. So it goes when means of means are formed on the way.",
-        "Add first, divide once at the end.",
+        "The gradients have unequal weights. This happens when partial results are averaged along the way.",
+        "Sum first, and divide once at the end.",
     ),
     "subtracted": (
         "A gradient is subtracted where it should be added.",
-        "Add with += .",
+        "Use += to accumulate.",
     ),
     "floor": (
-        "Something is divided with //, which rounds down; or it is replaced by zeros.",
+        "A chunk is divided with //, which rounds down, or is overwritten with zeros.",
         "Divide with /, and only once, at the end.",
     ),
     "zeros": (
-        "Something is replaced by zeros, or divided with //, which rounds down.",
-        "Keep what the rank holds itself, and add to it.",
+        "A chunk is overwritten with zeros, or is divided with //, which rounds down.",
+        "Keep the rank's own data and add to it.",
     ),
     "not_one_each": (
-        "After a reduce-scatter every rank must own one complete chunk, and no two the same one.",
-        "P-1 rounds of adding round the ring leave rank r with the complete chunk r + 1.",
+        "After a reduce-scatter, each rank must own a different complete chunk.",
+        "Accumulating around the ring for P-1 rounds leaves the complete chunk r + 1 on rank r.",
     ),
     "mixed": (
-        "In an all-gather one rank brings the complete chunk. Nothing may be added to it.",
-        "Replace what is there: chunks[...] = recv(...).",
+        "An all-gather only distributes complete chunks. Nothing should be added to them.",
+        "Overwrite the chunk: chunks[...] = recv(...).",
     ),
     "wrong_start": (
-        "Every rank hands out a chunk that is not the complete one it came with.",
-        "Rank r comes with the complete chunk r + 1. Send that one first, then send on what you just received.",
+        "The first chunk that each rank sends is not the complete one it started with.",
+        (
+            "Rank r starts with the complete chunk r + 1 - shift (shift is 0 unless the check sets it). Send that one"
+            " first, then forward the chunk you have just received."
+        ),
     ),
-    # -- code that did not get to its end
+    # -- code that did not finish
     "signature": (
-        "An all-reduce is called with four things: the chunks, its rank, and the pair send and recv.",
+        "An all-reduce is called with four arguments: the chunks, the rank, and the functions send and recv.",
         "def {name}(chunks, rank, send, recv):",
     ),
     "raised": (
@@ -216,80 +222,86 @@ FAMILIES = {
         "{mend}",
     ),
     "waits_for_itself": (
-        "Nobody sends to itself, so this message never comes.",
-        "Leave the rank itself out of those that it receives from.",
+        "The rank has not sent anything to itself, so this message never arrives.",
+        "Skip the rank's own number when choosing which ranks to receive from.",
     ),
     "nobody_sends": (
-        "Each of these ranks waits for another of them, and none has sent what the next one waits for.",
-        "Send before you receive: a send does not wait for its receiver.",
+        "This is a circular wait: each of these ranks blocks in recv before it has sent anything.",
+        "Send before you receive. Here send is buffered, so it does not wait for the receiver.",
     ),
     "waits_for_another": (
-        "A rank waits for one rank, while another's message to it lies unread.",
-        "Receive from the rank that sends to you: where all send to rank + 1, receive from (rank - 1) % p.",
+        "A rank is waiting for one sender while a message from a different sender goes unread.",
+        "Receive from the rank that sends to you: if every rank sends to rank + 1, receive from (rank - 1) % p.",
     ),
     "sent_elsewhere": (
-        "The rank that is waited for has sent to another one, which does not ask for it.",
-        "Send to the rank that receives from you: where all receive from rank - 1, send to (rank + 1) % p.",
+        "The expected sender sent its message to a different rank, which never receives it.",
+        "Send to the rank that receives from you: if every rank receives from rank - 1, send to (rank + 1) % p.",
     ),
     "one_receive_too_many": (
-        "More messages are waited for than were sent.",
-        "Let every receive have its send: the same number of rounds on both sides.",
+        "There are more calls to recv than to send.",
+        "Match every recv with a send: both sides need the same number of rounds.",
     ),
     "peer_finished": (
-        "One rank has returned, and another still waits for a message from it.",
-        "Every rank must stay for the same number of rounds: no early return, the same range(...) for everybody.",
+        "One rank has returned while another is still waiting for a message from it.",
+        (
+            "Every rank must run the same number of rounds. Look for an early return or a range(...) that depends on "
+            "the rank."
+        ),
     ),
     "unread": (
-        "Something was sent that nobody received. The next collective would take it for its own.",
-        "Let every send have its receive: the same number of rounds on both sides.",
+        "A message was sent but never received. The next collective would receive it by mistake.",
+        "Match every send with a recv: both sides need the same number of rounds.",
     ),
     "left_early": (
-        "One rank returns while messages for it are still on their way.",
-        "Every rank must stay for the same number of rounds: no early return, the same range(...) for everybody.",
+        "One rank returns before it has received all the messages sent to it.",
+        (
+            "Every rank must run the same number of rounds. Look for an early return or a range(...) that depends on "
+            "the rank."
+        ),
     ),
     "returned": (
-        "The caller takes what the function returns, and that is {returned}.",
+        "The return value is used as the result, and the function returns {returned}.",
         "End with: return chunks",
     ),
     "generator": (
-        "With a yield in it (or async before it) a function does not run when it is called.",
+        "A function that contains yield, or is declared async, does not run when it is called.",
         "Write a plain function that calls send and recv.",
     ),
     "exited": (
-        "Leaving the process ends the whole rank; all the others would wait for it.",
+        "Exiting terminates the rank's process and leaves the other ranks waiting for it.",
         "Return from the function instead.",
     ),
     "killed": (
-        "The process was ended by the system or by itself.",
-        "If it was signal 9: look for arrays that grow. Signal 11: C code that was given wrong memory.",
+        "The rank's process was terminated by a signal.",
+        "Signal 9 usually means out of memory: look for arrays that keep growing. Signal 11 is a segmentation fault.",
     ),
     "stalled": (
-        "For seconds this rank neither sent nor received, and it has not returned.",
-        "Look for a loop that does not end, or for something that waits for a thing that is not a message.",
+        "This rank timed out: it did not send, receive or return.",
+        "Look for an infinite loop, or for a blocking call other than recv.",
     ),
     "endless": (
-        "This rank makes more calls of send and recv than any all-reduce needs.",
-        "Look at the loop: when does it end?",
+        "This rank calls send and recv more often than any all-reduce needs to.",
+        "Check the loop's termination condition.",
     ),
     # -- only seen with numbers
     "bits": (
         (
-            "The ranks add the same gradients in different orders, and floating point rounds differently. Replicas "
-            "that differ in a bit drift apart."
+            "The ranks add the gradients in different orders, and floating-point addition is not associative. "
+            "Replicas that differ in even one bit can drift apart."
         ),
-        "Let one rank finish each chunk, and let the others copy its result.",
+        "Complete each chunk on one rank, and have the other ranks copy that result.",
     ),
     "only_here": (
-        "With equal, middling chunks it goes well. {why}",
-        "Let no step depend on how long a chunk is, or on the numbers in it.",
+        "The code works for equal chunks of moderate size. {why}",
+        "Make sure that no step depends on the length of a chunk or on the values in it.",
     ),
     "rounded": (
-        "The numbers lost digits on their way.",
-        "Keep the dtype: no astype, no // and no round.",
+        "The values lost precision along the way.",
+        "Keep the dtype: avoid astype, // and round.",
     ),
-    # -- right, but
+    # -- correct, but too expensive
     "over": (
-        "The sum is right. What it costs is more than was allowed.",
+        "The result is correct, but it takes more communication than is allowed.",
         "{mend}",
     ),
 }
@@ -308,15 +320,15 @@ def symptom(fault):
         return f"rank {fault.whose}'s gradient is in c{fault.slot} {count} on rank {fault.rank}{since(fault.round)}"
     if fault.kind == "dropped":
         when = "before the first message" if fault.round is None else f"in round {fault.round}"
-        return f"rank {fault.whose}'s gradient drops out of {place} {when}"
+        return f"rank {fault.whose}'s gradient is lost from {place} {when}"
     if fault.kind == "foreign":
-        return f"{place} holds numbers of c{fault.whose}{since(fault.round)}"
+        return f"{place} holds data from c{fault.whose}{since(fault.round)}"
     if fault.kind == "strange":
-        return f"something that is nobody's gradient was added to {place}{since(fault.round)}"
+        return f"a value that is not part of any gradient was added to {place}{since(fault.round)}"
     if fault.kind == "never":
-        return f"rank {fault.whose}'s gradient never gets into {place}"
+        return f"rank {fault.whose}'s gradient never reaches {place}"
     if fault.kind == "mixed":
-        return f"rank {fault.whose}'s part is in {place} beside the complete one{since(fault.round)}"
+        return f"rank {fault.whose}'s data was added to the complete {place}{since(fault.round)}"
     if fault.after == ():
         return f"{place} is all zeros{since(fault.round)}"
-    return f"{place} holds no sum of gradients any more{since(fault.round)}"
+    return f"{place} no longer holds a sum of gradients{since(fault.round)}"

@@ -106,5 +106,5 @@ def intervals(cost=60, between=24 * 3600, choices=None, restart=0, seed=0):
 def _time(name, value):
     found = float(given.number(name, value, "seconds", above=0))
     if not found:
-        raise BadInput(f"{name}={given.shown(value)} is no time")
+        raise BadInput(f"{name}={given.shown(value)} is not a valid time")
     return found

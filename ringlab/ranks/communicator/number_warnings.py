@@ -227,7 +227,7 @@ def tell_lost(kinds, dtype, ours):
         cure = f"give comm.allreduce arrays of {_wider(dtype)}, or divide before adding"
         tell(f"{form.name} (up to {form.largest:g}) overflowed in a sum: {cure}", Overflow)
     elif kinds:
-        tell("infinities of both signs were added up: their sum is no number", NotFinite)
+        tell("infinities of both signs were added up: their sum is NaN", NotFinite)
 
 
 def tell_unfit(result, wide):

@@ -58,7 +58,7 @@ def numbers(x, name, real=False):
     except ValueError:
         raise BadInput(f"{name} holds a list that is no rectangle", "give numbers, or arrays of one shape") from None
     if not is_number(array.dtype):
-        raise BadInput(f"{name} holds {given.shown(x)}, which is no number", "give numbers, or arrays of them")
+        raise BadInput(f"{name} holds {given.shown(x)}, which is not a valid number", "give numbers, or arrays of them")
     if real and array.dtype.kind == "c":
         raise BadInput(f"{name} holds complex numbers, whose imaginary parts would be lost", "give x.real and x.imag")
     return array
@@ -68,7 +68,7 @@ def number_type(name, what="dtype"):
     """The dtype of that name, which must be one of numbers."""
     dtype = dtype_of(name, what)
     if not is_number(dtype):
-        raise BadInput(f"{what}={given.shown(name)} is no number type", "use a dtype such as float32")
+        raise BadInput(f"{what}={given.shown(name)} is not a numeric dtype", "use a dtype such as float32")
     return dtype
 
 

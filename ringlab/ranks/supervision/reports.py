@@ -129,9 +129,9 @@ def death(rank, code, story, events, *, waiting, seconds, ranks, text=""):
         except ValueError:
             name = ""
         hint = {
-            9: "signal 9 that nobody sent on purpose often means: out of memory",
-            7: "signal 7 often means: shared memory is full",
-            11: "signal 11: C code on that rank touched memory that is not its own",
+            9: "an unexpected signal 9 often means that the machine ran out of memory",
+            7: "signal 7 often means that shared memory is full",
+            11: "signal 11: a segmentation fault in native code on that rank",
         }.get(-code)
         return RankKilled(
             f"rank {rank} was killed by signal {-code}{name}{place}",
@@ -141,7 +141,7 @@ def death(rank, code, story, events, *, waiting, seconds, ranks, text=""):
             **fields,
         )
     return RankExited(
-        f"rank {rank} left with {f'sys.exit: {_first_line(text)}' if text else f'exit code {code}'}{place}",
+        f"rank {rank} exited with {f'sys.exit: {_first_line(text)}' if text else f'code {code}'}{place}",
         *([who_waited] if who_waited else []),
         "an all-reduce needs every rank until its end: return from the function instead of exiting",
         _fresh(ranks),
@@ -153,7 +153,7 @@ def death(rank, code, story, events, *, waiting, seconds, ranks, text=""):
 def cut_off(rank, *, waiting, seconds, ranks):
     """EXITED for a rank that can no longer say anything."""
     return RankExited(
-        f"rank {rank} cannot answer: its line to the notebook was closed on that rank",
+        f"rank {rank} cannot answer: its connection to the notebook was closed on that rank",
         "leave a rank's open files alone: os.closerange and os.close take the lab's as well",
         _fresh(ranks),
         rank=rank,
@@ -286,10 +286,10 @@ def stall(rank, where, timeout, *, loading=0, line, round, waiting, seconds):
         doing = "it does not answer: it is stopped, or busy in C code" + (f" after line {line}" if line else "")
     who_waited = _chain(rank, waiting)
     return Stall(
-        f"rank {rank} has shown no event for {timeout + loading:g} s, its time limit{more}",
+        f"rank {rank} made no progress for {timeout + loading:g} s, its time limit{more}",
         doing,
         *([who_waited] if who_waited else []),
-        f"{UNCHANGED}; a longer limit: timeout=",
+        f"{UNCHANGED}; increase timeout= if it needs longer",
         details=[f"  {file}, line {number}, in {name}" for file, number, name in where or []],
         rank=rank,
         round=round,
@@ -311,7 +311,7 @@ def too_long(where, deadline, *, virtual, seconds, waiting, lines=None):
     return Stall(
         f"the call was still busy after {deadline:g} s, the limit for a whole call",
         f"{who} {place}" if place else "no rank says where it is",
-        "does it go round for ever? A longer limit: deadline=",
+        "look for an infinite loop, or increase deadline=",
         UNCHANGED,
         details=[
             f"  rank {rank}: {file}, line {number}, in {name}"

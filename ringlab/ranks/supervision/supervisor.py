@@ -334,4 +334,4 @@ def _ready(world, ranks):
 
 
 def _interrupted(*what):
-    return Interrupted("the call was given up; your inputs are unchanged", *what)
+    return Interrupted("the call was interrupted; your inputs are unchanged", *what)

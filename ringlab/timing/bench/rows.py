@@ -103,7 +103,8 @@ def parse_size(text):
     suffix = word[len(digits) :].strip()
     if not digits.isdecimal() or suffix not in SUFFIXES:
         raise BadInput(
-            f"size {given.shown(text)} is no number of bytes", "write 4096, 64KiB (65,536 bytes) or 64KB (64,000)"
+            f"size {given.shown(text)} is not a valid number of bytes",
+            "write 4096, 64KiB (65,536 bytes) or 64KB (64,000)",
         )
     return int(digits) * SUFFIXES[suffix] // 4 * 4
 

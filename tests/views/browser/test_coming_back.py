@@ -117,13 +117,13 @@ def test_hints_come_by_a_button(page, server):
     page.locator(".ringlab-hints li").nth(0).wait_for()
     asked.button("Hint: what is wrong").press("Enter")
     page.locator(".ringlab-hints li").nth(1).wait_for()
-    asked.button("Hint: how to mend it").press("Enter")
+    asked.button("Hint: how to fix it").press("Enter")
     asked.button("No more hints").wait_for()
     assert page.locator(".ringlab-hints li").count() == 3
     asked.save()
     server.end_kernels()
     asked.open_again()
-    page.locator(".jp-OutputArea-output li").filter(has_text="Begin with one round").wait_for()
+    page.locator(".jp-OutputArea-output li").filter(has_text="Start with one round").wait_for()
 
 
 def test_a_restarted_kernel_leaves_no_button_that_nobody_hears(page, server):
