@@ -6,16 +6,22 @@ Who changes what is in one does it with `change_json`, so that nothing in it is 
 import contextlib
 import itertools
 import json
-import os
 import sys
 import time
 from pathlib import Path
+
+from ..verdicts import BadInput, stored_files
+from ..verdicts.atomic_write import atomic_write
+from ..verdicts.stored_files import decode as decoded
 
 if sys.platform == "win32":
     import msvcrt
 else:
     import fcntl
 
+VERSION = 1  # of the progress, claims, copies and class files
+WHAT = "course record"
+MAX_BYTES = 4 * stored_files.MIB
 TRIES = 4
 PAUSE = 0.05  # seconds before a file that cannot be had now is tried again; doubled each time
 PATIENCE = 10.0  # seconds that one waits for another process to be done, which takes milliseconds on most drives
@@ -24,19 +30,11 @@ LOCK = ".ringlab-lock.tmp"  # one per folder. It is never deleted: who still had
 _told: set = set()  # files of which it was said that they cannot be read
 
 
-def decoded(content):
-    """The text in the bytes of a file, in whatever signs an editor saved it."""
-    try:
-        return content.decode(json.detect_encoding(content))  # Notepad's "Unicode" is UTF-16
-    except UnicodeDecodeError:
-        return content.decode("cp1252", errors="replace")  # an old one on Windows
-
-
 def _object(text):
     """The object in a JSON text, as a dict; None when it is something else."""
     try:
-        found = json.loads(text)
-    except (ValueError, RecursionError):
+        found = stored_files.parse_json(text, "")
+    except BadInput:
         return None
     return found if isinstance(found, dict) else None
 
@@ -50,17 +48,19 @@ def read_json(path):
     """The object in a JSON file, as a dict, for who only looks; {} when there is none, or it cannot be read."""
     try:
         return parsed(_text(path))
-    except OSError as error:
+    except (OSError, BadInput) as error:
         _say_once(path, error)
         return {}
 
 
 def _text(path):
-    """What a file says, "" when there is none. OSError when it is there and cannot be read."""
+    """What a file says, "" when there is none. OSError when it cannot be read; BadInput when too large or too new."""
     try:
-        return decoded(_patiently(Path(path).read_bytes))
+        text = decoded(_patiently(lambda: stored_files.read_bytes(path, WHAT, max_bytes=MAX_BYTES)))
     except FileNotFoundError:
         return ""
+    stored_files.check_version(_object(text), path, WHAT, VERSION)
+    return text
 
 
 def _patiently(act):
@@ -92,7 +92,7 @@ def change_json(path, change):
             if found is None and text.strip():
                 _set_aside(path)
             return write_json(path, changed)
-    except OSError as error:
+    except (OSError, BadInput) as error:
         _say_once(path, error)
         return False
 
@@ -101,6 +101,9 @@ def _say_once(path, error):
     """That a file which is there cannot be used, or who sees nothing of it would think that all is lost."""
     if str(path) not in _told:
         _told.add(str(path))
+        if isinstance(error, BadInput):
+            _note(f"{'; '.join(error.lines)}. Nothing new is saved in it.")
+            return
         _note(
             f"{path} cannot be used now ({error.strerror or error}). What is in it stays, and nothing new is saved. "
             "Close other programs and notebooks that use it, then run this cell again."
@@ -163,21 +166,19 @@ def _unlock(file):
 
 
 def write_json(path, value, mode=None):
-    """Put `value` into a file, even when the kernel dies here; False when that cannot be."""
-    return write_whole(path, json.dumps(value, indent=1, ensure_ascii=False) + "\n", mode=mode)
+    """Put the dict `value` into a file, with the format's version; False when that cannot be, or the file is newer."""
+    try:
+        stored_files.refuse_newer(path, WHAT, VERSION, max_bytes=MAX_BYTES)
+    except BadInput as error:
+        _say_once(path, error)
+        return False
+    return write_whole(path, json.dumps({"version": VERSION, **value}, indent=1, ensure_ascii=False) + "\n", mode=mode)
 
 
 def write_whole(path, text, mode=None):
     """Put `text` into a file, whole or not at all; False when that cannot be. mode: its rights, such as 0o644."""
-    path = Path(path)
-    draft = path.with_name(f"{path.name}.{os.getpid()}.tmp")
     try:
-        draft.write_text(text, encoding="utf-8")
-        if mode is not None:
-            draft.chmod(mode)
-        _patiently(lambda: draft.replace(path))
-    except (OSError, ValueError):  # ValueError: half a character, which no file can hold
-        with contextlib.suppress(OSError):
-            draft.unlink()
+        atomic_write(path, text, mode=mode)
+    except (OSError, ValueError):
         return False
     return True

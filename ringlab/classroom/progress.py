@@ -6,6 +6,7 @@ and `rl.exercises.NAME.check(...)`. What became of each stands in the learner's 
 
 import ast
 import csv
+import io
 import json
 import re
 from html import escape
@@ -13,6 +14,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ..verdicts import BadInput, given
+from ..verdicts.atomic_write import save_file
 from ..verdicts.wording import listed
 from . import ledger
 from .answering import orders
@@ -21,7 +23,7 @@ from .question_ids import guesses_by_id, question_id, released
 
 HEAD = ("lesson", "predicted", "solved", "open")
 ENTRY = ("lesson", "kind", "what", "said", "right")  # right: whether a guess was, or an exercise is solved
-RETIRED_EXERCISES = dict.fromkeys(("opening", "bounded", "touched", "repeat"), "16")  # name -> its lesson
+RETIRED_EXERCISES = dict.fromkeys(("bounded", "hidden", "sparse", "repeat"), "16")  # name -> its lesson
 KINDS = ("markdown", "code")  # of a notebook's cells
 
 
@@ -183,12 +185,12 @@ class Progress:
         kind = Path(given.place(path)).suffix.lower()
         if kind not in (".csv", ".json"):
             raise BadInput(f"path={given.shown(path)} is no .csv and no .json", 'use a name such as "mine.csv"')
-        given.places_to_write(path=path)
-        with open(path, "w", encoding="utf-8", newline="") as file:
-            if kind == ".csv":
-                csv.writer(file).writerows([ENTRY, *self.entries()])
-            else:
-                json.dump([dict(zip(ENTRY, entry)) for entry in self.entries()], file, indent=1, ensure_ascii=False)
+        text = io.StringIO()
+        if kind == ".csv":
+            csv.writer(text).writerows([ENTRY, *self.entries()])
+        else:
+            json.dump([dict(zip(ENTRY, entry)) for entry in self.entries()], text, indent=1, ensure_ascii=False)
+        save_file(path, text.getvalue())
 
     def lines(self):
         """Per lesson: its title, what was predicted, what was solved, and the exercises that are open."""

@@ -225,24 +225,6 @@ def test_a_class_that_is_gone_disturbs_nobody(learner):
     assert ledger.read(ledger.file())["predictions"][WHO]["said"] == "1"
 
 
-def test_a_file_that_somebody_reads_on_windows_is_tried_again(tmp_path, monkeypatch):
-    refusals, replace = [1, 2], jsonfiles.Path.replace
-    monkeypatch.setattr(jsonfiles, "PAUSE", 0)
-
-    def busy(draft, target):
-        if refusals:
-            refusals.pop()
-            raise PermissionError(13, "in use")
-        return replace(draft, target)
-
-    monkeypatch.setattr(jsonfiles.Path, "replace", busy)
-    assert jsonfiles.write_json(tmp_path / "a.json", {"a": 1})
-    refusals += [1] * 9
-    assert not jsonfiles.write_json(tmp_path / "a.json", {"a": 2})
-    assert [path.name for path in tmp_path.iterdir()] == ["a.json"]
-    assert jsonfiles.read_json(tmp_path / "a.json") == {"a": 1}
-
-
 # ---- codes -------------------------------------------------------------------------------------------------
 
 

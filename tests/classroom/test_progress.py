@@ -168,14 +168,14 @@ def test_a_ledger_that_an_editor_saved_in_other_signs_is_read(kept_here, encodin
 @pytest.fixture
 def failing(monkeypatch, kept_here):
     """A list of errors with which the next readings of the ledger fail."""
-    errors, real = [], Path.open
+    errors, real = [], jsonfiles.stored_files.read_bytes
 
-    def unsteady(path, mode="r", *args, **kwargs):
-        if errors and path == kept_here and "r" in mode:
+    def unsteady(path, *args, **kwargs):
+        if errors and path == kept_here:
             raise errors.pop()
-        return real(path, mode, *args, **kwargs)
+        return real(path, *args, **kwargs)
 
-    monkeypatch.setattr(Path, "open", unsteady)
+    monkeypatch.setattr(jsonfiles.stored_files, "read_bytes", unsteady)
     monkeypatch.setattr(jsonfiles, "PAUSE", 0, raising=False)
     return errors
 
@@ -259,7 +259,7 @@ def test_a_folder_that_cannot_be_written_to_is_no_error(kept_here, monkeypatch):
     def refuse(*args, **kwargs):
         raise PermissionError(13, "Permission denied")
 
-    monkeypatch.setattr(Path, "write_text", refuse)
+    monkeypatch.setattr(jsonfiles, "atomic_write", refuse)
     assert ledger.keep("exercises", "star", True) is False
 
 

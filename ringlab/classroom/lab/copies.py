@@ -7,10 +7,10 @@ that is still as we wrote it follows its master.
 import hashlib
 import json
 import os
-import shutil
 import sys
 from pathlib import Path
 
+from ...verdicts.atomic_write import atomic_write
 from ...verdicts.wording import listed
 from ..jsonfiles import change_json, read_json
 
@@ -90,8 +90,7 @@ def make(masters=None, folder=None):
 
 def put_back(master, copy):
     """Write a copy anew, whatever a learner has in it; from then on it follows its master again."""
-    copy.unlink()
-    write_new(master, copy)
+    atomic_write(copy, _content(master))
     _note(copy.parent, {copy.name: _marks(master, copy)})
 
 
@@ -163,27 +162,27 @@ def _mark(path):
 
 def write_new(master, copy):
     """Write `copy` unless it is there; gives whether it did. Another process may be doing the same."""
-    draft = copy.with_name(f".{copy.name}.{os.getpid()}.tmp")
     if copy.exists():
         return False
+    content = _content(master)
     try:
-        if master.suffix == ".ipynb":
-            bare = without_outputs(json.loads(master.read_text(encoding="utf-8")))
-            bare["metadata"]["language_info"] = language_info()
-            draft.write_text(json.dumps(bare, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
-        else:
-            shutil.copyfile(master, draft)
-        with copy.open("xb") as file:  # "x" fails where somebody was faster: never overwrite
-            try:
-                file.write(draft.read_bytes())
-            except OSError:
-                copy.unlink()
-                raise
+        copy.touch(exist_ok=False)  # claims the name: it fails where somebody was faster
     except FileExistsError:
         return False
-    finally:
-        draft.unlink(missing_ok=True)
+    try:
+        atomic_write(copy, content)
+    except BaseException:
+        copy.unlink()
+        raise
     return True
+
+
+def _content(master):
+    if master.suffix != ".ipynb":
+        return master.read_bytes()
+    bare = without_outputs(json.loads(master.read_bytes()))
+    bare["metadata"]["language_info"] = language_info()
+    return json.dumps(bare, indent=1, ensure_ascii=False) + "\n"
 
 
 def find_lesson(lesson, masters=None):

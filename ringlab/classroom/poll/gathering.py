@@ -15,7 +15,7 @@ from typing import NamedTuple
 from ...verdicts import BadInput
 from ...verdicts.wording import harmless
 from ..answering import number_in
-from ..jsonfiles import decoded, parsed
+from ..jsonfiles import VERSION, decoded, parsed
 from ..question_ids import guesses_by_id, question_id
 from .codes import found_in, read_code
 from .sending import PREFIX
@@ -58,7 +58,9 @@ def gather(folder, lessons, codes=()):
     left_out += [("codes", why) for why in wrong]
     for name in names[:MOST]:
         text, why = read_plain(Path(folder, name))
-        if why is None and _is_seat(name):
+        if why is None and _is_seat(name) and parsed(text).get("version", 1) not in range(1, VERSION + 1):
+            why = "written by a newer ringlab; upgrade to read it"
+        elif why is None and _is_seat(name):
             found = seat_from(parsed(text), lessons)
             seats += [found] if found else []
             # a seat that has just been taken has an empty file
