@@ -1,7 +1,6 @@
 """Five sentences, asked before the course and again after it: true, false, or does it depend?
 
-Each is what a text on ring all-reduce says, in our words; one is true, two are false and two depend, and a
-lesson settles each by a run. The answers are kept in one small JSON file in the current folder, so that
+A lesson settles each by a run. The answers are kept in one small JSON file in the current folder, so that
 `claims("compare")` can show what changed. What is printed is the same for everybody, whatever was answered.
 """
 
@@ -20,7 +19,7 @@ WHEN = ("before", "after")
 
 
 class Claim(NamedTuple):
-    """What a text says, what the course finds, why, and the lesson that shows it."""
+    """A statement, what the course finds, why, and the lesson that shows it."""
 
     key: str
     text: str
@@ -32,37 +31,37 @@ class Claim(NamedTuple):
 CLAIMS = (
     Claim(
         "traffic",
-        "A text says: in a ring, the bytes each device sends do not depend on how many devices there are.",
-        "false",
-        "A device sends 2(P-1)/P buffers: one at P = 2, almost two at P = 64. Bounded, not constant.",
+        "In a ring, the bytes that each rank sends do not depend on the number of ranks.",
+        "depends",
+        "Each rank sends 2(P-1)/P buffers. That is nearly constant for large P, but rises by 75% from 2 to 8 ranks.",
         "04",
     ),
     Claim(
         "blocking",
-        "A text says: a ring deadlocks when every rank sends before it receives.",
+        "A ring deadlocks when every rank sends before it receives.",
         "depends",
-        "It hangs when the link cannot hold the message. The same code passes with small ones.",
+        "Only if sends block and the transport cannot buffer the message. Small messages hide the bug.",
         "05",
     ),
     Claim(
         "bits",
-        "A text says: from the same seed, training on another number of devices ends with other last bits.",
+        "With the same seed and data, a different number of ranks can change the last bits of the weights.",
         "true",
-        "Each number of ranks adds in another order, and floating-point sums depend on the order.",
+        "The order of the additions changes, and floating-point addition is not associative.",
         "08",
     ),
     Claim(
         "sharding",
-        "A text says: sharding the optimiser's state over the devices lowers the bytes they exchange.",
+        "Sharding the optimizer state across the ranks reduces the bytes that they exchange.",
         "false",
-        "It lowers memory. A reduce-scatter and an all-gather move just what the all-reduce moved.",
+        "It reduces memory. A reduce-scatter and an all-gather move as many bytes as the all-reduce.",
         "11b",
     ),
     Claim(
         "feedback",
-        "A text says: without error feedback, training on strongly sparsified gradients diverges.",
+        "Without error feedback, training on heavily sparsified gradients diverges.",
         "depends",
-        "One worker may well arrive; three workers whose gradients disagree fly off.",
+        "It can diverge when the ranks' gradients disagree, but often it only converges more slowly.",
         "12",
     ),
 )
@@ -98,7 +97,7 @@ class Survey:
 
     def __repr__(self):
         asked = f"{self.when.capitalize()} the course: {', '.join(ANSWERS[:-1])}, or {ANSWERS[-1]}?"
-        return "\n".join([f"{asked} One minute, nothing is marked.", *_numbered(c.text for c in CLAIMS)])
+        return "\n".join([f"{asked} This is not graded.", *_numbered(c.text for c in CLAIMS)])
 
     def given(self, number):
         """The answer to claim `number` (1 to 5), or None."""

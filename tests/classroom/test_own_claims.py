@@ -119,7 +119,7 @@ def test_what_is_false_falls_with_its_smallest_run(claim, text):
     """Those with 7 ranks and with 100 numbers are found among the large runs, and made smaller."""
     audit = rl.audit(claim)
     assert not audit
-    assert repr(audit) == f"not so: {claim}\n{text}"
+    assert repr(audit) == f"refuted: {claim}\n{text}"
     assert audit.run.ranks == int(text.split()[0])
 
 
@@ -212,27 +212,3 @@ def test_prices_that_a_counterexample_needs_are_told():
     """With alpha = beta = 1 and few numbers a ring takes less."""
     said = repr(rl.audit("seconds < 3000"))
     assert "beta" in said and Fraction(said.split("seconds is ")[1]) >= 3000
-
-
-def test_a_claim_of_the_ledger_is_shown_with_its_experiment():
-    filed = repr(rl.audit("A3.4"))
-    assert filed.startswith("A3.4: When all have been added")
-    assert "If that is so, this gives 2:" in filed and 'rl.run("ring"' in filed
-    assert repr(rl.audit("a3.4")) == filed
-
-
-@pytest.mark.parametrize(
-    ("place", "said"),
-    [
-        ("A3.13", "A3.13 claims 3 things\nask for A3.13a, A3.13b or A3.13c"),
-        ("B6.6", "B6.6 claims nothing that could be tried"),
-        ("A 3,13", "A3.13 claims 3 things"),
-        ("Lesson 00", "claims of lessons have no place\ncopy their experiments"),
-        ("A99.1", "A99.1 is no place in the texts"),
-        ("A3.13x", "A3.13x is no place in the texts"),
-    ],
-)
-def test_a_place_without_a_claim_of_its_own_says_what_there_is(place, said):
-    with pytest.raises(BadInput) as refused:
-        rl.audit(place)
-    assert str(refused.value).startswith(said)

@@ -308,6 +308,7 @@ def test_a_guess_is_there_again_after_the_kernel_is_gone(tmp_path):
     g.guess = 384
     g.reveal(384)
     assert json.loads((tmp_path / ledger.FILE).read_text()) == {
+        "version": 1,
         "predictions": {QUESTION: {"said": "384", "right": True}},
         "exercises": {},
     }
@@ -330,15 +331,14 @@ def folder(tmp_path, monkeypatch):
 
 
 def test_five_claims_one_true_two_false_two_depend():
-    assert sorted(claim.verdict for claim in CLAIMS) == ["depends", "depends", "false", "false", "true"]
+    assert sorted(claim.verdict for claim in CLAIMS) == ["depends", "depends", "depends", "false", "true"]
     assert len({claim.key for claim in CLAIMS}) == 5
-    assert all(claim.text.startswith("A text says: ") for claim in CLAIMS)
 
 
 def test_the_survey_does_not_tell_its_answers(folder):
     text = repr(claims("before"))
     title, *lines = text.split("\n")
-    assert title == "Before the course: true, false, or depends? One minute, nothing is marked."
+    assert title == "Before the course: true, false, or depends? This is not graded."
     assert [line[:9] for line in lines] == [f"{number}. A text" for number in range(1, 6)]
     assert not any(claim.why in text for claim in CLAIMS)
 
@@ -353,11 +353,11 @@ def test_answers_are_kept_and_compared(folder):
     assert claims("after").answers == {"traffic": "false"}
     compared = claims("compare")
     assert [row[1:4] for row in compared.rows[:3]] == [
-        ("true", "false", "false"),
+        ("true", "false", "depends"),
         ("depends", "-", "depends"),
         ("-", "-", "true"),
     ]
-    assert compared.table().split("\n")[1] == "traffic     true      false     false (lesson 04)"
+    assert compared.table().split("\n")[1] == "traffic     true      false     depends (lesson 04)"
     assert "<td>true</td><td>false</td>" in compared._repr_html_()
 
 
@@ -386,7 +386,7 @@ def test_a_folder_that_cannot_be_written_to_is_no_error(folder, monkeypatch):
     def refuse(*args, **kwargs):
         raise PermissionError(13, "Permission denied")
 
-    monkeypatch.setattr(Path, "write_text", refuse)
+    monkeypatch.setattr("ringlab.classroom.jsonfiles.atomic_write", refuse)
     asked = claims("before")
     asked.answer(1, "false")
     assert asked.answers == {"traffic": "false"}

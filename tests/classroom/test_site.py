@@ -53,7 +53,7 @@ def test_a_number_is_typed():
 def test_the_sentences_before_and_after_the_course_are_asked_on_the_page_too():
     told = questions.survey(repr(rl.claims("after")))
     assert (told["when"], len(told["texts"]), list(told["choices"])) == ("after", 5, ["true", "false", "depends"])
-    assert told["texts"][1] == "A text says: a ring deadlocks when every rank sends before it receives."
+    assert told["texts"][1] == "A ring deadlocks when every rank sends before it receives."
     assert questions.survey(repr(rl.claims("compare"))) is None
 
 

@@ -1,4 +1,4 @@
-"""Lesson 16: every experiment as it is printed there cannot tell, and one change mends it."""
+"""Lesson 16: every experiment as it is claimed there cannot tell, and one change mends it."""
 
 import numpy as np
 import pytest
@@ -38,7 +38,7 @@ def test_the_last_table_has_the_guesses():
 def test_an_experiment_passes_when_its_flaw_is_mended(name):
     flawed = rl.check(experiment(name), what=name)
     assert not flawed and flawed.lines[0].startswith("not yet: it gives ")
-    assert "as printed" in str(flawed) or "is printed" in str(flawed)
+    assert "as claimed" in str(flawed) or "is printed" in str(flawed)
     mended = rl.check(experiment(name, mended=True), what=name)
     assert mended and str(mended).startswith(f"passed: it gives {CARDS[name].found:g}, ")
     assert ("the claim stands" in str(mended)) == (name in ("messages", "repeat"))
@@ -53,13 +53,13 @@ def root(ranks=8):
     ("function", "said"),
     [
         (root, "passed: it gives 14, and refutes the 2"),
-        (lambda: root(5), "not yet: it gives 8, and 2 is printed. Does it measure what the claim speaks of?"),
+        (lambda: root(5), "not yet: it gives 8, and 2 is claimed. Does it measure the quantity in the claim?"),
         (lambda: None, "gives None"),
-        (lambda: 14, "not yet: it gives 14 whatever is so: let it run something"),
+        (lambda: 14, "not yet: it gives 14 without running anything"),
         (lambda: rl.run("star").rounds, 'not yet: it runs on a rank: keep wire="virtual"'),
-        (lambda: root() - 12, "not yet: it gives 2, as printed"),  # and another number where another algorithm runs
+        (lambda: root() - 12, "not yet: it gives 2, as claimed"),  # and another number where another algorithm runs
         (lambda: root(0), "not yet: it raised BadInput"),
-        (lambda: str(root()), "not yet: it gives 14.0, and 2 is printed"),
+        (lambda: str(root()), "not yet: it gives 14.0, and 2 is claimed"),
         (lambda ranks: root(ranks), "does not take that"),
     ],
 )
@@ -112,11 +112,11 @@ def test_an_experiment_may_run_a_ring_of_ones_own_and_need_not_round(function, w
 @pytest.mark.parametrize(
     ("function", "what", "said"),
     [
-        (lambda: growth("fp16"), "bounded", "whatever runs: let it measure what the claim speaks of"),
-        (lambda: ring("ring"), "repeat", "not yet: it gives 1, as printed. Would it give anything else"),
+        (lambda: growth("fp16"), "bounded", "for any algorithm: make it measure the quantity in the claim"),
+        (lambda: ring("ring"), "repeat", "not yet: it gives 1, as claimed. Would it give anything else"),
         (lambda: ring("ring", "ring"), "repeat", "passed"),
-        (messages, "messages", "not yet: it gives 30, as printed. Would it give anything else"),
-        (lambda: root() and 14, "root", "not yet: it gives 14 whatever runs"),
+        (messages, "messages", "not yet: it gives 30, as claimed. Would it give anything else"),
+        (lambda: root() and 14, "root", "not yet: it gives 14 for any algorithm"),
         (lambda: root(3) and root(), "root", "passed"),
         (lambda: rl.run(algorithm="ring", ranks=16, wire="virtual").rounds, "messages", "passed"),
     ],

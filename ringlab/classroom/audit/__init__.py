@@ -1,7 +1,7 @@
 """Claims, and what refutes them.
 
-entries.py, data/    the ledger: what two texts and our lessons claim, each with its verdict and an experiment
-page.py              the same as a page, `notebooks/claims.md`, and its counts in the README
+entries.py, data/    common misconceptions, each with an experiment
+page.py              the same as a page, `notebooks/claims.md`
 auditing.py          `rl.audit`: a learner's own claim, tried on many runs
 formula.py           what such a claim says, worked out exactly
 reckoning.py         its numbers, also roots and logarithms

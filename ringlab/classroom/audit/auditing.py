@@ -7,7 +7,6 @@ away, as hypothesis does.
 
 import math
 import random
-import re
 import time
 from fractions import Fraction
 from html import escape
@@ -18,10 +17,10 @@ from ...algorithms import ALGORITHMS
 from ...runs.run import run
 from ...verdicts import BadInput, RinglabError, given
 from ...verdicts.door import door
-from ...verdicts.wording import listed, plural
+from ...verdicts.wording import plural
 from ...views.widgets.frontend import in_jupyter
 from ...views.widgets.stills import paragraphs
-from .entries import entries, texts
+from .entries import find
 from .formula import Formula
 from .reckoning import written
 
@@ -52,7 +51,6 @@ NAMES = {name: name for name in (*OF_A_RUN, *OF_A_RANK, *OF_A_CHUNK)} | {  # as 
     "owner": "owner (of each chunk)",
 }
 BEFORE = ("P", "n", "S", "alpha", "beta")  # those that need no run
-PLACE = re.compile(r"([A-Za-z]) ?(\d+)[.,](\d+[A-Za-z]?)")  # of a claim in the ledger
 SMALL, MOST_RANKS, MOST_NUMBERS = 5, 16, 300
 OWN = (8, 10)  # a function of the learner's runs in a process: fewer ranks, and so many times fewer large runs
 PATIENCE = 20.0  # seconds for all runs of such a function
@@ -90,7 +88,7 @@ class Audit:
         self.run, self._text = None, f"no counterexample in {runs}: {formula.text}"
         if found is not None:
             case, self.run, values = found
-            self._text = f"not so: {formula.text}\n{_where(case, self.run, values)}: {_sides(formula, values)}"
+            self._text = f"refuted: {formula.text}\n{_where(case, self.run, values)}: {_sides(formula, values)}"
             wrong = (case, self.run) if self.run.verdict is not None else None
         if wrong is not None:
             name, where = wrong[1].algorithm, f"{plural(wrong[0].P, 'rank')} with {plural(wrong[0].n, 'number')} each"
@@ -113,26 +111,32 @@ class Audit:
 
 @door
 def audit(claim, algorithm="ring", tries=100, seed=0):
-    """An `Audit` of your own claim about an all-reduce: does it stand, and if not, in which smallest run does it fail?
+    """Test a claim about an all-reduce on many simulated runs, and report the smallest counterexample.
 
-    claim: text in the names P (ranks), n (numbers in each buffer), S (its bytes), messages and bytes (of all ranks),
-    rounds, seconds, alpha, beta. With `rank`, `sends`, `sent` or `received` it must hold for every rank, with `chunk`
-    or `owner` (who completes it) for every chunk. An `if` behind it leaves runs out.
-    algorithm: one of `rl.ALGORITHMS`, your own function, or "any" for all that we have.  tries: how many large runs
-    follow the small ones.  seed: of their sizes and networks.
+    Parameters
+    ----------
+    claim
+        A comparison in Python syntax, optionally followed by `if` and a condition. It may use `P` (ranks), `n` and `S`
+        (elements and bytes per rank), `messages` and `bytes` (totals), `rounds`, `seconds`, `alpha` and `beta`. With
+        `rank`, `sends`, `sent` or `received` it must hold for every rank; with `chunk` or `owner`, for every chunk.
+        The key of a common misconception, such as "retry", shows that entry's experiment instead.
+    algorithm
+        A name from `rl.ALGORITHMS`, your own function, or "any" for all built-in algorithms.
+    tries
+        The number of large random cases that follow the small ones.
+    seed
+        The seed for their sizes and networks.
 
-    The place of a claim in `notebooks/claims.md`, as "A3.4", gives its experiment instead, in a new cell to be run.
-
+    Examples
+    --------
     >>> audit("messages == 2*P*(P-1)").stands
     True
     >>> audit("sent == 2*S*(P-1)/P")
-    not so: sent == 2*S*(P-1)/P
+    refuted: sent == 2*S*(P-1)/P
     3 ranks with 1 number each, rank 0: sent is 16, 2 * S * (P - 1) / P is 32/3
     """
-    if isinstance(claim, str) and (place := PLACE.fullmatch(claim.strip())):
-        return Filed(_filed("{}{}.{}".format(*place.groups())))
-    if isinstance(claim, str) and re.match(r"\s*lesson\b", claim, re.IGNORECASE):
-        raise BadInput("claims of lessons have no place", "copy their experiments from notebooks/claims.md")
+    if isinstance(claim, str) and (entry := find(claim)):
+        return Filed(entry)
     formula, tries, seed = Formula(claim, NAMES), given.whole("tries", tries, 0, 10_000), given.whole("seed", seed, 0)
     algorithms = [*ALGORITHMS] if isinstance(algorithm, str) and algorithm == "any" else [algorithm]
     tried, wrong, own = [], None, not isinstance(algorithms[0], str)
@@ -233,34 +237,27 @@ def _sides(formula, values):
     return ", ".join(f"{text} is {written(value)}" for text, value in formula.sides(values)) or "it does not hold"
 
 
-def _filed(place):
-    """The entry of the ledger for a place as "A3.4"; BadInput says what there is instead."""
-    place = place[0].upper() + place[1:].lower()
-    found = [entry for entry in entries() if re.fullmatch(f"{re.escape(place)}[a-z]?", entry.at)]
-    if len(found) == 1:
-        return found[0]
-    if found:
-        raise BadInput(f"{place} claims {len(found)} things", f"ask for {listed([entry.at for entry in found], 'or')}")
-    silent = any(place in text.silent for text in texts())
-    what = "claims nothing that could be tried" if silent else "is no place in the texts"
-    raise BadInput(f"{place} {what}", "notebooks/claims.md has all claims")
-
-
 class Filed:
-    """A claim from the ledger, with the experiment that tries it; in a notebook that is put into a new cell."""
+    """A misconception, with the experiment that tries it; in a notebook that is put into a new cell."""
 
     def __init__(self, entry):
         self.entry = entry
 
     def __repr__(self):
+        if not self.entry.code:
+            return f"{self.entry.at}: {self.entry.says}"
         code = "\n".join(f"    {line}" for line in self.entry.code.split("\n"))
-        return f"{self.entry.at}: {self.entry.says}\nIf that is so, this gives {self.entry.printed!r}:\n\n{code}"
+        return (
+            f"{self.entry.at}: {self.entry.says}\nIf that were true, this would give {self.entry.printed!r}:\n\n{code}"
+        )
 
     def _ipython_display_(self):
-        if not in_jupyter():
+        if not in_jupyter() or not self.entry.code:
             print(self)
             return
         from IPython import get_ipython
 
-        print(f"{self.entry.at}: {self.entry.says}\nIf that is so, the cell below gives {self.entry.printed!r}.")
+        print(
+            f"{self.entry.at}: {self.entry.says}\nIf that were true, the cell below would give {self.entry.printed!r}."
+        )
         get_ipython().set_next_input(self.entry.code)

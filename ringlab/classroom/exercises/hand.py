@@ -80,18 +80,18 @@ CARDS = {
     for card in (
         Card(
             "root",
-            "Collecting the gradients at one of 8 ranks, and sending the sum back, puts 2 buffers through its doors.",
+            "Collecting the gradients at one of 8 ranks, and sending the sum back, puts 2 buffers through its NIC.",
             2,
             _root,
-            ("With how many ranks is the text right?", "Take as many ranks as the claim speaks of: 8."),
+            ("With how many ranks is the claim true?", "Take as many ranks as the claim speaks of: 8."),
             instead="ring",
         ),
         Card(
             "opening",
-            "None of 4 ranks opens the copying half with the chunk that it has just completed.",
+            "None of 4 ranks opens the all-gather phase with the chunk that it has just completed.",
             0,
             _opening,
-            ("Rounds count from 0. Which is the first of the copying half?", "Look at round 3."),
+            ("Rounds count from 0. Which is the first of the all-gather phase?", "Look at round 3."),
             instead="star",
         ),
         Card(
@@ -122,7 +122,7 @@ CARDS = {
             "In a hierarchy of two rings of 4 a failure stays in its ring: only 3 others need what rank 5 has.",
             3,
             _touched,
-            ("Round 2 is the last in which the rings add up at home. What comes then?", "Look at the last round, 7."),
+            ("Up to round 2, no data has left its group. What happens later?", "Look at the last round, 7."),
             instead="star",
         ),
         Card(

@@ -21,7 +21,7 @@ from .finding import Finding
 from .hinting import LINE, remembered
 from .verdict import Milestones, Verdict
 
-APART = "An experiment tells two claims apart only where they foretell different things."
+APART = "An experiment tells two claims apart only where they predict different results."
 
 
 def check_experiment(function, what, timeout):
@@ -44,14 +44,14 @@ def _wrong(card, answer, found, function):
         alone = "ranks cannot start ranks" in answer.text
         return 'it runs on a rank: keep wire="virtual"' if alone else f"it raised {answer.text}, at line {answer.line}"
     if not _runs_something(function):
-        return f"it gives {answer} whatever is so: let it run something"
+        return f"it gives {answer} without running anything"
     shown = f"{answer:g}" if isinstance(answer, (int, float)) else answer
     answer = round(answer) if isinstance(answer, float) else answer  # whole numbers are what all claims are about
     if answer == found:
         return ""
     if answer == card.printed:
-        return f"it gives {shown}, as printed. Would it give anything else if the claim were wrong?"
-    return f"it gives {shown}, and {card.printed} is printed. Does it measure what the claim speaks of?"
+        return f"it gives {shown}, as claimed. Would it give anything else if the claim were wrong?"
+    return f"it gives {shown}, and {card.printed} is claimed. Does it measure the quantity in the claim?"
 
 
 def _blind(card, answer, function, timeout):
@@ -65,8 +65,8 @@ def _blind(card, answer, function, timeout):
     if isinstance(others, Outcome) or any(other != [True, answer] for other in others):
         return ""
     if answer == card.printed:
-        return f"it gives {answer:g}, as printed. Would it give anything else if the claim were wrong?"
-    return f"it gives {answer:g} whatever runs: let it measure what the claim speaks of"
+        return f"it gives {answer:g}, as claimed. Would it give anything else if the claim were wrong?"
+    return f"it gives {answer:g} for any algorithm: make it measure the quantity in the claim"
 
 
 def _elsewhere(function, instead, every):
@@ -122,7 +122,7 @@ def _names(code):
 def _verdict(name, card, finding):
     if finding is None:
         ledger.keep("exercises", name, True)
-        stands = "as printed: the claim stands" if card.found == card.printed else f"and refutes the {card.printed}"
+        stands = "as claimed: the claim stands" if card.found == card.printed else f"and refutes the {card.printed}"
         lines = [f"passed: it gives {card.found:g}, {stands}"]
     else:
         lines = [finding.text, LINE]
