@@ -1,6 +1,7 @@
-"""How nbval compares a lesson's outputs: a pytest plugin, on in this project's own runs and for teachers.
+"""How nbval compares a lesson's outputs: a pytest plugin, which does nothing unless nbval is on.
 
-    pytest -p ringlab.classroom.lab.outputs --nbval --nbval-current-env --nbval-cell-timeout=60 notebooks
+    pytest --nbval notebooks                                 in a clone, where pyproject.toml names the plugin
+    pytest --nbval -p ringlab.classroom.lab.outputs FOLDER   anywhere else
 
 Text is compared, character by character. Pictures are not: HTML (the player) and plotly figures are drawn
 from a run whose text stands beside them, and editing the player must not break the lessons. A process that is still
@@ -8,6 +9,7 @@ there when all kernels have ended fails the run (where there is a /proc to see i
 """
 
 import os
+from pathlib import Path
 
 import nbval.kernel
 import pytest
@@ -23,8 +25,6 @@ NOT_COMPARED = (
 
 MARK = "RINGLAB_NBVAL"  # kernels inherit it, and so does all that they start
 PATIENCE = 5.0  # seconds that processes may take to end
-
-os.environ["RINGLAB_PROGRESS"] = "off"  # kernels inherit it: on a slow machine bars would be outputs nobody saved
 
 
 def pytest_collectstart(collector):
@@ -43,7 +43,14 @@ def _start_kernel(start=nbval.kernel.start_new_kernel, **options):
         return start(**options)
 
 
+@pytest.hookimpl(trylast=True)  # after nbval has checked its own options
 def pytest_configure(config):
+    if not _uses_nbval(config):
+        return
+    options = config.option
+    options.nbval_sanitize_with = options.nbval_sanitize_with or str(Path(__file__).with_name("nbval_sanitize.cfg"))
+    options.nbval_current_env = not options.nbval_kernel_name  # not some other "python3" kernel in the home folder
+    os.environ["RINGLAB_PROGRESS"] = "off"  # kernels inherit it: on a slow machine bars would be outputs nobody saved
     nbval.kernel.start_new_kernel = _start_kernel
     if not _is_worker(config):
         os.environ[MARK] = str(os.getpid())
@@ -51,12 +58,16 @@ def pytest_configure(config):
 
 @pytest.hookimpl(trylast=True)
 def pytest_sessionfinish(session):
-    if _is_worker(session.config):
+    if _is_worker(session.config) or not _uses_nbval(session.config):
         return
     left = leftovers.commands(leftovers.wait_for_none(MARK, os.environ[MARK], PATIENCE))
     if left:
         print(f"\n\nthe notebooks have ended and left {len(left)} behind:", *left, sep="\n    ")
         session.exitstatus = session.exitstatus or 1
+
+
+def _uses_nbval(config):
+    return config.getoption("nbval", False) or config.getoption("nbval_lax", False)
 
 
 def _is_worker(config):

@@ -1,0 +1,31 @@
+"""What the platform checks in this folder share."""
+
+import re
+import shutil
+import sys
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+COMMANDS = Path(__file__).resolve().with_name("commands.py")
+UV = [sys.executable, "-m", "uv", "--quiet"]
+TOOL_MISSING = 77  # an exit code that tests/run.py reports as "left out", except in CI
+
+
+def require(*programs):
+    if missing := [program for program in programs if not shutil.which(program)]:
+        print(f"This check needs {' and '.join(missing)}; see docs/installation.md.")
+        sys.exit(TOOL_MISSING)
+
+
+def lessons(*arguments):
+    """Python's arguments to run lessons under nbval, from lesson numbers (none: all) and options for pytest."""
+    options = [word for word in arguments if word.startswith("-")]
+    paths = []
+    for number in (word for word in arguments if word not in options):
+        found = [f"notebooks/{path.name}" for path in ROOT.glob(f"notebooks/{number}_*.ipynb")]
+        paths += found or sys.exit(f"There is no lesson {number}.")
+    return ["-m", "pytest", "-q", "--nbval", *options, *(paths or ["notebooks"])]
+
+
+def readme_example():
+    return re.search(r"```python\n(.*?)```", (ROOT / "README.md").read_text(encoding="utf-8"), re.S)[1]

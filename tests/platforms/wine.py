@@ -1,0 +1,143 @@
+"""Run this checkout with Windows CPython under Wine, on x86-64 Linux.
+
+    .venv/bin/python tests/platforms/wine.py smoke            the README example and lessons 00 and 05
+    .venv/bin/python tests/platforms/wine.py lessons [NN...]  lessons under nbval; all by default
+    .venv/bin/python tests/platforms/wine.py tests [ARGS...]  pytest; the quick tests by default
+    .venv/bin/python tests/platforms/wine.py commands         doctor, run, check, export, grade and the lab server
+    .venv/bin/python tests/platforms/wine.py python ARGS...   python.exe with any arguments
+
+It needs Wine (Debian: wine, wine64), GNU ld and micromamba. The first run puts Python, the pinned packages and a Wine
+prefix in ~/.cache/ringlab/wine, or in $RINGLAB_WINE_CACHE. All checkouts share them.
+"""
+
+import fcntl
+import hashlib
+import os
+import shutil
+import subprocess
+import sys
+import threading
+import tomllib
+from pathlib import Path
+
+from common import COMMANDS, ROOT, UV, lessons, readme_example, require
+
+CACHE = Path(os.environ.get("RINGLAB_WINE_CACHE", Path.home() / ".cache/ringlab/wine")).resolve()
+PYTHON, PREFIX = CACHE / "python", CACHE / "prefix"
+PACKAGES = PYTHON / "Lib/site-packages"
+VENV = CACHE / f"venv-{hashlib.sha256(bytes(ROOT)).hexdigest()[:8]}"
+PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
+WINE = shutil.which("/usr/lib/wine/wine64") or "wine"  # Debian's wrapper script asks for 32-bit Wine
+
+
+def windows_path(path):
+    return "Z:" + str(path).replace("/", "\\")
+
+
+def wine(*command):
+    """Run a Windows program and return its exit code."""
+    # CI=1 would demand MPI, Chromium and PyTorch, which this Python does not have.
+    inherited = {name: value for name, value in os.environ.items() if name != "CI" and not name.startswith("PYTHON")}
+    environment = inherited | {
+        "LC_ALL": "C.UTF-8",  # for file names; Python itself sees code page 1252
+        "WINEPREFIX": str(PREFIX),
+        "WINEDEBUG": "-all",
+        "WINEDLLOVERRIDES": "mscoree=;mshtml=;winedbg.exe=;winemenubuilder.exe=;ucrtbase=n,b",  # NumPy needs crealf
+        "WINEPATH": ";".join(map(windows_path, [VENV / "Scripts", PYTHON, PYTHON / "Library/bin"])),
+        "JUPYTER_PATH": windows_path(PACKAGES / "share/jupyter"),
+        "JUPYTERLAB_DIR": windows_path(PACKAGES / "share/jupyter/lab"),
+        "PYTHONPYCACHEPREFIX": windows_path(CACHE / "bytecode"),  # Linux must not load bytecode with Windows paths
+    }
+    # Under Wine, Python starts only if its output is a pipe or a console.
+    process = subprocess.Popen(
+        [WINE, *command], env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT
+    )
+
+    def forward():
+        while block := os.read(process.stdout.fileno(), 65536):
+            os.write(1, block.decode("cp1252", "replace").replace("\r\n", "\n").encode())
+
+    reader = threading.Thread(target=forward, daemon=True)
+    reader.start()
+    code = process.wait()
+    reader.join(1)  # Wine's own services keep the pipe open
+    return code
+
+
+def create_prefix():
+    for folder in (PYTHON, PREFIX):
+        shutil.rmtree(folder, ignore_errors=True)
+    channel = ["--platform", "win-64", "--override-channels", "-c", "conda-forge"]
+    subprocess.run(["micromamba", "create", "-qy", "-p", PYTHON, *channel, "python=3.11"], check=True)
+    shutil.rmtree(PYTHON / "lib", ignore_errors=True)  # it would hide Lib
+    if wine("wineboot", "-i") or wine("winecfg", "-v", "win10"):
+        sys.exit("Wine could not create its prefix.")
+    # Extensions written in Rust import ProcessPrng, which Wine 8 lacks. RtlGenRandom does the same job.
+    library = PREFIX / "drive_c/windows/system32/bcryptprimitives.dll"
+    if not library.exists():
+        exports = CACHE / "bcryptprimitives.def"
+        exports.write_text("EXPORTS\nProcessPrng = advapi32.SystemFunction036\n")
+        subprocess.run(["as", "-o", CACHE / "empty.o", os.devnull], check=True)
+        link = ["ld", "-m", "i386pep", "--shared", "-e", "0", "-o", library, exports, CACHE / "empty.o"]
+        subprocess.run(link, check=True)
+
+
+def install_packages():
+    target = ["--python-platform", "x86_64-pc-windows-msvc", "--python-version", "3.11.9", "--target", PACKAGES]
+    wanted = ["-c", "constraints.txt", "-r", "pyproject.toml", "--extra", "test", "setuptools"]
+    subprocess.run([*UV, "pip", "install", "--only-binary", ":all:", *target, *wanted], cwd=ROOT, check=True)
+
+
+def link_checkout():
+    """Give this checkout a virtual environment, as users have: its python.exe is a launcher for the real one."""
+    options = ["--without-pip", "--system-site-packages", "--clear"]
+    if wine(PYTHON / "python.exe", "-m", "venv", *options, windows_path(VENV)):
+        sys.exit("Windows Python could not create a virtual environment.")
+    (VENV / "Lib/site-packages/ringlab.pth").write_text(windows_path(ROOT) + "\n")
+    metadata = VENV / f"Lib/site-packages/ringlab-{PROJECT['version']}.dist-info/METADATA"
+    metadata.parent.mkdir()
+    requirements = "".join(f"Requires-Dist: {line}\n" for line in PROJECT["dependencies"])
+    metadata.write_text(f"Metadata-Version: 2.1\nName: ringlab\nVersion: {PROJECT['version']}\n{requirements}")
+
+
+def set_up():
+    """Run each set-up step unless it has already succeeded with the same inputs."""
+    CACHE.mkdir(parents=True, exist_ok=True)
+    inputs = repr(PROJECT) + (ROOT / "constraints.txt").read_text()
+    with open(CACHE / "lock", "w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        for step, folder, key in [
+            (create_prefix, PREFIX, ""),
+            (install_packages, PYTHON, inputs),
+            (link_checkout, VENV, inputs),
+        ]:
+            stamp = folder / "ringlab-stamp"
+            if not stamp.exists() or stamp.read_text() != key:
+                print(f"Wine set-up: {step.__name__.replace('_', ' ')}", flush=True)
+                step()
+                stamp.write_text(key)
+
+
+def main(action="--help", *arguments):
+    match action:
+        case "smoke":
+            runs = [["-c", readme_example()], lessons("00", "05")]
+        case "lessons":
+            runs = [lessons(*arguments)]
+        case "tests":
+            runs = [["-m", "pytest", "-q", *arguments]]
+        case "commands":
+            runs = [[windows_path(COMMANDS), *arguments]]
+        case "python":
+            runs = [arguments]
+        case _:
+            sys.exit(__doc__)
+    require(WINE, "micromamba", "ld")
+    set_up()
+    if action != "python":
+        os.chdir(ROOT)
+    return max(abs(wine(VENV / "Scripts/python.exe", *run)) for run in runs)
+
+
+if __name__ == "__main__":
+    sys.exit(main(*sys.argv[1:]))
