@@ -1071,7 +1071,7 @@ BUGS = [
     Bug(
         "a module of the player changes, and the script that ships does not",
         "views/player/player.js",
-        "const FLIGHT = 560;",
+        "const FLIGHT = 900;",
         "const FLIGHT = 10;",
         "views/test_player.py::test_the_scripts_are_made_from_the_modules_as_they_are",
     ),
@@ -1205,8 +1205,8 @@ BUGS = [
     Bug(
         "the line of source under a question answers it",
         "views/player/player.py",
-        "self.source = ask is None if source is None",
-        "self.source = True if source is None",
+        "by_default = ask is None and",
+        "by_default = True and",
         "views/test_player.py::test_lines_of_source_travel_unless_a_question_is_asked_or_they_are_not_wanted",
     ),
     # what a learner is asked

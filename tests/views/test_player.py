@@ -127,7 +127,8 @@ def test_a_player_of_eight_ranks_stays_below_50_kB(name, algorithm):
 
 
 def test_lines_of_source_travel_unless_a_question_is_asked_or_they_are_not_wanted():
-    trace = traced(rl.ring_allreduce, 4)
+    assert rl.show(traced(rl.ring_allreduce, 4)).data()["source"] is None  # a file that the reader has not seen
+    trace = traced(doubled, 4)
     sources = [
         unpacked(rl.show(trace, **options)._repr_html_())[1]["source"]
         for options in ({}, {"source": False}, {"ask": 1}, {"ask": 1, "source": True})
@@ -138,11 +139,12 @@ def test_lines_of_source_travel_unless_a_question_is_asked_or_they_are_not_wante
 
 def test_the_still_picture_of_a_question_shows_the_start_only():
     trace = traced(rl.ring_allreduce, 4)
+    titles = ["at the start", "after reduce-scatter", "after all-gather"]
     moments = [
-        [words for words in ("at the start", "adding is over", "at the end") if words in picture(player._repr_html_())]
+        [words for words in titles if words in picture(player._repr_html_())]
         for player in (rl.show(trace), rl.show(trace, ask=1))
     ]
-    assert moments == [["at the start", "adding is over", "at the end"], ["at the start"]]
+    assert moments == [titles, titles[:1]]
 
 
 def test_html_has_one_script_no_ids_and_no_address():
@@ -263,7 +265,7 @@ def test_a_run_without_provenance_keeps_its_messages():
 
 @pytest.mark.parametrize("wrong", [4, -1, "1", 1.5])
 def test_ask_wants_a_rank(wrong):
-    with pytest.raises(rl.verdicts.BadInput, match="no rank of this run"):
+    with pytest.raises(rl.verdicts.BadInput, match="not a rank of this run"):
         rl.show(traced(rl.ring_allreduce, 4), ask=wrong)
 
 

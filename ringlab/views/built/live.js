@@ -1,156 +1,163 @@
-async function Bt(t){let e=await t.widget_manager?.get_model(t.get("own"));if(!e?.comm)return null;let o=Object.getPrototypeOf(
-Object.getPrototypeOf(e));return e.comm.on_msg(o._handle_comm_msg.bind(e)),t.send("again"),e}var gt=t=>t.ctrlKey||t.metaKey||t.altKey||t.key==="Enter"&&t.shiftKey;function Gt(t){let e=new AbortController,{signal:o}=e,
-s=(r,c)=>t.addEventListener(r,c,{signal:o}),n=r=>t.toggleAttribute("data-lm-suppress-shortcuts",!gt(r));t.toggleAttribute(
-"data-lm-suppress-shortcuts",!0),s("focusin",()=>window.addEventListener("keydown",n,{capture:!0,signal:o})),s("focusout",
-()=>window.removeEventListener("keydown",n,!0));for(let r of["mousedown","focusin"])s(r,c=>c.stopPropagation());for(let r of[
-"keydown","keypress","keyup"])s(r,c=>gt(c)||c.stopPropagation());return()=>e.abort()}function Be(t,e){let o=new Array(e).fill(0);for(let r of t?t.split(","):[]){let[,c,a,l]=r.match(/^(\d+)(?:-(\d+))?(?:x(\d+))?$/);
-for(let p=+c;p<=+(a??c);p++)o[p]=+(l??1)}let s=o.flatMap((r,c)=>r?[c]:[]),n=Math.max(0,...o);return{text:t,counts:o,ranks:s,
-most:n,complete:s.length===e&&n===1}}function Ge(t,e,o){return e?o.text===e.text?"=":o.counts.every((s,n)=>s===t.counts[n]+
-e.counts[n])?"+":"~":"~"}function _e([t,e,o,s,n,r,c,a,l],p,i){let d=null;if(a){let[f,x,m,h]=a;d={t:f,seq:x,line:m,changes:h.
-map(([w,$])=>({c:w,after:i[$]}))}}return{n:p,src:t,dst:e,t:o,chunks:s,nbytes:r,line:c,times:l,land:d,terms:n&&n.map(f=>i[f])}}
-var kt=({op:t})=>t!=="max"&&t!=="min";function Et(t){let{P:e,R:o}=t,s=t.terms.map(a=>Be(a,e)),n=t.moves.map((a,l)=>_e(a,
-l,s)),r=Array.from({length:o},()=>({moves:[],landings:[],edits:[]}));for(let a of n)r[a.t].moves.push(a),a.land&&r[a.land.
-t].landings.push(a);for(let[a,l,p,i]of t.edits)r[a].edits.push([l,p,s[i]]);let c={...t,moves:n,rounds:r,known:t.init!=null,
-neighbours:e>1&&n.every(a=>a.dst===(a.src+1)%e),decimal:e<=8&&kt(t)&&!!t.values?.every((a,l)=>[a].flat().every(p=>p===10**
-l)),timed:n.length>0&&n.every(a=>a.times)};return c.holds=Xe(c,c.known?t.init.map(a=>s[a]):[]),c.turn=/^a+c+v*$/.test(t.
-phases)?t.phases.indexOf("c"):-1,c.stops=Ke(c),c.timed&&(c.byLanding=n.filter(a=>a.land).sort((a,l)=>a.times[3]-l.times[3]),
-c.span=Math.max(...n.flatMap(a=>[a.times[1],a.times[3]??0]))),c}function Xe(t,e){let o=[e];for(let{landings:s,edits:n}of t.
-rounds){let r=o.at(-1).slice();s.sort((c,a)=>c.land.seq-a.land.seq);for(let c of s)for(let a of c.land.changes){let l=c.
-dst*t.C+a.c;a.before=r[l],a.sign=Ge(r[l],c.terms?.[c.chunks.indexOf(a.c)],a.after),r[l]=a.after}for(let[c,a,l]of n)r[c*t.
-C+a]=l;o.push(r)}return o}function Ke(t){let e=[{kind:"start",t:-1}];for(let o=0;o<t.R;o++)o===t.turn&&e.push({kind:"tur\
-n",t:o-1}),e.push({kind:"round",t:o});return[...e,{kind:t.failure?"failed":"done",t:t.R-1}]}function bt(t,e,o){if(!t.values||
-!e?.ranks.length)return null;let s=e.ranks.map(r=>Array.isArray(t.values[r])?t.values[r][o]:t.values[r]);if(s.includes(null))
-return null;let n=s.map(Number);return kt(t)?n.reduce((r,c,a)=>r+e.counts[e.ranks[a]]*c,0):Math[t.op](...n)}function ut(t){
+async function _t(t){let e=await t.widget_manager?.get_model(t.get("own"));if(!e?.comm)return null;let n=Object.getPrototypeOf(
+Object.getPrototypeOf(e));return e.comm.on_msg(n._handle_comm_msg.bind(e)),t.send("again"),e}var bt=t=>t.ctrlKey||t.metaKey||t.altKey||t.key==="Enter"&&t.shiftKey;function Bt(t){let e=new AbortController,{signal:n}=e,
+s=(r,c)=>t.addEventListener(r,c,{signal:n}),o=r=>t.toggleAttribute("data-lm-suppress-shortcuts",!bt(r));t.toggleAttribute(
+"data-lm-suppress-shortcuts",!0),s("focusin",()=>window.addEventListener("keydown",o,{capture:!0,signal:n})),s("focusout",
+()=>window.removeEventListener("keydown",o,!0));for(let r of["mousedown","focusin"])s(r,c=>c.stopPropagation());for(let r of[
+"keydown","keypress","keyup"])s(r,c=>bt(c)||c.stopPropagation());return()=>e.abort()}function Be(t,e){let n=new Array(e).fill(0);for(let r of t?t.split(","):[]){let[,c,a,l]=r.match(/^(\d+)(?:-(\d+))?(?:x(\d+))?$/);
+for(let u=+c;u<=+(a??c);u++)n[u]=+(l??1)}let s=n.flatMap((r,c)=>r?[c]:[]),o=Math.max(0,...n);return{text:t,counts:n,ranks:s,
+most:o,complete:s.length===e&&o===1}}function Xe(t,e,n){return e?n.text===e.text?"=":n.counts.every((s,o)=>s===t.counts[o]+
+e.counts[o])?"+":"~":"~"}function Ke([t,e,n,s,o,r,c,a,l],u,i){let d=null;if(a){let[f,x,p,m]=a;d={t:f,seq:x,line:p,changes:m.
+map(([$,M])=>({c:$,after:i[M]}))}}return{n:u,src:t,dst:e,t:n,chunks:s,nbytes:r,line:c,times:l,land:d,terms:o&&o.map(f=>i[f])}}
+var dt=({op:t})=>t!=="max"&&t!=="min";function Tt(t){let{P:e,R:n}=t,s=t.terms.map(a=>Be(a,e)),o=t.moves.map((a,l)=>Ke(a,
+l,s)),r=Array.from({length:n},()=>({moves:[],landings:[],edits:[]}));for(let a of o)r[a.t].moves.push(a),a.land&&r[a.land.
+t].landings.push(a);for(let[a,l,u,i]of t.edits)r[a].edits.push([l,u,s[i]]);let c={...t,moves:o,rounds:r,known:t.init!=null,
+neighbours:e>1&&o.every(a=>a.dst===(a.src+1)%e),decimal:e<=8&&dt(t)&&!!t.values?.every((a,l)=>[a].flat().every(u=>u===10**
+l)),timed:o.length>0&&o.every(a=>a.times)};return c.holds=Qe(c,c.known?t.init.map(a=>s[a]):[]),c.turn=/^a+c+v*$/.test(t.
+phases)?t.phases.indexOf("c"):-1,c.stops=Ze(c),c.timed&&(c.byLanding=o.filter(a=>a.land).sort((a,l)=>a.times[3]-l.times[3]),
+c.span=Math.max(...o.flatMap(a=>[a.times[1],a.times[3]??0]))),c}function Qe(t,e){let n=[e];for(let{landings:s,edits:o}of t.
+rounds){let r=n.at(-1).slice();s.sort((c,a)=>c.land.seq-a.land.seq);for(let c of s)for(let a of c.land.changes){let l=c.
+dst*t.C+a.c;a.before=r[l],a.sign=Xe(r[l],c.terms?.[c.chunks.indexOf(a.c)],a.after),r[l]=a.after}for(let[c,a,l]of o)r[c*t.
+C+a]=l;n.push(r)}return n}function Ze(t){let e=[{kind:"start",t:-1}];for(let n=0;n<t.R;n++)n===t.turn&&e.push({kind:"tur\
+n",t:n-1}),e.push({kind:"round",t:n});return[...e,{kind:t.failure?"failed":"done",t:t.R-1}]}function xt(t,e,n){if(!t.values||
+!e?.ranks.length)return null;let s=e.ranks.map(r=>Array.isArray(t.values[r])?t.values[r][n]:t.values[r]);if(s.includes(null))
+return null;let o=s.map(Number);return dt(t)?o.reduce((r,c,a)=>r+e.counts[e.ranks[a]]*c,0):Math[t.op](...o)}function pt(t){
 if(t==null)return"?";let e=Math.abs(t);return!Number.isFinite(t)||Number.isInteger(t)&&e<1e9?String(t):e<.001||e>=1e6?t.
-toExponential(1).replace("e+","e"):String(Number(t.toPrecision(4)))}function X(t,e){let o=t.C/t.P;return o>1?`c${Math.floor(
-e/o)}${"abcdefgh"[e%o]}`:`c${e}`}function _t(t,e,o){let{kind:s,t:n}=t.stops[e],r=t.rounds[n]??{moves:[],landings:[]},c=o?
-n-1:n,a=s==="round"||s==="failed";return{held:t.holds[c+1],moves:a?r.moves:[],flights:o?r.moves.map(l=>({move:l,u:0})):[],
-changed:a&&!o?r.landings.flatMap(l=>l.land.changes.map(p=>({r:l.dst,...p}))):[],cards:Xt(t,t.holds[c+1],xt(t,c),o?r.landings:
-[]),queued:t.moves.reduce((l,p)=>(p.t<=c&&(p.land?p.land.t>c:p.t<c)&&(l[p.dst]=(l[p.dst]??0)+1),l),{}),failure:s==="fail\
-ed"?t.failure:null}}var xt=(t,e)=>t.rounds.slice(0,e+1).flatMap(o=>o.landings);function Xt(t,e,o,s){let n={},r=(c,a)=>({
-chunks:a,terms:t.known?a.map(l=>e[c*t.C+l]):[]});for(let c of t.moves)c.chunks.length&&(n[c.src]??={own:!0,...r(c.src,c.
-chunks)});for(let c of[...o,...s])c.land.changes.length&&(n[c.dst]=r(c.dst,c.land.changes.map(a=>a.c)));return n}function Kt({
-moves:t,P:e}){let o={};for(let{src:n,dst:r}of t)o[`${Math.min(n,r)} ${Math.max(n,r)}`]??=[n,r];let s=Object.values(o);return s.
-length<=2*e?s:[]}function wt(t,e){let o=t.holds[0].slice(),s=t.byLanding.filter(l=>l.times[3]<=e),n=new Array(t.P).fill(
-0);for(let l of s){n[l.dst]=Math.max(n[l.dst],l.land.t+1);for(let p of l.land.changes)o[l.dst*t.C+p.c]=p.after}let r=[],
-c={};for(let l of t.moves){let[p,i,d,f]=l.times;if(p>e||f!=null&&f<=e)continue;let x=d!=null&&d<=i?f:i;e<x?r.push({move:l,
-u:(e-p)/Math.max(1,x-p)}):(c[l.dst]=(c[l.dst]??0)+1,r.push({move:l,u:.62-.045*Math.min(6,c[l.dst]),waits:!0}))}let a=Xt(
-t,o,s,[]);return{held:o,flights:r,queued:c,rounds:n,cards:a,moves:r.map(l=>l.move),changed:[],failure:null}}function ot(t,e,o){for(let[s,n]of Object.entries(e))n!=null&&t.setAttribute(s,n);return t.append(...o.filter(s=>s!=null)),
-t}var Qe="http://www.w3.org/2000/svg",O=(t,e,...o)=>ot(document.createElementNS(Qe,t),e,o),j=(t,e,...o)=>ot(document.createElement(
-t),e,o),ct=(t,e,o)=>t.setAttribute("transform",`translate(${e.toFixed(1)} ${o.toFixed(1)})`),Y=(t,e,o,s,n)=>O("text",{class:t,
-x:e,y:o,...n},s),G=(t,e)=>[t,...Object.keys(e).filter(o=>e[o])].join(" ");function At(t,e,o,s,n){let r=O("g",{});if(!o.ranks.
-length||n&&(!t.decimal||o.most>9))return r.append(Y("number",e.boxW/2,e.boxH/2+4,ut(bt(t,o,s)))),r;let c=[],a="",l="";for(let i=0;i<
-t.P;i++){let d=n?t.P-1-i:i,f=o.counts[d],x=Math.floor(i/e.perRow),m=3+i%e.perRow*e.w,h=3+x*e.h;if(!f){a+=`M${m+1.5} ${h+
-1.5}h${e.w-3}v${e.h-3}h${3-e.w}z`;continue}let w={x:m+.5,y:h+.5,width:e.w-1,height:e.h-1};r.append(O("rect",{class:"slot",
-...w,rx:1.5,fill:`var(--r${d})`})),f>1&&(l+=Ze(w)),c[x]??={xs:[],y:h+e.h/2+4,digits:""},c[x].xs.push(m+e.w/2),c[x].digits+=
-n?f:d}a&&r.prepend(O("path",{class:"hollow",d:a})),l&&r.append(O("path",{class:"hatch",d:l}));let p=l&&e.w>=14?"digit ha\
-lo":"digit";return c.forEach(({xs:i,y:d,digits:f})=>r.append(Y(p,i.join(" "),d,f))),r}function Ze({x:t,y:e,width:o,height:s}){
-if(o<13)return`M${t} ${e+s-1}h${o}`;let n="";for(let r=5;r<o+s-5;r+=7)n+=`M${t+Math.max(0,r-s)} ${e+Math.min(s,r)}L${t+Math.
-min(o,r)} ${e+Math.max(0,r-o)}`;return n}function Qt(t,e,o,s){return O("g",{class:t},O("circle",{cx:e,cy:o,r:6.5}),O("pa\
-th",{d:`M${e} ${o}${s}`}))}var Zt={"+":"m-3.2 0h6.4m-3.2 -3.2v6.4","=":"m-3.2 -1.7h6.4m-6.4 3.4h6.4"};function Je(t,e,o){
-let s=O("rect",{x:t-10,y:e-6.5,width:20,height:13,rx:3});return O("g",{class:"times"},s,O("text",{x:t,y:e+4},`×${o}`))}
-function Pt(t,e,o,s,n){let{boxW:r,boxH:c}=e.cell,{complete:a,most:l}=o,{changed:p,sends:i}=n,d=O("g",{class:G("cell",{complete:a,
-changed:p,sends:i,wrong:l>1})});if(d.append(O("rect",{class:"box",width:r,height:c,rx:4})),e.kind==="slots")d.append(At(
-t,e.cell,o,s,n.asValue));else{let f=r>50?`${o.ranks.length} of ${t.P}`:o.ranks.length;d.append(Y("number",r/2,c/2+4,f))}
-return a&&!n.bare&&d.append(Qt("tick",r-1,1,"m-3 0l2.2 2.4l3.8 -4.6")),Zt[n.sign]&&d.append(Qt("sign",1,c-1,Zt[n.sign])),
-l>1&&d.append(Je(r-8,0,l)),d}function Jt(t,e,o){let{boxW:s,boxH:n}=e.cell,r={outline:"",bar:"",full:"",bad:""};return o.
-forEach((c,a)=>{let[l,p]=e.cellAt(Math.floor(a/t.C),a%t.C),i=d=>`M${l.toFixed(1)} ${p.toFixed(1)}h${d.toFixed(1)}v${n.toFixed(
-1)}h${(-d).toFixed(1)}z`;r.outline+=i(s),c.most>1?r.bad+=i(s):c.complete?r.full+=i(s):r.bar+=i(s*c.ranks.length/t.P)}),Object.
-keys(r).map(c=>O("path",{class:`bars ${c}`,d:r[c]}))}function Tt(t,e,[o,s],n){let r=e.length*6.6+8,c=O("rect",{x:o-r/2,y:s-
-8.5,width:r,height:17,rx:8});return O("g",{class:t,"data-hit":n},c,O("text",{x:o,y:s+4},e))}var V=(t,e,o)=>Math.min(o,Math.max(e,t)),$t=(t,e,o)=>t+(e-t)*o,te=t=>t<.5?4*t**3:1-(-2*t+2)**3/2;function Rt(t,e,o,s,n){
-let r=t<=4||e>=11*t+6?t:Math.ceil(t/2),c=Math.ceil(t/r),a=V(Math.floor(2*(e-6)/r)/2,7,o),l=c>1?n:s;return{perRow:r,w:a,h:l,
-boxW:a*r+6,boxH:l*c+6}}function tn({known:t,P:e}){return t?e<=8?"slots":e<=16?"counts":"bars":"none"}function en(t,e,o){
-if(t==="slots")return Rt(e,o-(o<60?3:6),18,18,16);if(t==="counts")return{boxW:Math.min(o-4,60),boxH:22};let s=o-(o>8?2:1);
-return{boxW:s,boxH:s}}function ee(t,e,o=1/0){let{P:s,C:n}=t,r=tn(t),c=s>16||s<2,a=!c&&e<(s>6?660:560),l=c||a?0:Math.round(
-e*(r==="none"?.6:.4)),p=!c&&t.neighbours&&(!a||s<=4)?1:0,i=(l?l+14:0)+(r==="bars"?40:33),d=V((e-i-4)/(s+p),4,r==="bars"?
-16:112),f=en(r,s,d),x=a&&34+n*(f.boxH+10)+102>o,m=r==="bars"?d:f.boxH+(x?4:10),h={kind:r,alone:c,stacked:a,ghost:p,x0:i,
-y0:30,col:d,cell:f,pitch:m,width:e},w=r==="none"?0:h.y0+n*m+4;return h.height=Math.max(8,w),a?(h.card={w:Math.min(d-8,64),
-h:26},h.stripY=w+(x?42:46),h.height=h.stripY+(x?48:56)):l&&nn(h,s,l,w,o),h.colX=$=>i+$*d,h.rowY=$=>h.y0+$*m,h.cellAt=($,M)=>[
-h.colX($)+(d-f.boxW)/2,h.rowY(M)+(m-f.boxH)/2],h.place=$=>a?[h.colX($)+d/2,h.stripY]:ne(h,2*Math.PI*$/s),h}function nn(t,e,o,s,n){
-t.terse=e>4&&o<330,e<=4?t.face=Rt(e,72,16,16,14):e<=8&&(t.face=Rt(e,t.terse?46:52,11,14,14));let r=e<=4?78:t.terse?50:70;
-t.card=t.face?{w:Math.max(t.face.boxW+4,r),h:t.face.boxH+22}:{w:28,h:28},t.rx=(o-t.card.w)/2-1;let c=3.4*t.card.h;t.height=
-Math.max(s,Math.min(o,2*t.rx+t.card.h,Math.max(c,n))+4),t.ry=Math.min(t.rx*1.25,(t.height-t.card.h)/2-2),t.y0+=Math.round(
-(t.height-Math.max(s,0))/2),t.ringW=o,t.cx=o/2,t.cy=t.height/2}var ne=(t,e)=>[t.cx+t.rx*Math.sin(e),t.cy-t.ry*Math.cos(e)];
-function jt(t,e,o,s){let n=2*Math.PI/t.P;if(!e.stacked&&s===(o+1)%t.P)return f=>ne(e,(o+f)*n);let[r,c]=e.place(o),[a,l]=e.
-place(s),p=(r+a)/2,i=(c+l)/2;e.stacked?i+=(s>o?-1:1)*V(Math.abs(a-r)*.6,58,70):(p=$t(p,e.cx,.55)-(l-c)*.14,i=$t(i,e.cy,.55)+
-(a-r)*.14);let d=(f,x,m,h)=>(1-h)**2*f+2*h*(1-h)*x+h*h*m;return f=>[d(r,p,a,f),d(c,i,l,f)]}function oe(t,e,o,s){let n=jt(
-t,e,o,s),{w:r,h:c}=e.card,a=(M,E)=>{let[S,z]=e.place(M);return([N,F])=>Math.abs(N-S)<r/2+E&&Math.abs(F-z)<c/2+E},[l,p]=[
-a(o,3),a(s,5)],i=Array.from({length:61},(M,E)=>n(E/60)).filter(M=>!l(M)&&!p(M));if(i.length<2)return null;let d=([M,E])=>`${M.
-toFixed(1)} ${E.toFixed(1)}`,[[f,x],[m,h]]=[i.at(-1),i.at(-Math.min(4,i.length))],w=Math.atan2(x-h,f-m),$=M=>d([f-9*Math.
-cos(w+M),x-9*Math.sin(w+M)]);return{line:`M${i.map(d).join("L")}`,head:`M${d([f,x])}L${$(.45)}L${$(-.45)}Z`,middle:i[Math.
-floor(i.length*(s===(o+1)%t.P?.5:.36))]}}function se(t,e,[o,s]){if(e.stacked||t.P<=4)return[o,s];let[n,r]=[o-e.cx,s-e.cy],
-c=Math.hypot(n,r);return c<e.rx*.8?[o,s]:[V(o+14*n/c,16,e.ringW-4),s+14*r/c]}var ft={a:"adding",c:"copying"},Ot=t=>String(t).replace(/\B(?=(\d{3})+$)/g,","),U=(t,e)=>`${Ot(t)} ${e}${t===1?"":"s"}`,
-Lt=t=>t===2?"twice":`${t} times`,yt=t=>[t.slice(0,-1).join(", "),t.at(-1)].filter(e=>e!=="").join(" and ");function J(t){
-return t<1e3?`${Math.round(t)} µs`:t<1e6?`${(t/1e3).toFixed(t<1e4?2:1)} ms`:`${(t/1e6).toFixed(2)} s`}function st(t,e){
-if(!e.length)return"a message";if(e.length===t.C&&t.C>1)return"all chunks";if(e.length===1)return X(t,e[0]);let o=e.at(-1)-
-e[0]===e.length-1,s=e.map(n=>X(t,n));return o?`${s[0]}–${s.at(-1)}`:yt(s)}function ie(t,e){let{ranks:o,counts:s}=e;return e.
-complete?"complete":o.length?e.most>1?yt(o.map(n=>`rank ${n}${s[n]>1?` ${Lt(s[n])}`:""}`)):t.P>8&&o.length>2?`${o.length}\
- of ${t.P} ranks`:o.length===1?`rank ${o[0]} only`:`ranks ${yt(o)}`:"something else"}function ht(t,e,o,s){let n=e[o*t.C+
-s],r=`${X(t,s)} on rank ${o}`;if(!n)return r;if(n.complete)return`${r}: all ${U(t.P,"rank")}, complete`;if(!n.ranks.length)
-return`${r}: something else than sums of the inputs`;let c=n.ranks.map(p=>n.counts[p]>1?`${p} ${Lt(n.counts[p])}`:p),a=n.
-counts.flatMap((p,i)=>p?[]:[i]),l=a.length>8?`${a.length}`:a.join(", ");return`${r}: rank${c.length===1?"":"s"} ${c.join(
-", ")}; ${l||"nobody"} missing`}function St(t,e,o,s){let{kind:n,t:r}=t.stops[e];return n==="round"?on(t,r,o,s):n==="turn"?
-rn(t,r):n==="done"?an(t,o):n==="failed"?ln(t):ce(t)}function ce(t){if(t.counters){let[o,s,n]=t.counters,r=`${U(s,"messag\
-e")}, ${U(n,"byte")}`;return`${U(t.P,"rank")} are too many to draw: ${U(o,"round")}, ${r} were counted.`}if(t.P===1)return"\
-One rank: its gradient is the sum already.";if(!t.known)return"Whose gradients the messages carry is not known for this \
-run.";let e=t.decimal?` Rank r holds 10 to the r: ${"1".repeat(t.P)} will mean everybody once.`:"";return`Every rank hol\
-ds only its own gradient, in ${U(t.C,t.C>t.P?"half chunk":"chunk")}.${e}`}var le=(t,e)=>t.rounds[e].moves.every(o=>t.rounds[e-
-1].landings.some(s=>s.dst===o.src&&s.chunks.join()===o.chunks.join()));function on(t,e,o,s){let{moves:n,landings:r}=t.rounds[e],
-c=e>0&&t.phases[e]===t.phases[e-1]?null:ft[t.phases[e]],a=[`Round ${e}${e?"":` of ${t.R}`}${c?`, ${c}`:""}.`];if(t.P>1&&
-n.length===t.P){let i=d=>d.chunks.length===1&&d.chunks[0]===d.src;e===0&&n.every(i)&&a.push("Every rank sends its own ch\
-unk."),e===1&&le(t,e)&&a.push("Every rank sends on what it just received.")}let l=r.filter(i=>i.dst===o),p=n.filter(i=>i.
-src===o);return l.length?a.push(...l.slice(0,2).map(i=>re(t,i,s))):p.length?a.push(`Rank ${o} sends ${yt(p.map(i=>`${st(
-t,i.chunks)} to rank ${i.dst}`))}.`):r.length?a.push(re(t,r[0],!0)):a.push(`Rank ${o} has nothing to do.`),a.join(" ")}var sn={
-"+":"adds","=":"copies","~":"changes"};function re(t,e,o){let{changes:s}=e.land,n=o||!t.neighbours?` from rank ${e.src}`:
-"",r=`Rank ${e.dst} gets ${st(t,e.chunks)}${n}`;if(!t.known)return`${r}.`;if(!s.length)return`${r}; nothing changes.`;let[
-{c,before:a,after:l,sign:p}]=s;if(s.some(w=>w.sign!==p||w.after.text!==l.text))return`${r}.`;let i=ie(t,l),d=e.terms?.[e.
-chunks.indexOf(c)],[f,x,m]=[a,d,l].map(w=>ut(bt(t,w,c)));if(s.length>1||p==="~"||!t.values||f.length+x.length>17)return`${r}\
- and ${sn[p]} ${s.length>1?"them":"it"}: ${i}.`;if(p==="=")return`${r}: ${x} replaces ${f}${l.complete?"":`, ${i}`}.`;let h=kt(
-t)?`${f} + ${x} =`:`the ${t.op} of ${f} and ${x} is`;return`${r}: ${h} ${m}, ${i}.`}function rn(t,e){let o=t.holds[e+1],
-s=new Array(t.P).fill(0);o.forEach((a,l)=>s[Math.floor(l/t.C)]+=a.complete?1:0);let n=s.reduce((a,l)=>a+l,0),r=`${n} of ${o.
-length} chunks are complete`;s.every(a=>a===1)?r="one complete chunk per rank":n===t.C&&s.includes(n)&&(r=`rank ${s.indexOf(
-n)} holds the whole sum`);let c=t.neighbours&&le(t,e+1);return`Adding is over: ${r}. ${c?"Same sends from here;":"From h\
-ere,"} receivers copy.`}function an(t,e){if(t.counters)return ce(t);if(t.missing)return`This is the beginning: ${U(t.moves.
-length,"message")}. ${Ot(t.missing)} more events were not kept.`;if(!t.moves.length)return"Done: nothing had to be sent.";
-let o=a=>a.reduce((l,p)=>l+p.nbytes,0),s=o(t.moves.filter(a=>a.src===e)),n=t.buffer&&ut(+(s/t.buffer).toPrecision(3)),r=n===
-"1"?", as much as its buffer":n?`, ${n} times its buffer`:"";return`Done: ${`${U(t.moves.length,"message")}, ${U(o(t.moves),
-"byte")}`}; rank ${e} sent ${Ot(s)}${r}.${t.known?cn(t):""}`}function cn(t){let e=t.holds.at(-1),o=e.filter(n=>n.complete).
-length,[{most:s}]=e;return s>1&&e.every(n=>n.counts.every(r=>r===s))?` Every gradient was counted ${Lt(s)}.`:e.some(n=>n.
-most>1)?" Some gradients were counted more than once.":o<e.length?` ${o} of ${e.length} chunks are complete.`:t.wrong?` \
-Every gradient is in once, and yet: ${t.wrong}.`:""}var ae={KILLED:"died",EXITED:"left",STALL:"stopped moving"};function ln(t){
-let{rank:e,round:o,verdict:s,text:n,waiting:r}=t.failure,c=([f,x])=>`rank ${f} waits for rank ${x}`;if(s==="DEADLOCK"&&r.
-length)return`Nobody can move: ${r.slice(0,4).map(c).join(", ")}${r.length>4?" and so on":""}.`;let[a]=n.split(`
-`),l=e==null?null:r.find(([,f])=>f===e),p=l?.[2]==null?"a message":X(t,l[2]),i=l&&`Rank ${l[0]} waits for ${p} from`;if(!ae[s]||
-e==null)return l?`${a} ${i} rank ${e}.`:a;let d=ae[s]+(o==null?"":` in round ${o}`);return l?`${i} rank ${e}, which ${d}\
-.`:`Rank ${e} ${d}.`}function fe(t,e){if(e>=t.span)return`As it happened: over after ${J(t.span)}.`;let{rounds:o,flights:s}=wt(
-t,e),[n,r]=[Math.max(...o),Math.min(...o)],c=`Rank ${o.indexOf(r)} is ${U(n-r,"round")} behind`,a=n>r?`${c} rank ${o.indexOf(
-n)}.`:"All ranks are in the same round.";return`As it happened, after ${J(e)}: ${U(s.length,"message")} under way. ${a}`}
-function de(t,e){let o=e.times?`, ${J(e.times[0])} to ${J(e.times[3]??e.times[1])}`:"",s=`${st(t,e.chunks)} from rank ${e.
-src} to rank ${e.dst}`;return`Round ${e.t}: ${s}, ${U(e.nbytes,"byte")}${o}.`}function ue(t,e,o){let s=a=>a.reduce((l,p)=>l+
-p.nbytes,0),n=a=>`${U(a.length,"message")}, ${U(s(a),"byte")}`,r=t.moves.filter(a=>a.src===e&&a.t<=o),c=xt(t,o).filter(a=>a.
-dst===e);return[`Rank ${e} so far: out ${n(r)};`,`in ${n(c)}.`]}function Ft(t,e,o,s){return xt(t,s).filter(r=>r.dst===e&&
-r.land.changes.some(c=>c.c===o)).at(-1)}function he(t,e,o,s){let n=t.holds[0].slice(0,t.P).map((a,l)=>({sum:`${l}`,path:[
-l]})),r=n.map((a,l)=>({[t.holds[0][l*t.C+o].text]:a})),c={};for(let{moves:a,landings:l}of t.rounds.slice(0,s+1)){let p=i=>i.
-terms[i.chunks.indexOf(o)].text;for(let i of a)i.chunks.includes(o)&&(c[i.n]=r[i.src][p(i)]);for(let i of l){let d=c[i.n]&&
-{sum:c[i.n].sum,path:[...c[i.n].path,i.dst]};d&&(r[i.dst][p(i)]=d);for(let{sign:f,after:x}of i.land.changes.filter(m=>m.
-c===o)){let{sum:m}=n[i.dst];!d||f==="~"?n[i.dst]={sum:ie(t,x),path:[i.dst]}:n[i.dst]=f==="+"?{sum:`(${d.sum} + ${m})`,path:d.
-path}:d,r[i.dst][x.text]=n[i.dst]}}}return n[e]}function pe(t,e,o,s,n){let{sum:r,path:c}=he(t,e,o,s),a=t.moves.find(d=>d.
-src===e&&d.t>s&&d.t<n&&d.chunks.includes(o)),l=s<n-1?"It is not sent on from here.":"",p=a?`Next: sent to rank ${a.dst} \
-in round ${a.t}.`:l,i=c.length>1?`${r}, by rank ${c.join(" → ")}.`:"Nothing has arrived here yet.";return{lines:[ht(t,
-t.holds[s+1],e,o),`${i} ${p}`.trim()],path:c}}function me(t){let e=j("div",{class:"track",role:"slider",tabindex:0,"aria-label":"Round"}),o=16,s=48,n=(...f)=>O("svg",
-{"aria-hidden":"true",viewBox:`0 0 ${a} ${s}`},...f),r=f=>O("circle",{class:"thumb",cx:f,cy:24,r:9});function c(f,x,m,h){
-e.replaceChildren(f),ot(e,{"aria-valuemin":0,"aria-valuemax":m,"aria-valuenow":x,"aria-valuetext":h},[])}let a=200,l=f=>a=
-Math.max(200,f);function p(f,x,m,h,w){let $=z=>o+(a-2*o)*z/Math.max(1,f.length-1),M=Math.ceil(26*f.length/a),E=[],S=[];f.
-forEach(({kind:z,t:N},F)=>{let D={past:F<=m,locked:F>h},K=(Q,at)=>O("path",{class:G(`rail ${Q}`,D),d:`M${at} 24H${$(F)}`}),
-tt=Q=>O("path",{class:G("mark",D),d:Q});if(z==="round"){let Q=f[F-1].kind==="turn"?$(F-.62):$(F-1),at={here:F===m,locked:F>
-h};E.push(K(x[N],Q),tt(`M${$(F)} 18v12`)),N%M===0&&E.push(Y(G("",at),$(F),45,N)),S.at(-1)?.phase===x[N]&&S.at(-1).to===Q?
-S.at(-1).to=$(F):S.push({phase:x[N],from:Q,to:$(F)})}else z==="turn"?E.push(tt(`M${$(F)-4} 24l4 -4l4 4l-4 4z`)):z!=="sta\
-rt"&&E.push(K("end",$(F-1)),tt(`M${$(F)} 16v16`))});for(let{phase:z,from:N,to:F}of S)ft[z]&&F-N>54&&E.push(Y("",(N+F)/2,
-11,ft[z]));c(n(...E,r($(m))),m,h,w)}function i(f,x,m){let h=E=>o+(a-2*o)*E/x,$=[0,1,2,3,4].map(E=>x*E/4).map(E=>Y("",V(h(
-E),22,a-28),44,J(E))),M=O("path",{class:"rail",d:`M${h(0)} 24H${h(x)}`});c(n(M,...$,r(h(f))),Math.round(f),Math.round(x),
-m)}function d(f){let x=e.getBoundingClientRect();t(V((f.clientX-x.left-o)/(x.width-2*o),0,1))}return e.addEventListener(
+toExponential(1).replace("e+","e"):String(Number(t.toPrecision(4)))}function X(t,e){let n=t.C/t.P;return n>1?`c${Math.floor(
+e/n)}${"abcdefgh"[e%n]}`:`c${e}`}var K=(t,e)=>t.phaseNames?.[t.phases[e]],ht=t=>t.known&&!t.failure&&!t.wrong&&!t.missing&&
+t.holds.at(-1).every(e=>e.complete);function Xt(t,e,n){let{kind:s,t:o}=t.stops[e],r=t.rounds[o]??{moves:[],landings:[]},
+c=n?o-1:o,a=s==="round"||s==="failed";return{stop:t.stops[e],done:c+1,held:t.holds[c+1],moves:a?r.moves:[],flights:n?r.moves.
+map(l=>({move:l,u:0})):[],changed:a&&!n?r.landings.flatMap(l=>l.land.changes.map(u=>({r:l.dst,...u}))):[],cards:s==="don\
+e"&&ht(t)?Je(t):Kt(t,t.holds[c+1],wt(t,c),n?r.landings:[]),queued:t.moves.reduce((l,u)=>(u.t<=c&&(u.land?u.land.t>c:u.t<
+c)&&(l[u.dst]=(l[u.dst]??0)+1),l),{}),failure:s==="failed"?t.failure:null}}var wt=(t,e)=>t.rounds.slice(0,e+1).flatMap(n=>n.
+landings);function Kt(t,e,n,s){let o={},r=(c,a)=>({chunks:a,terms:t.known?a.map(l=>e[c*t.C+l]):[]});for(let c of t.moves)
+c.chunks.length&&(o[c.src]??={own:!0,...r(c.src,c.chunks)});for(let c of[...n,...s])c.land.changes.length&&(o[c.dst]=r(c.
+dst,c.land.changes.map(a=>a.c)));return o}function Je(t){let e=Array.from({length:t.C},(n,s)=>s);return Array.from({length:t.
+P},(n,s)=>({chunks:e,terms:t.holds.at(-1).slice(s*t.C,(s+1)*t.C)}))}function Qt({moves:t,P:e,neighbours:n}){let s={};for(let{
+src:r,dst:c}of t)s[n?r:`${Math.min(r,c)} ${Math.max(r,c)}`]??=[r,c];let o=Object.values(s);return o.length<=2*e?o:[]}function $t(t,e){
+let n=t.holds[0].slice(),s=t.byLanding.filter(l=>l.times[3]<=e),o=new Array(t.P).fill(0);for(let l of s){o[l.dst]=Math.max(
+o[l.dst],l.land.t+1);for(let u of l.land.changes)n[l.dst*t.C+u.c]=u.after}let r=[],c={};for(let l of t.moves){let[u,i,d,
+f]=l.times;if(u>e||f!=null&&f<=e)continue;let x=d!=null&&d<=i?f:i;e<x?r.push({move:l,u:(e-u)/Math.max(1,x-u)}):(c[l.dst]=
+(c[l.dst]??0)+1,r.push({move:l,u:.62-.045*Math.min(6,c[l.dst]),waits:!0}))}let a=Kt(t,n,s,[]);return{held:n,flights:r,queued:c,
+rounds:o,cards:a,moves:r.map(l=>l.move),changed:[],failure:null}}function st(t,e,n){for(let[s,o]of Object.entries(e))o!=null&&t.setAttribute(s,o);return t.append(...n.filter(s=>s!=null)),
+t}var tn="http://www.w3.org/2000/svg",j=(t,e,...n)=>st(document.createElementNS(tn,t),e,n),R=(t,e,...n)=>st(document.createElement(
+t),e,n),ft=(t,e,n)=>t.setAttribute("transform",`translate(${e.toFixed(1)} ${n.toFixed(1)})`),D=(t,e,n,s,o)=>j("text",{class:t,
+x:e,y:n,...o},s),G=(t,e)=>[t,...Object.keys(e).filter(n=>e[n])].join(" ");function Et(t,e,n,s,o){let r=j("g",{});if(!n.ranks.
+length||o&&(!t.decimal||n.most>9))return r.append(D("number",e.boxW/2,e.boxH/2+4,pt(xt(t,n,s)))),r;let c=[],a="",l="";for(let i=0;i<
+t.P;i++){let d=o?t.P-1-i:i,f=n.counts[d],x=Math.floor(i/e.perRow),p=3+i%e.perRow*e.w,m=3+x*e.h;if(!f){o&&d<n.ranks.at(-1)&&
+r.append(D("zero",p+e.w/2,m+e.h/2+4,0)),a+=`M${p+1.5} ${m+1.5}h${e.w-3}v${e.h-3}h${3-e.w}z`;continue}let $={x:p+.5,y:m+.5,
+width:e.w-1,height:e.h-1};r.append(j("rect",{class:"slot",...$,rx:1.5,fill:`var(--r${d})`})),f>1&&(l+=en($)),c[x]??={xs:[],
+y:m+e.h/2+4,digits:""},c[x].xs.push(p+e.w/2),c[x].digits+=o?f:d}a&&r.prepend(j("path",{class:"hollow",d:a})),l&&r.append(
+j("path",{class:"hatch",d:l}));let u=l&&e.w>=14?"digit halo":"digit";return c.forEach(({xs:i,y:d,digits:f})=>r.append(D(
+u,i.join(" "),d,f))),r}function en({x:t,y:e,width:n,height:s}){if(n<13)return`M${t} ${e+s-1}h${n}`;let o="";for(let r=5;r<
+n+s-5;r+=7)o+=`M${t+Math.max(0,r-s)} ${e+Math.min(s,r)}L${t+Math.min(n,r)} ${e+Math.max(0,r-n)}`;return o}function Zt(t,e,n,s){
+return j("g",{class:t},j("circle",{cx:e,cy:n,r:6.5}),j("path",{d:`M${e} ${n}${s}`}))}var Jt={"+":"m-3.2 0h6.4m-3.2 -3.2v\
+6.4","=":"m-3.2 -1.7h6.4m-6.4 3.4h6.4"};function nn(t,e,n){let s=j("rect",{x:t-10,y:e-6.5,width:20,height:13,rx:3});return j(
+"g",{class:"times"},s,j("text",{x:t,y:e+4},`×${n}`))}function Pt(t,e,n,s,o){let{boxW:r,boxH:c}=e.cell,{complete:a,most:l}=n,
+{changed:u,sends:i}=o,d=j("g",{class:G("cell",{complete:a,changed:u,sends:i,wrong:l>1})});if(d.append(j("rect",{class:"b\
+ox",width:r,height:c,rx:4})),e.kind==="slots")d.append(Et(t,e.cell,n,s,o.asValue));else{let f=r>50?`${n.ranks.length} of\
+ ${t.P}`:n.ranks.length;d.append(D("number",r/2,c/2+4,f))}return a&&!o.bare&&d.append(Zt("tick",r-1,1,"m-3 0l2.2 2.4l3.8\
+ -4.6")),Jt[o.sign]&&d.append(Zt("sign",1,c-1,Jt[o.sign])),l>1&&d.append(nn(r-8,0,l)),d}function te(t,e,n){let{boxW:s,boxH:o}=e.
+cell,r={outline:"",bar:"",full:"",bad:""};return n.forEach((c,a)=>{let[l,u]=e.cellAt(Math.floor(a/t.C),a%t.C),i=d=>`M${l.
+toFixed(1)} ${u.toFixed(1)}h${d.toFixed(1)}v${o.toFixed(1)}h${(-d).toFixed(1)}z`;r.outline+=i(s),c.most>1?r.bad+=i(s):c.
+complete?r.full+=i(s):r.bar+=i(s*c.ranks.length/t.P)}),Object.keys(r).map(c=>j("path",{class:`bars ${c}`,d:r[c]}))}function At(t,e,[
+n,s],o){let r=e.length*6.6+8,c=j("rect",{x:n-r/2,y:s-8.5,width:r,height:17,rx:8});return j("g",{class:t,"data-hit":o},c,
+j("text",{x:n,y:s+4},e))}var U=(t,e,n)=>Math.min(n,Math.max(e,t)),yt=(t,e,n)=>t+(e-t)*n,ee=t=>t<.5?4*t**3:1-(-2*t+2)**3/2;function Ot(t,e,n,s,o){
+let r=t<=4||e>=11*t+6?t:Math.ceil(t/2),c=Math.ceil(t/r),a=U(Math.floor(2*(e-6)/r)/2,7,n),l=c>1?o:s;return{perRow:r,w:a,h:l,
+boxW:a*r+6,boxH:l*c+6}}function on({known:t,P:e}){return t?e<=8?"slots":e<=16?"counts":"bars":"none"}function sn(t,e,n){
+if(t==="slots")return Ot(e,n-(n<60?3:6),18,18,16);if(t==="counts")return{boxW:Math.min(n-4,60),boxH:22};let s=n-(n>8?2:1);
+return{boxW:s,boxH:s}}function ne(t,e,n=1/0){let{P:s,C:o}=t,r=on(t),c=s>16||s<2,a=!c&&e<(s>6?660:560),l=c||a?0:Math.round(
+e*(r==="none"?.6:.4)),u=!c&&t.neighbours&&(!a||s<=4)?1:0,i=(l?l+14:0)+(r==="bars"?40:33),d=U((e-i-4)/(s+u),4,r==="bars"?
+16:112),f=sn(r,s,d),x=a&&34+o*(f.boxH+10)+102>n,p=r==="bars"?d:f.boxH+(x?4:10),m={kind:r,alone:c,stacked:a,ghost:u,x0:i,
+y0:30,col:d,cell:f,pitch:p,width:e},$=r==="none"?0:m.y0+o*p+4;return m.height=Math.max(8,$),a?(m.card={w:Math.min(d-8,64),
+h:26},m.stripY=$+(x?42:46),m.height=m.stripY+(x?48:56)):l&&rn(m,s,l,$,n),m.colX=M=>i+M*d,m.rowY=M=>m.y0+M*p,m.cellAt=(M,w)=>[
+m.colX(M)+(d-f.boxW)/2,m.rowY(w)+(p-f.boxH)/2],m.place=M=>a?[m.colX(M)+d/2,m.stripY]:oe(m,2*Math.PI*M/s),m}function rn(t,e,n,s,o){
+t.terse=e>4&&n<330,e<=4?t.face=Ot(e,72,16,16,14):e<=8&&(t.face=Ot(e,t.terse?46:52,11,14,14));let r=e<=4?78:t.terse?50:70;
+t.card=t.face?{w:Math.max(t.face.boxW+4,r),h:t.face.boxH+22}:{w:28,h:28},t.rx=(n-t.card.w)/2-1;let c=3.4*t.card.h;t.height=
+Math.max(s,Math.min(n,2*t.rx+t.card.h,Math.max(c,o))+4),t.ry=Math.min(t.rx*1.25,(t.height-t.card.h)/2-2),t.y0+=Math.round(
+(t.height-Math.max(s,0))/2),t.ringW=n,t.cx=n/2,t.cy=t.height/2}var oe=(t,e)=>[t.cx+t.rx*Math.sin(e),t.cy-t.ry*Math.cos(e)];
+function Rt(t,e,n,s){let o=2*Math.PI/t.P;if(!e.stacked&&s===(n+1)%t.P)return f=>oe(e,(n+f)*o);let[r,c]=e.place(n),[a,l]=e.
+place(s),u=(r+a)/2,i=(c+l)/2;e.stacked?i+=(s>n?-1:1)*U(Math.abs(a-r)*.6,58,70):(u=yt(u,e.cx,.55)-(l-c)*.14,i=yt(i,e.cy,.55)+
+(a-r)*.14);let d=(f,x,p,m)=>(1-m)**2*f+2*m*(1-m)*x+m*m*p;return f=>[d(r,u,a,f),d(c,i,l,f)]}function se(t,e,n,s){let o=Rt(
+t,e,n,s),{w:r,h:c}=e.card,a=(w,T)=>{let[L,H]=e.place(w);return([W,I])=>Math.abs(W-L)<r/2+T&&Math.abs(I-H)<c/2+T},[l,u]=[
+a(n,3),a(s,5)],i=Array.from({length:61},(w,T)=>o(T/60)).filter(w=>!l(w)&&!u(w));if(i.length<2)return null;let d=([w,T])=>`${w.
+toFixed(1)} ${T.toFixed(1)}`,[[f,x],[p,m]]=[i.at(-1),i.at(-Math.min(4,i.length))],$=Math.atan2(x-m,f-p),M=w=>d([f-9*Math.
+cos($+w),x-9*Math.sin($+w)]);return{line:`M${i.map(d).join("L")}`,head:`M${d([f,x])}L${M(.45)}L${M(-.45)}Z`,middle:i[Math.
+floor(i.length*(s===(n+1)%t.P?.5:.36))]}}function re(t,e,[n,s]){if(e.stacked||t.P<=4)return[n,s];let[o,r]=[n-e.cx,s-e.cy],
+c=Math.hypot(o,r);return c<e.rx*.8?[n,s]:[U(n+14*o/c,16,e.ringW-4),s+14*r/c]}var jt=t=>String(t).replace(/\B(?=(\d{3})+$)/g,","),q=(t,e)=>`${jt(t)} ${e}${t===1?"":"s"}`,Lt=t=>t===2?"twice":`${t} ti\
+mes`,vt=t=>[t.slice(0,-1).join(", "),t.at(-1)].filter(e=>e!=="").join(" and ");function tt(t){return t<1e3?`${Math.round(
+t)} µs`:t<1e6?`${(t/1e3).toFixed(t<1e4?2:1)} ms`:`${(t/1e6).toFixed(2)} s`}function rt(t,e){if(!e.length)return"a messa\
+ge";if(e.length===t.C&&t.C>1)return"all chunks";if(e.length===1)return X(t,e[0]);let n=e.at(-1)-e[0]===e.length-1,s=e.map(
+o=>X(t,o));return n?`${s[0]}–${s.at(-1)}`:vt(s)}function ce(t,e){let{ranks:n,counts:s}=e;return e.complete?"complete":
+n.length?e.most>1?vt(n.map(o=>`rank ${o}${s[o]>1?` ${Lt(s[o])}`:""}`)):t.P>8&&n.length>2?`${n.length} of ${t.P} ranks`:n.
+length===1?`rank ${n[0]} only`:`ranks ${vt(n)}`:"something else"}function mt(t,e,n,s){let o=e[n*t.C+s],r=`${X(t,s)} on r\
+ank ${n}`;if(!o)return r;if(o.complete)return`${r}: all ${q(t.P,"rank")}, complete`;if(!o.ranks.length)return`${r}: not \
+a sum of the inputs`;let c=o.ranks.map(u=>o.counts[u]>1?`${u} ${Lt(o.counts[u])}`:u),a=o.counts.flatMap((u,i)=>u?[]:[i]),
+l=a.length>8?`${a.length}`:a.join(", ");return`${r}: rank${c.length===1?"":"s"} ${c.join(", ")}; ${l||"none"} missing`}function le(t,{
+kind:e,t:n}){if(e==="failed")return"stopped";if(t.counters)return e;let s=`${n+1} of ${q(t.R,"round")} done`;return e===
+"turn"?`${K(t,n)} finished`:e==="done"&&ht(t)?`✓ ${s}`:s}function St(t,e,n,s){let{kind:o,t:r}=t.stops[e];return o==="r\
+ound"?an(t,r,n,s):o==="turn"?ln(t,r):o==="done"?fn(t,n):o==="failed"?hn(t):fe(t)}function fe(t){if(t.counters){let[n,s,o]=t.
+counters,r=`${q(s,"message")}, ${q(o,"byte")}`;return`${q(t.P,"rank")} are too many to draw: ${q(n,"round")}, ${r} were \
+counted.`}if(t.P===1)return"One rank: its gradient is already the sum.";if(!t.known)return"This run records messages, bu\
+t not which ranks contributed to them.";let e=t.decimal?` Rank r starts with 10^r, so ${"1".repeat(t.P)} means each rank\
+ contributed once.`:"";return`Every rank holds its own gradient, split into ${q(t.C,t.C>t.P?"half chunk":"chunk")}.${e}`}
+var de=(t,e)=>t.rounds[e].moves.every(n=>t.rounds[e-1].landings.some(s=>s.dst===n.src&&s.chunks.join()===n.chunks.join()));
+function an(t,e,n,s){let{moves:o,landings:r}=t.rounds[e],c=K(t,e),a=[`Round ${e}${c?`, ${c}`:""}.`];if(t.P>1&&o.length===
+t.P){let i=d=>d.chunks.length===1&&d.chunks[0]===d.src;e===0&&o.every(i)&&a.push("Rank r sends chunk r."),e===1&&de(t,e)&&
+a.push("Each rank forwards its latest chunk.")}let l=r.filter(i=>i.dst===n),u=o.filter(i=>i.src===n);return l.length?a.push(
+...l.slice(0,2).map(i=>ae(t,i,s))):u.length?a.push(`Rank ${n} sends ${vt(u.map(i=>`${rt(t,i.chunks)} to rank ${i.dst}`))}\
+.`):r.length?a.push(ae(t,r[0],!0)):a.push(`Rank ${n} is idle.`),a.join(" ")}var cn={"+":"adds","=":"copies","~":"changes"};
+function ae(t,e,n){let{changes:s}=e.land,o=n||!t.neighbours?` from rank ${e.src}`:"",r=`Rank ${e.dst} receives ${rt(t,e.
+chunks)}${o}`;if(!t.known)return`${r}.`;if(!s.length)return`${r}; nothing changes.`;let[{c,before:a,after:l,sign:u}]=s;if(s.
+some($=>$.sign!==u||$.after.text!==l.text))return`${r}.`;let i=ce(t,l),d=e.terms?.[e.chunks.indexOf(c)],[f,x,p]=[a,d,l].
+map($=>pt(xt(t,$,c)));if(s.length>1||u==="~"||!t.values||f.length+x.length>17)return`${r} and ${cn[u]} ${s.length>1?"the\
+m":"it"}: ${i}.`;if(u==="=")return`${r}: ${x} replaces ${f}${l.complete?"":`, ${i}`}.`;let m=dt(t)?`${f} + ${x} =`:`the ${t.
+op} of ${f} and ${x} is`;return`${r}: ${m} ${p}, ${i}.`}function ln(t,e){let n=t.holds[e+1],s=new Array(t.P).fill(0);n.forEach(
+(l,u)=>s[Math.floor(u/t.C)]+=l.complete?1:0);let o=s.reduce((l,u)=>l+u,0),r=`${o} of ${n.length} chunks are complete`;s.
+every(l=>l===1)?r="one complete chunk per rank":o===t.C&&s.includes(o)&&(r=`rank ${s.indexOf(o)} holds the whole sum`);let a=t.
+neighbours&&de(t,e+1)?"forwards chunks in the same way, but receivers overwrite":"distributes the result";return`The ${K(
+t,e)} phase is finished: ${r}. The ${K(t,e+1)} ${a}.`}function fn(t,e){if(t.counters)return fe(t);if(t.missing)return`On\
+ly the start of the run was recorded: ${q(t.moves.length,"message")}. ${jt(t.missing)} more events were not kept.`;if(!t.
+moves.length)return"Done: nothing had to be sent.";let n=l=>l.reduce((u,i)=>u+i.nbytes,0),s=n(t.moves.filter(l=>l.src===
+e)),o=t.buffer&&pt(+(s/t.buffer).toPrecision(3)),r=o==="1"?", as much as its buffer":o?`, ${o} times its buffer`:"",c=`${q(
+t.moves.length,"message")}, ${q(n(t.moves),"byte")}`;return`${ht(t)?`All-reduce complete: every rank holds the ${t.op}. \
+In total`:"Done:"} ${c}; rank ${e} sent ${jt(s)}${r}.${t.known?dn(t):""}`}function dn(t){let e=t.holds.at(-1),n=e.filter(
+o=>o.complete).length,[{most:s}]=e;return s>1&&e.every(o=>o.counts.every(r=>r===s))?` Every gradient was counted ${Lt(s)}\
+.`:e.some(o=>o.most>1)?" Some gradients were counted more than once.":n<e.length?` ${n} of ${e.length} chunks are comple\
+te.`:t.wrong?` Every gradient was counted once, but ${t.wrong}.`:""}var ie={KILLED:"died",EXITED:"exited",STALL:"stalled"};
+function hn(t){let{rank:e,round:n,verdict:s,text:o,waiting:r}=t.failure,c=([f,x])=>`rank ${f} waits for rank ${x}`;if(s===
+"DEADLOCK"&&r.length)return`Deadlock: ${r.slice(0,4).map(c).join(", ")}${r.length>4?" and so on":""}.`;let[a]=o.split(`
+`),l=e==null?null:r.find(([,f])=>f===e),u=l?.[2]==null?"a message":X(t,l[2]),i=l&&`Rank ${l[0]} waits for ${u} from`;if(!ie[s]||
+e==null)return l?`${a} ${i} rank ${e}.`:a;let d=ie[s]+(n==null?"":` in round ${n}`);return l?`${i} rank ${e}, which ${d}\
+.`:`Rank ${e} ${d}.`}function he(t,e){if(e>=t.span)return`As it happened: over after ${tt(t.span)}.`;let{rounds:n,flights:s}=$t(
+t,e),[o,r]=[Math.max(...n),Math.min(...n)],c=`Rank ${n.indexOf(r)} is ${q(o-r,"round")} behind`,a=o>r?`${c} rank ${n.indexOf(
+o)}.`:"All ranks are in the same round.";return`As it happened, after ${tt(e)}: ${q(s.length,"message")} under way. ${a}`}
+function ue(t,e){let n=e.times?`, ${tt(e.times[0])} to ${tt(e.times[3]??e.times[1])}`:"",s=`${rt(t,e.chunks)} from rank ${e.
+src} to rank ${e.dst}`;return`Round ${e.t}: ${s}, ${q(e.nbytes,"byte")}${n}.`}function pe(t,e,n){let s=a=>a.reduce((l,u)=>l+
+u.nbytes,0),o=a=>`${q(a.length,"message")}, ${q(s(a),"byte")}`,r=t.moves.filter(a=>a.src===e&&a.t<=n),c=wt(t,n).filter(a=>a.
+dst===e);return[`Rank ${e} so far: sent ${o(r)};`,`received ${o(c)}.`]}function zt(t,e,n,s){return wt(t,s).filter(r=>r.dst===
+e&&r.land.changes.some(c=>c.c===n)).at(-1)}function me(t,e,n,s){let o=t.holds[0].slice(0,t.P).map((a,l)=>({sum:`${l}`,path:[
+l]})),r=o.map((a,l)=>({[t.holds[0][l*t.C+n].text]:a})),c={};for(let{moves:a,landings:l}of t.rounds.slice(0,s+1)){let u=i=>i.
+terms[i.chunks.indexOf(n)].text;for(let i of a)i.chunks.includes(n)&&(c[i.n]=r[i.src][u(i)]);for(let i of l){let d=c[i.n]&&
+{sum:c[i.n].sum,path:[...c[i.n].path,i.dst]};d&&(r[i.dst][u(i)]=d);for(let{sign:f,after:x}of i.land.changes.filter(p=>p.
+c===n)){let{sum:p}=o[i.dst];!d||f==="~"?o[i.dst]={sum:ce(t,x),path:[i.dst]}:o[i.dst]=f==="+"?{sum:`(${d.sum} + ${p})`,path:d.
+path}:d,r[i.dst][x.text]=o[i.dst]}}}return o[e]}function ge(t,e,n,s,o){let{sum:r,path:c}=me(t,e,n,s),a=t.moves.find(d=>d.
+src===e&&d.t>s&&d.t<o&&d.chunks.includes(n)),l=s<o-1?"It is not forwarded from here.":"",u=a?`Next: sent to rank ${a.dst}\
+ in round ${a.t}.`:l,i=c.length>1?`${r}, via rank ${c.join(" → ")}.`:"Nothing has arrived here yet.";return{lines:[mt(
+t,t.holds[s+1],e,n),`${i} ${u}`.trim()],path:c}}function ke(t){let e=R("div",{class:"track",role:"slider",tabindex:0,"aria-label":"Round"}),n=16,s=48,o=(...f)=>j("svg",
+{"aria-hidden":"true",viewBox:`0 0 ${a} ${s}`},...f),r=f=>j("circle",{class:"thumb",cx:f,cy:24,r:9});function c(f,x,p,m){
+e.replaceChildren(f),st(e,{"aria-valuemin":0,"aria-valuemax":p,"aria-valuenow":x,"aria-valuetext":m},[])}let a=200,l=f=>a=
+Math.max(200,f);function u(f,x,p,m,$){let{phases:M}=x,w=W=>n+(a-2*n)*W/Math.max(1,f.length-1),T=Math.ceil(26*f.length/a),
+L=[],H=[];f.forEach(({kind:W,t:I},S)=>{let B={past:S<=p,locked:S>m},it=(Z,et)=>j("path",{class:G(`rail ${Z}`,B),d:`M${et}\
+ 24H${w(S)}`}),ct=Z=>j("path",{class:G("mark",B),d:Z});if(W==="round"){let Z=f[S-1].kind==="turn"?w(S-.62):w(S-1),et={here:S===
+p,locked:S>m};L.push(it(M[I],Z),ct(`M${w(S)} 18v12`)),I%T===0&&L.push(D(G("",et),w(S),45,I)),H.at(-1)?.phase===M[I]&&H.at(
+-1).to===Z?H.at(-1).to=w(S):H.push({phase:M[I],name:K(x,I),from:Z,to:w(S)})}else W==="turn"?L.push(ct(`M${w(S)-4} 24l4 -\
+4l4 4l-4 4z`)):W!=="start"&&(L.push(it("end",w(S-1)),ct(`M${w(S)} 16v16`)),w(S)-w(S-1)>26&&L.push(D(G("",{here:S===p}),w(
+S),45,"end")))});for(let{name:W,from:I,to:S}of H){let B=I<w(p)&&w(p)<=S;W&&S-I>7*W.length&&L.push(D(G("span",{here:B}),(I+
+S)/2,11,W))}c(o(...L,r(w(p))),p,m,$)}function i(f,x,p){let m=T=>n+(a-2*n)*T/x,M=[0,1,2,3,4].map(T=>x*T/4).map(T=>D("",U(
+m(T),22,a-28),44,tt(T))),w=j("path",{class:"rail",d:`M${m(0)} 24H${m(x)}`});c(o(w,...M,r(m(f))),Math.round(f),Math.round(
+x),p)}function d(f){let x=e.getBoundingClientRect();t(U((f.clientX-x.left-n)/(x.width-2*n),0,1))}return e.addEventListener(
 "pointerdown",f=>{e.setPointerCapture(f.pointerId),d(f)}),e.addEventListener("pointermove",f=>e.hasPointerCapture(f.pointerId)&&
-d(f)),{root:e,resize:l,drawStops:p,drawTime:i}}var ge=':host{display:block;outline:none;max-width:882px}*{box-sizing:border-box}[hidden]{display:none!important}.frame{\
+d(f)),{root:e,resize:l,drawStops:u,drawTime:i}}var be=':host{display:block;outline:none;max-width:882px}*{box-sizing:border-box}[hidden]{display:none!important}.frame{\
 --r0: #5b9bea;--r1: #f7b733;--r2: #38b28a;--r3: #dcbcfb;--r4: #a98be8;--r5: #9fe0f4;--r6: #c48f5c;--r7: #dfe766;--ink: #\
 1b1b1f;--soft: #5a5a62;--line: #c4c4cc;--faint: #e4e4e9;--band: #f1f2f5;--bad: #c2182b;--paper: var(--jp-layout-color0, \
 #fff);position:relative;padding:10px 12px 8px;border:1px solid var(--faint);border-radius:10px;background:var(--paper);c\
@@ -161,264 +168,280 @@ t:-2px}:focus-visible{outline:3px solid var(--ink);outline-offset:2px}.scenery{p
 wrap;gap:24px}figure{flex:1 1 100%;min-width:0;margin:0}.two figure{flex:1 1 320px}figcaption{font-weight:600;margin-bot\
 tom:4px;overflow-wrap:anywhere}.stage{display:block;width:100%;user-select:none;touch-action:manipulation}text{font-fami\
 ly:inherit;font-size:12px;fill:var(--ink);text-anchor:middle}.number{font-weight:600}.digit{font-size:11px;font-weight:6\
-00;fill:#141416}.halo{stroke:#fff;stroke-width:3px;paint-order:stroke;stroke-linejoin:round}.slot{stroke:#0005}.hollow{f\
-ill:none;stroke:var(--line)}.hatch{fill:none;stroke:#b00020;stroke-width:1.5}.tick circle,.sign circle{fill:var(--ink)}.\
-tick path,.sign path{fill:none;stroke:var(--paper);stroke-width:1.8;stroke-linecap:round;stroke-linejoin:round}.times re\
-ct{fill:#b00020}.times text{fill:#fff;font-size:11px;font-weight:700}.name{fill:var(--soft);cursor:pointer}.name.focus{f\
-ill:var(--ink);font-weight:700}.name.row{text-anchor:end;cursor:default}.ghost{opacity:.42}.edge{fill:none;stroke:var(--\
-line);stroke-dasharray:2 4}.focusband{fill:var(--band)}.box{fill:var(--paper);stroke:var(--line)}.changed .box{fill:var(\
---band);stroke:var(--soft);stroke-width:1.5}.sends .box{stroke:var(--ink);stroke-width:1.5;stroke-dasharray:4 3}.complet\
-e .box{stroke:var(--ink);stroke-width:2.5}.wrong .box{stroke:var(--bad);stroke-width:2.5}.choice{cursor:pointer;outline:\
-none}.choice .box{stroke:var(--ink);stroke-width:1.5;stroke-dasharray:none}.choice.complete .box{stroke-width:2.5}.choic\
-e:hover .box,.choice:focus-visible .box{stroke-width:4}.frameof{fill:none;stroke:var(--ink);stroke-width:3}.bars.outline\
-{fill:none;stroke:var(--line);stroke-width:.5}.bars.bar{fill:var(--soft)}.bars.full{fill:var(--ink);stroke:var(--ink)}.b\
-ars.bad{fill:var(--bad)}.card{cursor:pointer}.card.focus .box{stroke:var(--ink);stroke-width:2}.card.dead .box,.card.off\
- .box{stroke:var(--bad);stroke-width:2}.title,.chunk{font-size:11.5px;text-anchor:start}.title.middle{text-anchor:middle\
-}.focus .title{font-weight:700}.chunk{text-anchor:end;fill:var(--soft)}.parcel .chunk{fill:var(--ink);font-weight:600}.n\
-ote{font-size:11px;fill:var(--soft);stroke:var(--paper);stroke-width:4px;paint-order:stroke}.dead .note,.off .note{fill:\
-var(--bad);font-weight:700}.cross{fill:none;stroke:var(--bad);stroke-width:3;opacity:.55}.link{fill:none;stroke:var(--fa\
-int);stroke-width:2}.arrow{fill:none;stroke:var(--line);stroke-width:1.5}.head{fill:var(--line)}.arrow.strong{stroke:var\
-(--ink);stroke-width:2.5}.head.strong{fill:var(--ink)}.arrow.lost,.missing{fill:none;stroke:var(--bad);stroke-width:2;st\
-roke-dasharray:2 5}.head.lost{fill:var(--bad)}.pill{cursor:pointer}.pill rect,.parcel>rect{fill:var(--paper);stroke:var(\
---line)}.pill text{font-size:11.5px;fill:var(--soft)}.pill.strong rect{stroke:var(--ink);stroke-width:1.5}.pill.strong t\
-ext{fill:var(--ink);font-weight:700}.way{fill:none;stroke:var(--ink);stroke-width:5;stroke-linecap:round}.wayhead{fill:v\
-ar(--ink);stroke:var(--ink);stroke-width:4}.parcels{pointer-events:none}.parcel>rect{stroke:var(--soft);stroke-width:1.2\
-}.parcel.strong>rect{stroke:var(--ink);stroke-width:2.5}.parcel.pale>:not(rect){opacity:.6}.parcel>rect.filled{fill:var(\
---ink);stroke:none}.tip{position:absolute;z-index:5;max-width:460px;padding:6px 10px;border-radius:7px;background:var(--\
-ink);color:var(--paper);font-size:13px;pointer-events:none}.tip p{margin:0}.say{margin:8px 0 2px;min-height:2.9em;font-s\
-ize:15px}.say>*,.code>*{display:block}.code{min-height:2.9em;margin:0;overflow:hidden;color:var(--soft);font:12px/1.45 v\
-ar(--jp-code-font-family, ui-monospace, Menlo, Consolas, monospace)}.code>*{white-space:pre;overflow:hidden;text-overflo\
-w:ellipsis}.code strong{color:var(--ink);font-weight:400}.aloud{position:absolute;width:1px;height:1px;overflow:hidden;c\
-lip-path:inset(50%);white-space:nowrap}.track{height:48px;margin:2px 0 4px;border-radius:6px;cursor:pointer;touch-action\
-:none;outline-offset:1px}.track svg{display:block;width:100%;height:100%}.track text{font-size:11px;fill:var(--soft)}.tr\
-ack .here{fill:var(--ink);font-weight:700}.rail{fill:none;stroke:var(--line);stroke-width:5}.rail.c{stroke-dasharray:5 4\
-}.rail.m{stroke-dasharray:9 2}.rail.end{stroke-width:1.5}.rail.past{stroke:var(--soft)}.mark{fill:none;stroke:var(--soft\
-);stroke-width:1.5}.thumb{fill:var(--ink);stroke:var(--paper);stroke-width:2}.locked{opacity:.4}.bar{display:flex;flex-w\
-rap:wrap;gap:8px;align-items:center}button,select{min-width:40px;min-height:36px;padding:4px 12px;border:1px solid var(-\
--soft);border-radius:8px;background:var(--paper);color:var(--ink);font:inherit;cursor:pointer}button:hover:enabled{backg\
-round:var(--band)}button:disabled{color:var(--soft);border-color:var(--line);cursor:default}button[aria-pressed=true]{ba\
-ckground:var(--ink);color:var(--paper)}.play{min-width:112px;min-height:44px;border-color:var(--ink);background:var(--in\
-k);color:var(--paper);font-size:16px;font-weight:600}.play:hover:enabled{background:var(--soft)}.play:disabled{border-co\
-lor:var(--line);background:var(--band);color:var(--soft)}.speed{padding:4px 6px}.where{margin-left:4px;color:var(--soft)\
-}.more{margin-left:auto}.panel{display:flex;flex-wrap:wrap;gap:10px 20px;padding:12px 0 4px}.panel>div{display:flex;gap:\
-4px;align-items:center}.panel span{margin-right:4px;color:var(--soft)}.keys{columns:2 260px;margin:8px 0 0;padding:0;lis\
-t-style:none}kbd{padding:0 5px;border:1px solid var(--line);border-radius:4px;font:12px var(--jp-code-font-family, ui-mo\
-nospace, monospace)}.narrow .where{display:none}.narrow button,.narrow select{min-width:44px;min-height:44px}.narrow .ba\
-r{gap:6px}.narrow .play{min-width:100px}.narrow.low:has(>.panel[hidden])>:is(.code,details){display:none}.narrow.low .sa\
-y{font-size:14px}.narrow.low :is(button,select){min-height:36px}details{margin-top:6px}summary{width:max-content;color:v\
-ar(--soft);cursor:pointer}.narrow summary{padding:10px 0}.table{max-height:420px;overflow:auto}table{margin-top:6px;bord\
-er-collapse:collapse;font-size:12px}th,td{padding:3px 7px;border:1px solid var(--faint);text-align:left;vertical-align:t\
-op;white-space:pre-line}th{position:sticky;left:0;background:var(--paper);font-weight:600}slot{display:none}:host(:fulls\
-creen){max-width:none;overflow:auto;background:var(--jp-layout-color0, Canvas)}:host(:fullscreen) .frame{max-width:882px\
-;margin:0 auto;border-color:transparent}@media print{.frame{display:none}slot{display:block}}';var ke={"½×":.5,"1×":1,"2×":2,"4×":4},dn=[["← →","one round back, forward"],["Space","play, pause"],["Home End",
-"first, last"],["↑ ↓","focus rank"],["P","next change of phase"],["V","slots or values"],["T","rounds or as it happe\
-ned"],["Enter","history of a chunk, then arrows"],["Esc","close, then leave"],["?","these keys"]];function rt(t,e,o){let s=j(
-"button",{type:"button",...o},t);return s.addEventListener("click",e),s}function un(t){let e=Object.keys(ke).map(s=>j("o\
-ption",{value:ke[s]},s)),o=j("select",{class:"speed","aria-label":"Speed",title:"Speed"},...e);return o.value="1",o.addEventListener(
-"change",()=>t(+o.value)),o}function xe(t,e,o,s){let n=([D,K])=>j("li",{},j("kbd",{},D),` ${K}`),r={say:j("p",{class:"sa\
-y"}),code:j("p",{class:"code"}),scrubber:me(s.seek),back:rt("←",()=>s.step(-1),{"aria-label":"Back"}),play:rt("",s.toggle,
-{class:"play"}),forward:rt("→",()=>s.step(1),{"aria-label":"Forward"}),speed:un(s.setSpeed),where:j("span",{class:"whe\
-re"}),more:rt("More",()=>Wt(r),{class:"more","aria-expanded":"false"}),panel:j("div",{class:"panel",hidden:""}),keys:j("\
-ul",{class:"keys",hidden:""},...dn.map(n)),table:j("div",{class:"table",tabindex:0,role:"region","aria-label":"Table of \
-the rounds"}),tip:j("div",{class:"tip",hidden:""}),live:j("div",{class:"aloud",role:"status","aria-live":"polite"})},c=e.
-length>1,a=(D,K)=>j("figure",{},c?j("figcaption",{},e[K].name):null,D.root),{say:l,code:p,scrubber:i,back:d,play:f,forward:x,
-speed:m,where:h,more:w,panel:$,keys:M,table:E,tip:S,live:z}=r;r.scenery=j("div",{class:G("scenery",{two:c})},...o.map(a),
-S),r.details=j("details",{},j("summary",{},"All rounds as a table"),E);let N=j("div",{class:"bar"},d,f,x,m,h,w);r.frame=
-j("div",{class:"frame"},r.scenery,l,p,i.root,N),r.frame.append($,M,r.details,z),r.root=t.shadowRoot??t.attachShadow({mode:"\
-open"}),r.root.replaceChildren(j("style",{},ge),r.frame,j("slot",{}));let F=`Player: ${e.map(D=>D.name).join(" beside ")}\
-, ${U(e[0].P,"rank")}`;return ot(t,{tabindex:0,role:"group","aria-label":F},[]),r}function Wt({panel:t,more:e}){t.hidden=
-!t.hidden,e.setAttribute("aria-expanded",`${!t.hidden}`)}function we(t,e){e.style.zoom="",document.fullscreenElement===t&&
-(e.style.zoom=V(Math.min(innerWidth/e.offsetWidth,innerHeight/e.offsetHeight),1,3))}function be(){let{body:t,documentElement:e}=document;
-if(t.dataset.jpThemeLight)return t.dataset.jpThemeLight==="false";let[,o]=t.className.match(/vscode-(dark|light|high-contrast-light|high-contrast)/)??
-[];return o?!o.endsWith("light"):e.getAttribute("theme")?e.getAttribute("theme")==="dark":matchMedia("(prefers-color-sch\
-eme: dark)").matches}function $e(t,e,o){let s=new MutationObserver(()=>t.isConnected?n():s.disconnect());function n(){e.
-classList.toggle("dark",be()),t.style.colorScheme=be()?"dark":"light"}function r(){s.disconnect(),s.observe(document.body,
-{attributes:!0,attributeFilter:["data-jp-theme-light","class"]}),n()}return o(matchMedia("(prefers-color-scheme: dark)"),
-"change",n),{watch:r,leave:()=>s.disconnect()}}var zt={ArrowUp:[0,-1],ArrowDown:[0,1],ArrowLeft:[-1,0],ArrowRight:[1,0]};function ye(t,e,o){let{state:s,run:n,parts:r,quiz:c}=e,
+00;fill:#141416}.zero{font-size:11px;font-weight:600}.halo{stroke:#fff;stroke-width:3px;paint-order:stroke;stroke-linejo\
+in:round}.slot{stroke:#0005}.hollow{fill:none;stroke:var(--line)}.hatch{fill:none;stroke:#b00020;stroke-width:1.5}.tick \
+circle,.sign circle{fill:var(--ink)}.tick path,.sign path{fill:none;stroke:var(--paper);stroke-width:1.8;stroke-linecap:\
+round;stroke-linejoin:round}.times rect{fill:#b00020}.times text{fill:#fff;font-size:11px;font-weight:700}.name{fill:var\
+(--soft);cursor:pointer}.name.focus{fill:var(--ink);font-weight:700}.name.row{text-anchor:end;cursor:default}.ghost{opac\
+ity:.42}.edge{fill:none;stroke:var(--line);stroke-dasharray:2 4}.focusband{fill:var(--band)}.box{fill:var(--paper);strok\
+e:var(--line)}.changed .box{fill:var(--band);stroke:var(--soft);stroke-width:1.5}.sends .box{stroke:var(--ink);stroke-wi\
+dth:1.5;stroke-dasharray:4 3}.complete .box{stroke:var(--ink);stroke-width:2.5}.wrong .box{stroke:var(--bad);stroke-widt\
+h:2.5}.choice{cursor:pointer;outline:none}.choice .box{stroke:var(--ink);stroke-width:1.5;stroke-dasharray:none}.choice.\
+complete .box{stroke-width:2.5}.choice:hover .box,.choice:focus-visible .box{stroke-width:4}.frameof{fill:none;stroke:va\
+r(--ink);stroke-width:3}.bars.outline{fill:none;stroke:var(--line);stroke-width:.5}.bars.bar{fill:var(--soft)}.bars.full\
+{fill:var(--ink);stroke:var(--ink)}.bars.bad{fill:var(--bad)}.card{cursor:pointer}.card.focus .box{stroke:var(--ink);str\
+oke-width:2}.card.dead .box,.card.off .box{stroke:var(--bad);stroke-width:2}.title,.chunk{font-size:11.5px;text-anchor:s\
+tart}.title.middle{text-anchor:middle}.focus .title{font-weight:700}.chunk{text-anchor:end;fill:var(--soft)}.parcel .chu\
+nk{fill:var(--ink);font-weight:600}.note{font-size:11px;fill:var(--soft);stroke:var(--paper);stroke-width:4px;paint-orde\
+r:stroke}.dead .note,.off .note{fill:var(--bad);font-weight:700}.cross{fill:none;stroke:var(--bad);stroke-width:3;opacit\
+y:.55}.link{fill:none;stroke:var(--line);stroke-width:1.5}.direction{fill:var(--soft)}.arrow{fill:none;stroke:var(--soft\
+);stroke-width:1.5}.head{fill:var(--soft)}.arrow.strong{stroke:var(--ink);stroke-width:2.5}.head.strong{fill:var(--ink)}\
+.arrow.lost,.missing{fill:none;stroke:var(--bad);stroke-width:2;stroke-dasharray:2 5}.head.lost{fill:var(--bad)}.pill{cu\
+rsor:pointer}.pill rect,.parcel>rect{fill:var(--paper);stroke:var(--line)}.pill text{font-size:11.5px;fill:var(--soft)}.\
+pill.strong rect{stroke:var(--ink);stroke-width:1.5}.pill.strong text{fill:var(--ink);font-weight:700}.way{fill:none;str\
+oke:var(--ink);stroke-width:5;stroke-linecap:round}.wayhead{fill:var(--ink);stroke:var(--ink);stroke-width:4}.phase{font\
+-size:16px;font-weight:700}.detail{fill:var(--soft)}.detail.left{text-anchor:start}.finished circle{fill:var(--ink)}.fin\
+ished path{fill:none;stroke:var(--paper);stroke-width:3;stroke-linecap:round;stroke-linejoin:round}.meter{fill:var(--fai\
+nt)}.meter.level{fill:var(--soft)}.parcels{pointer-events:none}.parcel>rect{stroke:var(--soft);stroke-width:1.2}.parcel.\
+strong>rect{stroke:var(--ink);stroke-width:2.5}.parcel.pale>:not(rect){opacity:.6}.parcel>rect.filled{fill:var(--ink);st\
+roke:none}.tip{position:absolute;z-index:5;max-width:460px;padding:6px 10px;border-radius:7px;background:var(--ink);colo\
+r:var(--paper);font-size:13px;pointer-events:none}.tip p{margin:0}.say{margin:8px 0 2px;min-height:2.9em;font-size:15px}\
+.say>*,.code>*{display:block}.code{min-height:2.9em;margin:0;overflow:hidden;color:var(--soft);font:12px/1.45 var(--jp-c\
+ode-font-family, ui-monospace, Menlo, Consolas, monospace)}.code>*{white-space:pre;overflow:hidden;text-overflow:ellipsi\
+s}.code strong{color:var(--ink);font-weight:400}.aloud{position:absolute;width:1px;height:1px;overflow:hidden;clip-path:\
+inset(50%);white-space:nowrap}.track{height:48px;margin:2px 0 4px;border-radius:6px;cursor:pointer;touch-action:none;out\
+line-offset:1px}.track svg{display:block;width:100%;height:100%}.track text{font-size:11px;fill:var(--soft)}.track .span\
+{font-size:12.5px}.track .here{fill:var(--ink);font-weight:700}.rail{fill:none;stroke:var(--line);stroke-width:5}.rail.c\
+{stroke-dasharray:5 4}.rail.m{stroke-dasharray:9 2}.rail.end{stroke-width:1.5}.rail.past{stroke:var(--soft)}.mark{fill:n\
+one;stroke:var(--soft);stroke-width:1.5}.thumb{fill:var(--ink);stroke:var(--paper);stroke-width:2}.locked{opacity:.4}.ba\
+r{display:flex;flex-wrap:wrap;gap:8px;align-items:center}button,select{min-width:40px;min-height:36px;padding:4px 12px;b\
+order:1px solid var(--soft);border-radius:8px;background:var(--paper);color:var(--ink);font:inherit;cursor:pointer}butto\
+n:hover:enabled{background:var(--band)}button:disabled{color:var(--soft);border-color:var(--line);cursor:default}button[\
+aria-pressed=true],button[aria-pressed=true]:hover:enabled{background:var(--ink);color:var(--paper)}.play{min-width:112p\
+x;min-height:44px;border-color:var(--ink);background:var(--ink);color:var(--paper);font-size:16px;font-weight:600}.play:\
+hover:enabled{background:var(--soft)}.play:disabled{border-color:var(--line);background:var(--band);color:var(--soft)}.s\
+peed{padding:4px 6px}.where{margin-left:4px;color:var(--soft)}.more{margin-left:auto}.panel{display:flex;flex-wrap:wrap;\
+gap:10px 20px;padding:12px 0 4px}.panel>div{display:flex;gap:4px;align-items:center}.panel span{margin-right:4px;color:v\
+ar(--soft)}.keys{columns:2 260px;margin:8px 0 0;padding:0;list-style:none}kbd{padding:0 5px;border:1px solid var(--line)\
+;border-radius:4px;font:12px var(--jp-code-font-family, ui-monospace, monospace)}.narrow .where{display:none}.narrow but\
+ton,.narrow select{min-width:44px;min-height:44px}.narrow .bar{gap:6px}.narrow .play{min-width:100px}.narrow.low:has(>.p\
+anel[hidden])>:is(.code,details){display:none}.narrow.low .say{font-size:14px}.narrow.low :is(button,select){min-height:\
+36px}details{margin-top:6px}summary{width:max-content;color:var(--soft);cursor:pointer}.narrow summary{padding:10px 0}.t\
+able{max-height:420px;overflow:auto}table{margin-top:6px;border-collapse:collapse;font-size:12px}th,td{padding:3px 7px;b\
+order:1px solid var(--faint);text-align:left;vertical-align:top;white-space:pre-line}th{position:sticky;left:0;backgroun\
+d:var(--paper);font-weight:600}slot{display:none}:host(:fullscreen){max-width:none;overflow:auto;background:var(--jp-lay\
+out-color0, Canvas)}:host(:fullscreen) .frame{max-width:882px;margin:0 auto;border-color:transparent}@media print{.frame\
+{display:none}slot{display:block}}';var xe={"½×":.5,"1×":1,"2×":2,"4×":4},pn=[["← →","one round back, forward"],["Space","play, pause"],["Home End",
+"first, last"],["↑ ↓","focus rank"],["P","next change of phase"],["V","contributions or values"],["T","rounds or as \
+it happened"],["Enter","history of a chunk, then arrows"],["Esc","close, then leave"],["?","these keys"]];function at(t,e,n){
+let s=R("button",{type:"button",...n},t);return s.addEventListener("click",e),s}function mn(t){let e=Object.keys(xe).map(
+s=>R("option",{value:xe[s]},s)),n=R("select",{class:"speed","aria-label":"Speed",title:"Speed"},...e);return n.value="1",
+n.addEventListener("change",()=>t(+n.value)),n}function $e(t,e,n,s){let o=([S,B])=>R("li",{},R("kbd",{},S),` ${B}`),r={say:R(
+"p",{class:"say"}),code:R("p",{class:"code"}),scrubber:ke(s.seek),back:at("←",()=>s.step(-1),{"aria-label":"Back"}),play:at(
+"",s.toggle,{class:"play"}),forward:at("→",()=>s.step(1),{"aria-label":"Forward"}),speed:mn(s.setSpeed),where:R("span",
+{class:"where"}),more:at("More",()=>Ft(r),{class:"more","aria-expanded":"false"}),panel:R("div",{class:"panel",hidden:""}),
+keys:R("ul",{class:"keys",hidden:""},...pn.map(o)),table:R("div",{class:"table",tabindex:0,role:"region","aria-label":"T\
+able of the rounds"}),tip:R("div",{class:"tip",hidden:""}),live:R("div",{class:"aloud",role:"status","aria-live":"polite"})},
+c=e.length>1,a=(S,B)=>R("figure",{},c?R("figcaption",{},e[B].name):null,S.root),{say:l,code:u,scrubber:i,back:d,play:f,forward:x,
+speed:p,where:m,more:$,panel:M,keys:w,table:T,tip:L,live:H}=r;r.scenery=R("div",{class:G("scenery",{two:c})},...n.map(a),
+L),r.details=R("details",{},R("summary",{},"All rounds as a table"),T);let W=R("div",{class:"bar"},d,f,x,p,m,$);r.frame=
+R("div",{class:"frame"},r.scenery,l,u,i.root,W),r.frame.append(M,w,r.details,H),r.root=t.shadowRoot??t.attachShadow({mode:"\
+open"}),r.root.replaceChildren(R("style",{},be),r.frame,R("slot",{}));let I=`Player: ${e.map(S=>S.name).join(" beside ")}\
+, ${q(e[0].P,"rank")}`;return st(t,{tabindex:0,role:"group","aria-label":I},[]),r}function Ft({panel:t,more:e}){t.hidden=
+!t.hidden,e.setAttribute("aria-expanded",`${!t.hidden}`)}function ye(t,e){e.style.zoom="",document.fullscreenElement===t&&
+(e.style.zoom=U(Math.min(innerWidth/e.offsetWidth,innerHeight/e.offsetHeight),1,3))}function we(){let{body:t,documentElement:e}=document;
+if(t.dataset.jpThemeLight)return t.dataset.jpThemeLight==="false";let[,n]=t.className.match(/vscode-(dark|light|high-contrast-light|high-contrast)/)??
+[];return n?!n.endsWith("light"):e.getAttribute("theme")?e.getAttribute("theme")==="dark":matchMedia("(prefers-color-sch\
+eme: dark)").matches}function ve(t,e,n){let s=new MutationObserver(()=>t.isConnected?o():s.disconnect());function o(){e.
+classList.toggle("dark",we()),t.style.colorScheme=we()?"dark":"light"}function r(){s.disconnect(),s.observe(document.body,
+{attributes:!0,attributeFilter:["data-jp-theme-light","class"]}),o()}return n(matchMedia("(prefers-color-scheme: dark)"),
+"change",o),{watch:r,leave:()=>s.disconnect()}}var Wt={ArrowUp:[0,-1],ArrowDown:[0,1],ArrowLeft:[-1,0],ArrowRight:[1,0]};function Me(t,e,n){let{state:s,run:o,parts:r,quiz:c}=e,
 a={ArrowRight:()=>e.step(1),ArrowLeft:()=>e.step(-1)," ":e.toggle,Home:()=>e.jumpTo(0),End:()=>e.jumpTo(e.last()),ArrowUp:()=>e.
 setFocus(s.focus-1),ArrowDown:()=>e.setFocus(s.focus+1),p:e.jumpToPhase,v:()=>e.setValues(!s.asValue),t:()=>e.setClock(!s.
-byTime),"?":()=>r.keys.hidden=!r.keys.hidden,Enter:o.startCursor,Escape:i};function l(d){let[,f]=s.cursor??[],x={ArrowUp:-1,
-ArrowDown:1}[d];if(/^\d$/.test(d)&&+d<n.C)e.choose(c.rank,+d);else if(d==="Enter"&&s.cursor)e.choose(c.rank,f);else if(x)
-o.placeCursor(c.rank,s.cursor?f+x:x>0?0:n.C-1);else return!1;return!0}function p(d){return zt[d]?(o.placeCursor(s.cursor[0]+
-zt[d][0],s.cursor[1]+zt[d][1]),!0):!1}function i(){if(!r.keys.hidden||!r.tip.hidden||s.told||s.cursor)return r.keys.hidden=
-!0,o.forget(),e.refresh();r.root.activeElement?.blur(),t.blur(),t.closest(".jp-Notebook")?.focus()}return d=>{if(d.key===
-"Tab"||gt(d))return;let f=r.root.activeElement,x=d.key==="Enter"||d.key===" ";if(f?.matches("select")||x&&f?.matches("bu\
-tton, summary"))return;let m=d.key.length===1?d.key.toLowerCase():d.key;if(x&&f?.matches(".choice"))e.choose(c.rank,+f.dataset.
-hit.split(" ")[2]);else if(!(e.asking()&&l(m))&&!(s.roving&&p(m))){if(!a[m])return;a[m]()}d.preventDefault()}}function ve(t,e){let{state:o,run:s,parts:n}=e,r=[];function c(x,...m){let h=m.map(([w,$,M])=>{let E=rt(w,M);return r.push(
-[E,$]),E});n.panel.append(j("div",{role:"group","aria-label":x},j("span",{},x),...h))}let a=(x,m)=>[x,()=>o.asValue===m,
-()=>e.setValues(m)];e.hasValues&&c("show",a("slots",!1),a("values",!0));let l=(x,m)=>[x,()=>o.byTime===m,()=>e.setClock(
-m)];e.hasTimes&&c("clock",l("rounds",!1),l("as it happened",!0));let p=Array.from({length:s.P},(x,m)=>j("option",{value:m},
-`rank ${m}`)),i=j("select",{"aria-label":"Focus rank"},...p);i.addEventListener("change",()=>e.setFocus(+i.value)),n.panel.
-append(j("div",{},j("span",{},"focus"),i));function d(){return document.fullscreenElement?document.exitFullscreen():(Wt(
-n),t.requestFullscreen())}let f=()=>n.keys.hidden=!n.keys.hidden;return n.panel.append(j("div",{},rt("Full screen",d),rt(
-"Keys",f))),()=>{for(let[x,m]of r)x.setAttribute("aria-pressed",`${m()}`);i.value=o.focus}}function Me(t){let{state:e,run:o,runs:s,stages:n,parts:r,quiz:c}=t,{tip:a,scenery:l}=r;function p(h,w,$){let M=t.stopIn(
-h).t;return w.kind==="move"?{lines:[de(h,h.moves[w.n])]}:w.kind==="rank"?{lines:ue(h,w.r,M)}:$&&h.known&&!e.byTime?pe(h,
-w.r,w.c,M,c?.open()?M+1:h.R):{lines:[ht(h,t.sceneOf(h).held,w.r,w.c)]}}function i(h,w){let $=w.pointerType==="touch"?null:
-n[h].hit(w);if(a.hidden=!$,!$)return;a.replaceChildren(...p(s[h],$).lines.map(D=>j("p",{},D)));let M=l.getBoundingClientRect(),
-E={left:w.clientX,right:w.clientX,top:w.clientY,bottom:w.clientY},S=w.target.closest("[data-hit]")?.getBoundingClientRect()??
-E,z=(S.left+S.right)/2-M.left-a.offsetWidth/2,F=($.kind==="cell"?n[h].firstRow():S.top-6)-M.top-a.offsetHeight;a.style.left=
-`${V(z,0,Math.max(0,M.width-a.offsetWidth))}px`,a.style.top=`${F<-40?S.bottom-M.top+6:F}px`}function d(h,w){a.hidden=!0,
-t.settle();let $=n[h].hit(w);if(t.asking()&&$?.kind==="cell")return t.choose($.r,$.c);let M=e.told;if(f(),!$)return M?t.
-refresh():t.paint();$.kind==="rank"&&!c&&t.setFocus($.r);let{lines:E,path:S}=p(s[h],$,!0);h===0&&(e.path=S??null),h===0&&
-$.kind==="cell"&&(e.cursor=[$.r,$.c]),t.paint(),t.explain(E)}function f(){a.hidden=!0,e.cursor=e.path=null,e.roving=!1}function x(h,w){
-e.cursor=[V(h,0,o.P-1),V(w,0,o.C-1)];let{lines:$,path:M}=p(o,{kind:"cell",r:e.cursor[0],c:e.cursor[1]},!t.asking());e.path=
-M??null,t.paint(),t.asking()?t.say($):t.explain($)}function m(){if(!o.known)return;let h=o.rounds[t.stopIn(o).t]?.landings.
-filter(w=>w.dst===e.focus)??[];e.roving=!0,x(e.focus,h.flatMap(w=>w.land.changes)[0]?.c??0)}return{hover:i,click:d,forget:f,
-placeCursor:x,startCursor:m}}function Ce(t,e){let o=m=>t.rounds[m].moves.find(h=>h.src===e),s=t.stops.map(({kind:m,t:h},w)=>({kind:m,t:h,s:w,misses:0})).
-filter(({kind:m,t:h})=>m==="round"&&o(h)),n=t.rounds[0]?.moves.every(m=>m.chunks.length===1&&m.chunks[0]===m.src),r=0,c=()=>s[r]??
-null,a=()=>c()?c().s-1:t.stops.length-1;function l(){let{t:m}=c();return r?`Round ${m}: which chunk do you send now?`:`R\
-ound ${m} of ${t.R}: which chunk do you send? Click it in your column.`}let p=()=>`You are rank ${e}: you send in round ${c().
-t}.`;function i(m){let h=c(),w=o(h.t),$=st(t,w.chunks);if(w.chunks.includes(m))return r++,{right:!0,text:`Right: ${$} go\
-es to rank ${w.dst}.`};h.misses++;let M=Math.min(h.misses,3)-1,E=h.t===0&&n,S=`if every rank sent its ${X(t,m)} now, nob\
-ody would send the other chunks`,z=E?S:d(m,h.t),N=E?"every rank begins with the chunk of its own number":d(w.chunks[0],h.
-t),F=["Try again.",f(w),`It is ${$}: ${N}.`];return{right:!1,text:`Not ${X(t,m)}: ${z}. ${F[M]}`,reveal:M===2?w.chunks[0]:
-null}}function d(m,h){let w=Ft(t,e,m,h-1),$=w?w.land.t:-1,M=t.moves.find(E=>E.src===e&&E.t>$&&E.t<h&&E.chunks.includes(m));
-return M?`you sent it to rank ${M.dst} in round ${M.t} already`:w?`it came from rank ${w.src} in round ${$}`:"nothing ha\
-s come in for it, it is still your own part only"}function f(m){return Ft(t,e,m.chunks[0],m.t-1)?.land.t===m.t-1?"Hint: \
-send on what you just received.":m.chunks[0]===e?"Hint: begin with the chunk that has your own number.":`Hint: it goes t\
-o rank ${m.dst}.`}function x(){let m=s.filter(h=>!h.misses).length;return s.length?`You found ${m} of ${s.length} at the\
- first try.`:"You had nothing to send."}return{rank:e,open:c,last:a,question:l,ahead:p,choose:i,score:x}}function Pe(t,e,o){let{moves:s,landings:n}=t.rounds[e],r=s.find(l=>l.src===o),c=n.find(l=>l.dst===o),a=[];if(r){let l=t.
-moves.filter(p=>p.src===o&&p.line===r.line&&p.t<e).length;a.push(Ee(t,r.line,o,l,r.chunks))}if(c){let l=i=>i.dst===o&&i.
-land?.line===c.land.line&&i.land.seq<c.land.seq,p=c.land.changes.map(i=>i.c);a.push(Ee(t,c.land.line,o,t.moves.filter(l).
-length,p))}return a.filter(Boolean)}function Ee(t,e,o,s,n){let r=t.source??[],c=r.findIndex(([M])=>M===e);if(c<0)return null;
-let a=r[c][1].trim().replace(/\s+#.*$/,""),{parameters:l,lengths:p,loops:i}=hn(r,c);if(l.length<4)return{no:e,text:a,filled:a};
-let d={[l[1].name]:o,[`len(${l[0].name})`]:t.P};for(let{name:M,of:E}of p)E===l[0].name&&(d[M]=t.P);let f=It(a,d);for(let{
-name:M,given:E}of l.slice(4))/^\d+$/.test(E)&&(d[M]=E);if(i.length===1&&i[0]){let M=i[0].range.split(",").map(z=>Ae(It(z,
-d))),[E,S]=M.length===1?[0,M[0]]:M;M.length<3&&S>E&&(d[i[0].counter]=E+s%(S-E))}let x=l.slice(4).filter(({given:M})=>M===
-"0"),m=M=>x.reduce((E,{name:S})=>E.replace(new RegExp(` [-+] ${S}\\b`,"g"),""),M),h=It(m(a),d),w=h.match(/\w+\[([^\]]+)\]/)?.[1],
-$=w&&(Ae(w)%t.P+t.P)%t.P;return!w||n.includes($)?{no:e,text:m(a),filled:h}:{no:e,text:a,filled:f}}function hn(t,e){let o=[],
-s=[],n=1/0;for(let r=e;r>=0;r--){let c=t[r][1],a=c.search(/\S/);if(a<0)continue;let[,l,p]=c.match(/^\s*(\w+)\s*=\s*len\((\w+)\)/)??
-[];if(l&&s.push({name:l,of:p}),a>=n)continue;n=a;let i=c.match(/^\s*def \w+\((.*)\)/);if(i)return{parameters:i[1].split(
-",").map(m=>{let[h,w]=m.split("=").map($=>$.trim());return{name:h,given:w}}),lengths:s,loops:o};let[,d,f]=c.match(/^\s*for (\w+) in range\((.*)\):/)??
-[];/^\s*(for|while) /.test(c)&&o.push(d&&{counter:d,range:f})}return{parameters:[],lengths:s,loops:o}}function It(t,e){let o=/len\((\w+)\)|(?<![\w.])([A-Za-z_]\w*)(?![\w(]|\s*=[^=])/g;
-return t.replace(o,(s,n,r)=>e[n?`len(${n})`:r]??s)}function Ae(t){if(!/^[\d\s()+\-*%]+$/.test(t))return NaN;try{return new Function(
-`return (${t})`)()}catch{return NaN}}function Te(t){let e=t.moves.filter(n=>n.chunks.length===1),o=new Map(e.map(n=>[n.chunks[0],n.nbytes]));return e.some(n=>n.
-nbytes!==o.get(n.chunks[0]))?e.reduce((n,r)=>Math.max(n,r.nbytes),0):0}var pn=["WRONG_RESULT","UNREAD","DEADLOCK"],mn={KILLED:"died",EXITED:"left",EXCEPTION:"error",STALL:"stopped"},Re="goes \
-wrong",je=["band","names","cells","links","path","arrows","cards","pills","parcels","cursor"];function Oe(t){let e=O("sv\
-g",{class:"stage",role:"img"}),o={},s=Te(t),n,r,c,a;function l(u,b){n=ee(t,u,b);let y=Math.ceil(n.height);e.setAttribute(
-"viewBox",`0 0 ${n.width} ${y}`),e.style.aspectRatio=`${n.width} / ${y}`;for(let k of je)o[k]=O("g",{class:k});e.replaceChildren(
-...je.map(k=>o[k])),r={},c={},n.kind!=="none"&&h(),n.alone||o.links.append(...Kt(t).map(k=>O("path",{class:"link",d:p(k)})))}
-function p([u,b]){return t.neighbours||n.stacked?d(u,b).line:`M${n.place(u).join(" ")}L${n.place(b).join(" ")}`}let i=()=>Array.
-from({length:t.P},(u,b)=>b),d=(u,b)=>c[u*t.P+b]??=oe(t,n,u,b)??{};function f(u,b){return r[u]===b?!1:(r[u]=b,!0)}function x(u,b){
-if(!n)return;n.kind==="bars"&&r.held!==u.held?o.cells.replaceChildren(...Jt(t,n,r.held=u.held)):(n.kind==="slots"||n.kind===
-"counts")&&$(u,b),n.kind!=="none"&&f("band",`${b.focus}`)&&w(b.focus),n.alone||(M(u,b),F(u,b),f("path",`${b.path}`)&&D(b.
-path??[]));let y=u.flights.map(k=>`${k.move.n}${k.waits?"w":""}`);f("parcels",[y,b.focus,b.asValue].join("|"))&&(a=u.flights.
-map(({move:k,waits:C})=>K(k,b,C)),o.parcels.replaceChildren(...a.flatMap(k=>k.nodes))),m(u.flights.map(k=>k.u)),f("curso\
-r",`${b.cursor}`)&&at(b.cursor)}function m(u){a.forEach((b,y)=>b.at(te(Array.isArray(u)?u[y]:u)))}function h(){let{col:u,
-x0:b,y0:y,pitch:k,kind:C}=n,[T,R]=C==="bars"?[Math.ceil(26/u),Math.ceil(18/k)]:[1,1];for(let v=0;v<t.P+n.ghost;v+=T){let W=v%
-t.P,B=v===t.P?"name ghost":"name",I=u>=48?`rank ${W}`:W;o.names.append(Y(B,n.colX(v)+u/2,y-9,I,{"data-hit":`rank ${W}`}))}
-for(let v=0;v<t.C;v+=R)o.names.append(Y("name row",b-8,n.rowY(v)+k/2+4,X(t,v)));u<48&&o.names.append(Y("name row",b-5,y-
-9,"rank")),n.ghost&&o.names.append(O("path",{class:"edge",d:`M${n.colX(t.P)} ${y-20}V${n.rowY(t.C)}`}))}function w(u){let b=t.
-C*n.pitch+28,y={x:n.colX(u),y:n.y0-26,width:n.col,height:b,rx:6};o.band.replaceChildren(O("rect",{class:"focusband",...y}));
-for(let k of o.names.children)k.classList.toggle("focus",k.dataset.hit===`rank ${u}`&&!k.classList.contains("ghost"))}function $(u,b){
-let y={};for(let{r:k,c:C,sign:T}of u.changed)y[k*t.C+C]={changed:!0,sign:k===b.focus?T:null};if(u.failure?.chunk!=null){
-let k=u.failure.rank*t.C+u.failure.chunk;y[k]={...y[k],wrong:!0}}if(!u.failure&&!u.rounds){for(let{src:k,chunks:C}of u.moves)
-if(k===b.focus)for(let T of C)y[k*t.C+T]={...y[k*t.C+T],sends:!0}}for(let k=0;k<t.P+n.ghost;k++)for(let C=0;C<t.C;C++){let T=k===
-t.P,R=u.held[k%t.P*t.C+C],v={asValue:b.asValue,...y[k%t.P*t.C+C]},W=b.ask===k,B=k*t.C+C,I=[R.text,v.asValue,v.changed,v.
-sign,v.sends,v.wrong,W];if(!f(`cell ${B}`,I.join("|")))continue;let H=Pt(t,n,R,C,v);ct(H,...n.cellAt(k,C)),H.dataset.hit=
-`cell ${k%t.P} ${C}`,H.classList.toggle("ghost",T),v.wrong&&H.classList.add("wrong"),H.classList.toggle("choice",W),W&&ot(
-H,{role:"button",tabindex:0,"aria-label":ht(t,u.held,k,C)},[]);let et=o.cells.childNodes[B];et?et.replaceWith(H):o.cells.
-append(H)}}function M(u,b){for(let y of i()){let k=u.cards[y],C=u.failure?.rank===y&&!pn.includes(u.failure.verdict),T=E(
-u,y,C),R=n.face&&k?[...k.chunks,...k.terms.map(H=>H?.text)]:[];if(!f(`card ${y}`,[y===b.focus,b.asValue,T,C,...R].join("\
-|")))continue;let v=S(y,k,T,C,b),[W,B]=n.place(y);ct(v,W-n.card.w/2,B-n.card.h/2);let I=o.cards.childNodes[y];I?I.replaceWith(
-v):o.cards.append(v)}}function E({failure:u,rounds:b,queued:y},k,C){return C?mn[u.verdict]??"failed":u?.waiting.some(([T])=>T===
-k)?"waits":u?.rank===k?Re:b?b[k]<t.R?`round ${b[k]}`:"done":y[k]?`${y[k]} queued`:null}function S(u,b,y,k,C){let{w:T,h:R}=n.
-card,v=O("g",{class:G("card",{focus:u===C.focus,dead:k,off:y===Re}),"data-hit":`rank ${u}`});v.append(O("rect",{class:"b\
-ox",width:T,height:R,rx:n.face?6:13})),n.face?(v.append(Y("title",6,14,n.terse?u:`rank ${u}`)),b&&v.append(z(b.chunks,b.
-terms,C))):v.append(Y("title middle",T/2,R/2+4,T>48?`rank ${u}`:u));let W=!n.stacked&&n.place(u)[1]>n.cy+4;return y&&v.append(
-Y("note",T/2,W?-6:R+13,y)),k&&v.append(O("path",{class:"cross",d:`M5 5L${T-5} ${R-5}M${T-5} 5L5 ${R-5}`})),v}function z(u,b,y){
-let k=O("g",{},Y("chunk",n.card.w-6,14,N(u)));if(b.length&&b.every(C=>C&&C.text===b[0].text)){let C=At(t,n.face,b[0],u[0],
-y.asValue);ct(C,(n.card.w-n.face.boxW)/2,18),k.append(C)}return k}function N(u,b,y=!1){let[k,C]=[u[0],u.at(-1)].map(R=>X(
-t,R)),T=u.length-1;return T<0?`${b} B`:T?T+1===t.C?"all":u.at(-1)-u[0]===T?`${k}–${C.slice(1)}`:`${k} +${T}`:s&&y?`${k}\
- ${b} B`:k}function F(u,b){let y=[b.focus,u.flights.length>0,!!u.failure,...u.moves.map(R=>R.n)];if(!f("arrows",y.join("\
-|")))return;let k=[],C=[],T=u.moves.slice().sort((R,v)=>+(R.src===b.focus)-+(v.src===b.focus));for(let R of T){let{line:v,
-head:W,middle:B}=d(R.src,R.dst);if(!v)continue;let I={strong:R.src===b.focus,lost:u.failure&&!R.land};if(k.push(O("path",
-{class:G("arrow",I),d:v})),k.push(O("path",{class:G("head",I),d:W})),u.flights.length||t.P>8&&!I.strong)continue;let H=N(
-R.chunks,R.nbytes,I.strong);C.push(Tt(G("pill",I),H,se(t,n,B),`move ${R.n}`))}for(let[R,v]of u.failure?.waiting??[]){let{
-line:W}=d(v,R);W&&k.push(O("path",{class:"missing",d:W}))}o.arrows.replaceChildren(...k),o.pills.replaceChildren(...C)}function D(u){
-let b=u.slice(1).map((k,C)=>d(u[C],k)),y=(k,C)=>b.filter(T=>T[k]).map(T=>O("path",{class:C,d:T[k]}));o.path.replaceChildren(
-...y("line","way"),...y("head","wayhead"))}function K(u,b,y){let k=u.src===b.focus,C=!k&&u.dst!==b.focus,T=[];return n.alone||
-T.push(tt(u,G("parcel",{strong:k,pale:C}),b,y)),!y&&u.terms&&(n.kind==="slots"||n.kind==="counts")&&T.push(...u.chunks.map(
-(R,v)=>Q(u,R,u.terms[v],{strong:k,pale:C},b))),{nodes:T.map(R=>R.node),at:R=>T.forEach(v=>v.at(R))}}function tt(u,b,y,k){
-let C=jt(t,n,u.src,u.dst);if(!n.face||k||!u.chunks.length){let I=Tt(b,N(u.chunks,u.nbytes),[0,0]);return{node:I,at:H=>ct(
-I,...C(H))}}let{w:T,h:R}=n.card,v=O("rect",{class:"box",x:2,y:2,width:T-4,height:R-4,rx:5}),W=O("g",{class:b},v,z(u.chunks,
-u.terms??[],y));if(s){let I={width:(T-8)*u.nbytes/s,height:3};W.append(O("rect",{class:"filled",x:4,y:R-7,...I}))}return{
-node:W,at:I=>{let[H,et]=C(I);ct(W,H-T/2,et-R/2)}}}function Q(u,b,y,k,C){let T=u.land?.changes.find(Z=>Z.c===b),R=k.pale?
-null:T?.sign,v=Pt(t,n,y,b,{asValue:C.asValue,sign:R,bare:!0});v.setAttribute("class",`${v.getAttribute("class")} ${G("pa\
-rcel",k)}`);let W=n.ghost&&u.dst===0&&u.src===t.P-1?t.P:u.dst,[B,I]=n.cellAt(u.src,b),[H]=n.cellAt(W,b),et=T?.sign==="+"?
-[v.firstChild,...v.querySelectorAll(".hollow")]:[];return{node:v,at:Z=>{ct(v,$t(B,H,Z),I);for(let vt of et)vt.style.opacity=
-Z>.8?(1-Z)*5:1}}}function at(u){if(o.cursor.replaceChildren(),!u||n.kind==="none")return;let[b,y]=n.cellAt(...u),{boxW:k,
-boxH:C}=n.cell;o.cursor.append(O("rect",{class:"frameof",x:b-4,y:y-4,width:k+8,height:C+8,rx:7}))}function pt(u){let b=u.
-target.closest("[data-hit]");if(b){let[R,v,W]=b.dataset.hit.split(" ");return R==="cell"?{kind:R,r:+v,c:+W}:R==="rank"?{
-kind:R,r:+v}:{kind:R,n:+v}}if(n.kind!=="bars")return null;let y=e.getBoundingClientRect(),k=n.width/y.width,C=Math.floor(
-((u.clientX-y.left)*k-n.x0)/n.col),T=Math.floor(((u.clientY-y.top)*k-n.y0)/n.pitch);return C>=0&&C<t.P&&T>=0&&T<t.C?{kind:"\
-cell",r:C,c:T}:null}return{root:e,resize:l,draw:x,fly:m,hit:pt,firstRow:()=>e.getBoundingClientRect().top+(n.y0-2)*e.clientWidth/
-n.width}}function Le(t,e){let o=e.most>1?`×${e.most}`:"",s=e.counts.map((n,r)=>n?r:"·").join("");return`${t.P>8?`${e.ranks.length}\
- of ${t.P}`:s}${o}${e.complete?"*":""}`}function Nt(t,e,o){return o?.length?o.every(s=>s.text===o[0].text)?`${st(t,e)} ${Le(
-t,o[0])}`:e.map((s,n)=>`${X(t,s)} ${Le(t,o[n])}`).join(", "):st(t,e)}var gn=(t,e)=>Nt(t,e.map(o=>o.c),e.map(o=>o.after));
-function Se(t,e){let o=Array.from({length:t.P},(c,a)=>a),s=(c,a)=>[...c.moves.filter(l=>l.src===a).map(l=>`sends ${Nt(t,
-l.chunks,l.terms)} to ${l.dst}`),...c.landings.filter(l=>l.dst===a).flatMap(({chunks:l,terms:p,land:{changes:i}})=>[`get\
-s ${Nt(t,l,p)}`,...i.length?[`holds ${gn(t,i)}`]:[]])],n=["round",...o.map(c=>`rank ${c}`)].map(c=>j("th",{scope:"col"},
-c)),r=t.rounds.slice(0,e).map((c,a)=>{let l=ft[t.phases[a]],p=o.map(i=>j("td",{},s(c,i).join(`
-`)));return j("tr",{},j("th",{scope:"row"},`${a}${l?`, ${l}`:""}`),...p)});return j("table",{},j("thead",{},j("tr",{},...n)),
-j("tbody",{},...r))}var Fe=560,We=700,kn=60,ze=242,bn=856,xn=500;function Ie(t,e,o={}){let s=[e,o.beside].filter(Boolean).map(Et),[n]=s,r=s.
-reduce((g,P)=>P.R>g.R?P:g),c=s.length>1?r.stops.filter(({kind:g})=>g!=="turn"):n.stops,a=o.ask==null||s.length>1?null:Ce(
-n,o.ask),l=matchMedia("(prefers-reduced-motion: reduce)"),p=[],i={s:0,flying:!1,playing:!1,catchingUp:!1,lead:"",told:!1,
-speed:1,focus:a?a.rank:V(o.focus??1,0,n.P-1),asValue:!1,byTime:!1,now:0,cursor:null,roving:!1,path:null},d=s.map(Oe),f=xe(
-t,s,d,{step:I,toggle:B,seek:Ht,setSpeed:He}),x={state:i,run:n,runs:s,stages:d,parts:f,quiz:a,last:m,asking:h,stopIn:$,sceneOf:M,
-paint:E,refresh:S,say:D,explain:tt,settle:v,step:I,toggle:B,jumpTo:H,jumpToPhase:et,choose:Ne,setFocus:Vt,setValues:Ve,setClock:De,
-hasValues:n.known&&!!n.values&&n.P<=8,hasTimes:n.timed&&s.length===1};function m(){return a?a.last():c.length-1}function h(){
-return!!a?.open()&&i.s===a.last()&&!i.flying}function w(g){if(s.length===1)return i.s;let{kind:P,t:A}=c[i.s],L=g.stops.findIndex(
-q=>q.kind===P&&(P!=="round"||q.t===A));return L<0?g.stops.length-1:L}function $(g){return g.stops[w(g)]}function M(g){if(i.
-byTime)return wt(g,i.now);let P=_t(g,w(g),i.flying&&$(g).kind==="round");if(a?.open())for(let A in P.cards)P.cards[A].own&&
-delete P.cards[A];return P}function E(){let g=h()?a.rank:null;s.forEach((q,_)=>{let lt=_?{cursor:null,path:null}:{};d[_].
-draw(M(q),{...i,ask:g,...lt}),d[_].root.setAttribute("role",h()?"group":"img")});let{s:P,playing:A,focus:L}=i;Object.assign(
-t.dataset,{step:P,steps:c.length-1,playing:A,focus:L})}function S(g){E(),K(g)}function z(g){let P=A=>St(A,w(A),i.focus,g);
-return s.length===1?P(n):s.map(A=>`${A.name}: ${P(A)}`).join(`
-`)}function N(g){if(i.byTime)return[fe(n,i.now)];if(h())return[i.lead||(i.s?z(g):`You are rank ${a.rank}.`),a.question()];
-let P=[`${i.lead} ${z(g)}`.trim()];return a?.open()&&!i.catchingUp&&P.push(a.ahead()),a&&!a.open()&&i.s===m()&&P.push(a.
-score()),P}function F(g,P){let A=g.flatMap(L=>L.split(`
-`));f.say.replaceChildren(...A.map((L,q)=>j(P&&q?"strong":"span",{},L)))}function D(g){f.live.textContent=g.join(" ")}function K(g){
-let P=N(!1);i.told=!1,F(P,!!a),g&&D(N(!0)),Q(),at();let A=`${f.where.textContent}. ${P.join(" ")}`;d.forEach((L,q)=>L.root.
-setAttribute("aria-label",`${s[q].name}: ${A}`)),f.details.open&&pt(),p.forEach(L=>L(i))}function tt(g){F(g),D(g),i.told=
-!0}function Q(){let{code:g}=f;if(g.hidden=s.length>1||!n.source||!!a?.open()||n.moves.every(_=>!_.line),g.hidden)return;
-let{kind:P,t:A}=c[i.s],L=({no:_,text:lt,filled:Ct})=>j("span",{},`line ${_}  `,j("strong",{},Ct),Ct===lt?"":`   ${lt}`),
-q=P==="round"&&!i.byTime?Pe(n,A,i.focus):[];g.replaceChildren(...q.map(L))}function at(){let{back:g,play:P,forward:A,where:L,
-scrubber:q}=f,{kind:_,t:lt}=c[i.s],Ye=_==="round"?`round ${lt} of ${r.R}`:{start:"start",turn:"between the phases",done:"\
-end",failed:"stopped"}[_];L.textContent=i.byTime?`${J(i.now)} of ${J(n.span)}`:Ye,i.byTime?q.drawTime(i.now,n.span,L.textContent):
-q.drawStops(c,r.phases,i.s,m(),L.textContent),g.disabled=i.byTime?i.now<=0:i.s===0,A.disabled=i.byTime?i.now>=n.span:i.s>=
-m(),P.hidden=f.speed.hidden=!!a?.open(),P.disabled=c.length<3,P.textContent=i.playing?"❚❚ Pause":A.disabled&&!P.disabled?
-"↻ Again":"▶︎ Play"}function pt(){let g=a?.open()?c[m()].t+1:1/0;f.table.dataset.rounds!==`${g}`&&(f.table.dataset.
-rounds=g,f.table.replaceChildren(...s.map(P=>Se(P,g))))}let it=0,u=0,b=0;function y(g,{jump:P=!1,aloud:A=!1,lead:L=""}={}){
-let q=V(g,0,m()),_=!P&&!l.matches&&c[q].kind==="round";Object.assign(i,{s:q,flying:_,lead:L}),dt.forget(),b=0,S(A),(_||i.
-playing||i.catchingUp)&&k()}function k(){cancelAnimationFrame(it),u=performance.now(),it=requestAnimationFrame(C)}function C(g){
-let P=Math.min(100,g-u)*i.speed;if(u=g,!t.isConnected)return W();if(i.byTime)return T(P);b+=P,i.flying&&b>=Fe?R():i.flying&&
-d.forEach(L=>L.fly(b/Fe));let A=i.playing||i.catchingUp;if(A&&b>=Math.max(We,kn*f.say.textContent.length))return i.s<m()?
-y(i.s+1,{aloud:i.catchingUp}):W();(A||i.flying)&&(it=requestAnimationFrame(C))}function T(g){i.now=Math.min(n.span,i.now+
-g*n.span/(We*n.R)),i.now>=n.span&&(i.playing=!1),S(),i.playing&&(it=requestAnimationFrame(C))}function R(){if(i.flying=!1,
-!a||i.s<m())return E();Object.assign(i,{catchingUp:!1,lead:""}),S(!0)}function v(){cancelAnimationFrame(it),i.flying&&R(),
-i.catchingUp&&(i.catchingUp=!1,y(m(),{jump:!0,aloud:!0}))}function W(){let g=i.catchingUp;i.playing=i.catchingUp=!1,S(g),
-i.flying&&k()}function B(){if(i.playing)return W();if(!(f.play.disabled||f.play.hidden)){if(v(),i.playing=!0,!i.byTime)return y(
-i.s>=m()?0:i.s+1);i.now>=n.span&&(i.now=0),k()}}function I(g){if(i.playing=!1,i.byTime)return vt(g);if(v(),g<0||i.s<m())
-return y(i.s+g,{jump:g<0,aloud:!0});i.lead=h()?"First choose a chunk.":"",K(h())}function H(g){i.playing=!1,v(),i.byTime?
-Z(g>0?n.span:0):y(g,{jump:!0,aloud:!0})}function et(){let g=({kind:A,t:L})=>A==="round"&&L>0&&r.phases[L]!==r.phases[L-1],
-P=c.flatMap((A,L)=>A.kind==="turn"||n.turn<0&&g(A)?[L]:[]);H([...P,m()].find(A=>A>i.s&&A<=m())??0)}function Ht(g){if(i.playing=
-!1,i.byTime)return Z(g*n.span);v(),y(Math.round(g*(c.length-1)),{jump:!0,aloud:!0})}function Z(g){i.now=V(g,0,n.span),S(
-!0)}function vt(g){let P=n.byLanding.map(A=>A.times[3]);Z(g>0?P.find(A=>A>i.now)??n.span:P.findLast(A=>A<i.now)??0)}function Ne(g,P){
-let A={text:`You are rank ${a.rank}: choose in your own column.`},L=g===a.rank?a.choose(P):A;if(t.dataset.right=!!L.right,
-L.right)return i.catchingUp=!0,y(i.s+1,{aloud:!0,lead:L.text});i.lead=L.text,i.cursor=L.reveal==null?null:[a.rank,L.reveal],
-S(!0)}function Vt(g){i.focus=V(g,0,n.P-1),mt(),S()}function He(g){i.speed=g}function Ve(g){i.asValue=g&&x.hasValues,mt(),
-E()}function De(g){if(!x.hasTimes)return tt(["No times here: rl.show(run, times=True) has them."]);a?.open()||(v(),Object.
-assign(i,{byTime:g,playing:!1,now:0}),dt.forget(),mt(),S(!0))}let Dt=new AbortController,nt=(g,P,A)=>g.addEventListener(
-P,A,{signal:Dt.signal}),dt=Me(x),mt=ve(t,x),qt=$e(t,f.frame,nt),qe=Gt(t);nt(t,"keydown",ye(t,x,dt)),d.forEach((g,P)=>{nt(
-g.root,"pointermove",A=>dt.hover(P,A)),nt(g.root,"pointerleave",()=>f.tip.hidden=!0),nt(g.root,"click",A=>dt.click(P,A))}),
-nt(f.details,"toggle",()=>f.details.open&&pt()),nt(document,"fullscreenchange",()=>we(t,f.frame));let Ut="";function Mt(){
-qt.watch();let g=Math.min(bn,Math.floor(f.scenery.clientWidth)),P=t.closest(".jp-WindowedPanel-outer")?.clientHeight||innerHeight,
-A=document.fullscreenElement?1/0:P-ze;!g||Ut===`${g} ${A}`||(Ut=`${g} ${A}`,f.scrubber.resize(g),f.frame.classList.toggle(
-"narrow",g<560),f.frame.classList.toggle("low",A+ze<xn),d.forEach(L=>L.resize(s.length>1&&g>=640?(g-24)/2:g,A)),S())}nt(
-window,"resize",Mt);let Yt=new ResizeObserver(Mt);Yt.observe(f.scenery),mt(),Mt();function Ue(){cancelAnimationFrame(it),
-Dt.abort(),qe(),qt.leave(),Yt.disconnect()}return{go:g=>y(g,{jump:!0}),focus:Vt,on:g=>p.push(g),leave:Ue}}var Po={initialize:({model:t})=>{Bt(t)},render({model:t,el:e}){let o=document.createElement("div");o.className="ringlab-\
-player",e.replaceChildren(o);let s=null;function n(){s?.leave(),s=Ie(o,t.get("data"),{...t.get("options"),focus:t.get("f\
-ocus")}),s.go(t.get("step")),s.on(({s:l,focus:p})=>{l===t.get("step")&&p===t.get("focus")||(t.set({step:l,focus:p}),t.save_changes())})}
-let a={"change:data":n,"change:step":()=>s.go(t.get("step")),"change:focus":()=>s.focus(t.get("focus"))};n();for(let l in a)
-t.on(l,a[l]);return()=>{for(let l in a)t.off(l,a[l]);s.leave()}}};export{Po as default};
+byTime),"?":()=>r.keys.hidden=!r.keys.hidden,Enter:n.startCursor,Escape:i};function l(d){let[,f]=s.cursor??[],x={ArrowUp:-1,
+ArrowDown:1}[d];if(/^\d$/.test(d)&&+d<o.C)e.choose(c.rank,+d);else if(d==="Enter"&&s.cursor)e.choose(c.rank,f);else if(x)
+n.placeCursor(c.rank,s.cursor?f+x:x>0?0:o.C-1);else return!1;return!0}function u(d){return Wt[d]?(n.placeCursor(s.cursor[0]+
+Wt[d][0],s.cursor[1]+Wt[d][1]),!0):!1}function i(){if(!r.keys.hidden||!r.tip.hidden||s.told||s.cursor)return r.keys.hidden=
+!0,n.forget(),e.refresh();r.root.activeElement?.blur(),t.blur(),t.closest(".jp-Notebook")?.focus()}return d=>{if(d.key===
+"Tab"||bt(d))return;let f=r.root.activeElement,x=d.key==="Enter"||d.key===" ";if(f?.matches("select")||x&&f?.matches("bu\
+tton, summary"))return;let p=d.key.length===1?d.key.toLowerCase():d.key;if(x&&f?.matches(".choice"))e.choose(c.rank,+f.dataset.
+hit.split(" ")[2]);else if(!(e.asking()&&l(p))&&!(s.roving&&u(p))){if(!a[p])return;a[p]()}d.preventDefault()}}function Ce(t,e){let{state:n,run:s,parts:o}=e,r=[];function c(x,...p){let m=p.map(([$,M,w])=>{let T=at($,w);return r.push(
+[T,M]),T});o.panel.append(R("div",{role:"group","aria-label":x},R("span",{},x),...m))}let a=(x,p)=>[x,()=>n.asValue===p,
+()=>e.setValues(p)];e.hasValues&&c("show",a("contributions",!1),a("values",!0));let l=(x,p)=>[x,()=>n.byTime===p,()=>e.setClock(
+p)];e.hasTimes&&c("clock",l("rounds",!1),l("as it happened",!0));let u=Array.from({length:s.P},(x,p)=>R("option",{value:p},
+`rank ${p}`)),i=R("select",{"aria-label":"Focus rank"},...u);i.addEventListener("change",()=>e.setFocus(+i.value)),o.panel.
+append(R("div",{},R("span",{},"focus"),i));function d(){return document.fullscreenElement?document.exitFullscreen():(Ft(
+o),t.requestFullscreen())}let f=()=>o.keys.hidden=!o.keys.hidden;return o.panel.append(R("div",{},at("Full screen",d),at(
+"Keys",f))),()=>{for(let[x,p]of r)x.setAttribute("aria-pressed",`${p()}`);i.value=n.focus}}function Te(t){let{state:e,run:n,runs:s,stages:o,parts:r,quiz:c}=t,{tip:a,scenery:l}=r;function u(m,$,M){let w=t.stopIn(
+m).t;return $.kind==="move"?{lines:[ue(m,m.moves[$.n])]}:$.kind==="rank"?{lines:pe(m,$.r,w)}:M&&m.known&&!e.byTime?ge(m,
+$.r,$.c,w,c?.open()?w+1:m.R):{lines:[mt(m,t.sceneOf(m).held,$.r,$.c)]}}function i(m,$){let M=$.pointerType==="touch"?null:
+o[m].hit($);if(a.hidden=!M,!M)return;a.replaceChildren(...u(s[m],M).lines.map(S=>R("p",{},S)));let w=l.getBoundingClientRect(),
+T={left:$.clientX,right:$.clientX,top:$.clientY,bottom:$.clientY},L=$.target.closest("[data-hit]")?.getBoundingClientRect()??
+T,H=(L.left+L.right)/2-w.left-a.offsetWidth/2,I=(M.kind==="cell"?o[m].firstRow():L.top-6)-w.top-a.offsetHeight;a.style.left=
+`${U(H,0,Math.max(0,w.width-a.offsetWidth))}px`,a.style.top=`${I<-40?L.bottom-w.top+6:I}px`}function d(m,$){a.hidden=!0,
+t.settle();let M=o[m].hit($);if(t.asking()&&M?.kind==="cell")return t.choose(M.r,M.c);let w=e.told;if(f(),!M)return w?t.
+refresh():t.paint();M.kind==="rank"&&!c&&t.setFocus(M.r);let{lines:T,path:L}=u(s[m],M,!0);m===0&&(e.path=L??null),m===0&&
+M.kind==="cell"&&(e.cursor=[M.r,M.c]),t.paint(),t.explain(T)}function f(){a.hidden=!0,e.cursor=e.path=null,e.roving=!1}function x(m,$){
+e.cursor=[U(m,0,n.P-1),U($,0,n.C-1)];let{lines:M,path:w}=u(n,{kind:"cell",r:e.cursor[0],c:e.cursor[1]},!t.asking());e.path=
+w??null,t.paint(),t.asking()?t.say(M):t.explain(M)}function p(){if(!n.known)return;let m=n.rounds[t.stopIn(n).t]?.landings.
+filter($=>$.dst===e.focus)??[];e.roving=!0,x(e.focus,m.flatMap($=>$.land.changes)[0]?.c??0)}return{hover:i,click:d,forget:f,
+placeCursor:x,startCursor:p}}function Ee(t,e){let n=p=>t.rounds[p].moves.find(m=>m.src===e),s=t.stops.map(({kind:p,t:m},$)=>({kind:p,t:m,s:$,misses:0})).
+filter(({kind:p,t:m})=>p==="round"&&n(m)),o=t.rounds[0]?.moves.every(p=>p.chunks.length===1&&p.chunks[0]===p.src),r=0,c=()=>s[r]??
+null,a=()=>c()?c().s-1:t.stops.length-1;function l(){let{t:p}=c();return r?`Round ${p}: which chunk do you send now?`:`R\
+ound ${p}: which chunk do you send? Click it in your column.`}let u=()=>`You are rank ${e}: you send in round ${c().t}.`;
+function i(p){let m=c(),$=n(m.t),M=rt(t,$.chunks);if($.chunks.includes(p))return r++,{right:!0,text:`Right: ${M} goes to\
+ rank ${$.dst}.`};m.misses++;let w=Math.min(m.misses,3)-1,T=m.t===0&&o,L=`if every rank sent its ${X(t,p)} now, nobody w\
+ould send the other chunks`,H=T?L:d(p,m.t),W=T?"rank r starts by sending chunk r":d($.chunks[0],m.t),I=["Try again.",f($),
+`It is ${M}: ${W}.`];return{right:!1,text:`Not ${X(t,p)}: ${H}. ${I[w]}`,reveal:w===2?$.chunks[0]:null}}function d(p,m){
+let $=zt(t,e,p,m-1),M=$?$.land.t:-1,w=t.moves.find(T=>T.src===e&&T.t>M&&T.t<m&&T.chunks.includes(p));return w?`you sent \
+it to rank ${w.dst} in round ${w.t} already`:$?`it came from rank ${$.src} in round ${M}`:"it still holds only your own \
+contribution"}function f(p){return zt(t,e,p.chunks[0],p.t-1)?.land.t===p.t-1?"Hint: forward the chunk you just received.":
+p.chunks[0]===e?"Hint: start with the chunk whose index is your rank.":`Hint: it goes to rank ${p.dst}.`}function x(){let p=s.
+filter(m=>!m.misses).length;return s.length?`You found ${p} of ${s.length} on the first try.`:"You had nothing to send."}
+return{rank:e,open:c,last:a,question:l,ahead:u,choose:i,score:x}}function Oe(t,e,n){let{moves:s,landings:o}=t.rounds[e],r=s.find(l=>l.src===n),c=o.find(l=>l.dst===n),a=[];if(r){let l=t.
+moves.filter(u=>u.src===n&&u.line===r.line&&u.t<e).length;a.push(Pe(t,r.line,n,l,r.chunks))}if(c){let l=i=>i.dst===n&&i.
+land?.line===c.land.line&&i.land.seq<c.land.seq,u=c.land.changes.map(i=>i.c);a.push(Pe(t,c.land.line,n,t.moves.filter(l).
+length,u))}return a.filter(Boolean)}function Pe(t,e,n,s,o){let r=t.source??[],c=r.findIndex(([w])=>w===e);if(c<0)return null;
+let a=r[c][1].trim().replace(/\s+#.*$/,""),{parameters:l,lengths:u,loops:i}=gn(r,c);if(l.length<4)return{no:e,text:a,filled:a};
+let d={[l[1].name]:n,[`len(${l[0].name})`]:t.P};for(let{name:w,of:T}of u)T===l[0].name&&(d[w]=t.P);let f=It(a,d);for(let{
+name:w,given:T}of l.slice(4))/^\d+$/.test(T)&&(d[w]=T);if(i.length===1&&i[0]){let w=i[0].range.split(",").map(H=>Ae(It(H,
+d))),[T,L]=w.length===1?[0,w[0]]:w;w.length<3&&L>T&&(d[i[0].counter]=T+s%(L-T))}let x=l.slice(4).filter(({given:w})=>w===
+"0"),p=w=>x.reduce((T,{name:L})=>T.replace(new RegExp(` [-+] ${L}\\b`,"g"),""),w),m=It(p(a),d),$=m.match(/\w+\[([^\]]+)\]/)?.[1],
+M=$&&(Ae($)%t.P+t.P)%t.P;return!$||o.includes(M)?{no:e,text:p(a),filled:m}:{no:e,text:a,filled:f}}function gn(t,e){let n=[],
+s=[],o=1/0;for(let r=e;r>=0;r--){let c=t[r][1],a=c.search(/\S/);if(a<0)continue;let[,l,u]=c.match(/^\s*(\w+)\s*=\s*len\((\w+)\)/)??
+[];if(l&&s.push({name:l,of:u}),a>=o)continue;o=a;let i=c.match(/^\s*def \w+\((.*)\)/);if(i)return{parameters:i[1].split(
+",").map(p=>{let[m,$]=p.split("=").map(M=>M.trim());return{name:m,given:$}}),lengths:s,loops:n};let[,d,f]=c.match(/^\s*for (\w+) in range\((.*)\):/)??
+[];/^\s*(for|while) /.test(c)&&n.push(d&&{counter:d,range:f})}return{parameters:[],lengths:s,loops:n}}function It(t,e){let n=/len\((\w+)\)|(?<![\w.])([A-Za-z_]\w*)(?![\w(]|\s*=[^=])/g;
+return t.replace(n,(s,o,r)=>e[o?`len(${o})`:r]??s)}function Ae(t){if(!/^[\d\s()+\-*%]+$/.test(t))return NaN;try{return new Function(
+`return (${t})`)()}catch{return NaN}}function Re(t){let e=t.moves.filter(o=>o.chunks.length===1),n=new Map(e.map(o=>[o.chunks[0],o.nbytes]));return e.some(o=>o.
+nbytes!==n.get(o.chunks[0]))?e.reduce((o,r)=>Math.max(o,r.nbytes),0):0}function kn(t,{stop:{kind:e,t:n}}){return e==="start"?[q(t.P,"rank"),"send clockwise"]:e==="turn"?[K(t,n),"finished"]:e===
+"done"&&ht(t)?["all-reduce","complete"]:e!=="round"||!K(t,n)?[]:[K(t,n),`receivers ${t.phases[n]==="c"?"overwrite":dt(t)?
+"add":"compare"}`]}function bn(t,{held:e,done:n},s){let o=r=>t.moves.reduce((c,a)=>c+(a.src===s&&a.t<r?a.nbytes:0),0);return[
+["complete chunks",e.filter(r=>r.complete).length,e.length],[`bytes sent by rank ${s}`,o(n),o(t.R)]]}function je(t,e,n,{
+focus:s,asValue:o}){if(!n.stop||!e.ringW||!t.known)return[];let{cx:r,cy:c,x0:a,y0:l}=e,u=[],[i,d]=kn(t,n);if(i&&t.neighbours&&
+2*e.rx-e.card.w>130&&(u.push(D("phase",r,c-1,i),D("detail",r,c+17,d)),n.stop.kind==="done"&&e.ry>85)){let p=j("path",{d:`\
+M${r-7} ${c-38}l5 5l9 -10`});u.push(j("g",{class:"finished"},j("circle",{cx:r,cy:c-38,r:15}),p))}let f=e.width-a-8;if(l<
+72||f<340||e.kind!=="slots")return u;let x=o?"Each box shows the first value of its chunk":"Squares show which ranks hav\
+e contributed";return u.push(D("detail left",a,l-42,`${x}; ✓ = complete`)),bn(t,n,s).forEach(([p,m,$],M)=>{let w=e.rowY(
+t.C)+20+19*M,T=f-170-14*`${t.buffer??1e6}`.length-22,L=(H,W)=>j("rect",{class:H,x:a+135,y:w-8,width:T*W,height:8,rx:4});
+u.push(D("detail left",a,w,p),L("meter",1),L("meter level",m/($||1))),u.push(D("detail left",a+143+T,w,`${m} of ${$}`))}),
+u}var xn=["WRONG_RESULT","UNREAD","DEADLOCK"],wn={KILLED:"died",EXITED:"exited",EXCEPTION:"error",STALL:"stalled"},Le="goe\
+s wrong",Se=["status","band","names","cells","links","path","arrows","cards","pills","parcels","cursor"];function ze(t){
+let e=j("svg",{class:"stage",role:"img"}),n={},s=Re(t),o,r,c,a;function l(h,b){o=ne(t,h,b);let y=Math.ceil(o.height);e.setAttribute(
+"viewBox",`0 0 ${o.width} ${y}`),e.style.aspectRatio=`${o.width} / ${y}`;for(let k of Se)n[k]=j("g",{class:k});if(e.replaceChildren(
+...Se.map(k=>n[k])),r={},c={},o.kind!=="none"&&m(),o.alone||n.links.append(...Qt(t).map(k=>j("path",{class:"link",d:u(k)}))),
+!o.alone&&t.neighbours){let k=new Set(t.moves.map(v=>v.src));for(let v of k)n.links.append(j("path",{class:"direction",d:d(
+v,(v+1)%t.P).head}))}}function u([h,b]){return t.neighbours||o.stacked?d(h,b).line:`M${o.place(h).join(" ")}L${o.place(b).
+join(" ")}`}let i=()=>Array.from({length:t.P},(h,b)=>b),d=(h,b)=>c[h*t.P+b]??=se(t,o,h,b)??{};function f(h,b){return r[h]===
+b?!1:(r[h]=b,!0)}function x(h,b){if(!o)return;o.kind==="bars"&&r.held!==h.held?n.cells.replaceChildren(...te(t,o,r.held=
+h.held)):(o.kind==="slots"||o.kind==="counts")&&M(h,b),o.kind!=="none"&&f("band",`${b.focus}`)&&$(b.focus),f("status",[h.
+stop?.kind,h.stop?.t,h.done,b.focus,b.asValue].join())&&n.status.replaceChildren(...je(t,o,h,b)),o.alone||(w(h,b),I(h,b),
+f("path",`${b.path}`)&&S(b.path??[]));let y=h.flights.map(k=>`${k.move.n}${k.waits?"w":""}`);f("parcels",[y,b.focus,b.asValue].
+join("|"))&&(a=h.flights.map(({move:k,waits:v})=>B(k,b,v)),n.parcels.replaceChildren(...a.flatMap(k=>k.nodes))),p(h.flights.
+map(k=>k.u)),f("cursor",`${b.cursor}`)&&Z(b.cursor)}function p(h){a.forEach((b,y)=>b.at(ee(Array.isArray(h)?h[y]:h)))}function m(){
+let{col:h,x0:b,y0:y,pitch:k,kind:v}=o,[A,O]=v==="bars"?[Math.ceil(26/h),Math.ceil(18/k)]:[1,1];for(let C=0;C<t.P+o.ghost;C+=
+A){let F=C%t.P,_=C===t.P?"name ghost":"name",N=h>=48?`rank ${F}`:F;n.names.append(D(_,o.colX(C)+h/2,y-9,N,{"data-hit":`r\
+ank ${F}`}))}for(let C=0;C<t.C;C+=O)n.names.append(D("name row",b-8,o.rowY(C)+k/2+4,X(t,C)));h<48&&n.names.append(D("nam\
+e row",b-5,y-9,"rank")),o.ghost&&n.names.append(j("path",{class:"edge",d:`M${o.colX(t.P)} ${y-20}V${o.rowY(t.C)}`}))}function $(h){
+let b=t.C*o.pitch+28,y={x:o.colX(h),y:o.y0-26,width:o.col,height:b,rx:6};n.band.replaceChildren(j("rect",{class:"focusba\
+nd",...y}));for(let k of n.names.children)k.classList.toggle("focus",k.dataset.hit===`rank ${h}`&&!k.classList.contains(
+"ghost"))}function M(h,b){let y={};for(let{r:k,c:v,sign:A}of h.changed)y[k*t.C+v]={changed:!0,sign:k===b.focus?A:null};if(h.
+failure?.chunk!=null){let k=h.failure.rank*t.C+h.failure.chunk;y[k]={...y[k],wrong:!0}}if(!h.failure&&!h.rounds){for(let{
+src:k,chunks:v}of h.moves)if(k===b.focus)for(let A of v)y[k*t.C+A]={...y[k*t.C+A],sends:!0}}for(let k=0;k<t.P+o.ghost;k++)
+for(let v=0;v<t.C;v++){let A=k===t.P,O=h.held[k%t.P*t.C+v],C={asValue:b.asValue,...y[k%t.P*t.C+v]},F=b.ask===k,_=k*t.C+v,
+N=[O.text,C.asValue,C.changed,C.sign,C.sends,C.wrong,F];if(!f(`cell ${_}`,N.join("|")))continue;let V=Pt(t,o,O,v,C);ft(V,
+...o.cellAt(k,v)),V.dataset.hit=`cell ${k%t.P} ${v}`,V.classList.toggle("ghost",A),C.wrong&&V.classList.add("wrong"),V.classList.
+toggle("choice",F),F&&st(V,{role:"button",tabindex:0,"aria-label":mt(t,h.held,k,v)},[]);let nt=n.cells.childNodes[_];nt?
+nt.replaceWith(V):n.cells.append(V)}}function w(h,b){for(let y of i()){let k=h.cards[y],v=h.failure?.rank===y&&!xn.includes(
+h.failure.verdict),A=T(h,y,v),O=o.face&&k?[...k.chunks,...k.terms.map(V=>V?.text)]:[];if(!f(`card ${y}`,[y===b.focus,b.asValue,
+A,v,...O].join("|")))continue;let C=L(y,k,A,v,b),[F,_]=o.place(y);ft(C,F-o.card.w/2,_-o.card.h/2);let N=n.cards.childNodes[y];
+N?N.replaceWith(C):n.cards.append(C)}}function T({failure:h,rounds:b,queued:y},k,v){return v?wn[h.verdict]??"failed":h?.
+waiting.some(([A])=>A===k)?"waits":h?.rank===k?Le:b?b[k]<t.R?`round ${b[k]}`:"done":y[k]?`${y[k]} queued`:null}function L(h,b,y,k,v){
+let{w:A,h:O}=o.card,C=j("g",{class:G("card",{focus:h===v.focus,dead:k,off:y===Le}),"data-hit":`rank ${h}`});C.append(j("\
+rect",{class:"box",width:A,height:O,rx:o.face?6:13})),o.face?(C.append(D("title",6,14,o.terse?h:`rank ${h}`)),b&&C.append(
+H(b.chunks,b.terms,v))):C.append(D("title middle",A/2,O/2+4,A>48?`rank ${h}`:h));let F=!o.stacked&&o.place(h)[1]>o.cy+4;
+return y&&C.append(D("note",A/2,F?-6:O+13,y)),k&&C.append(j("path",{class:"cross",d:`M5 5L${A-5} ${O-5}M${A-5} 5L5 ${O-5}`})),
+C}function H(h,b,y){let k=j("g",{},D("chunk",o.card.w-6,14,W(h)));if(b.length&&b.every(v=>v&&v.text===b[0].text)){let v=Et(
+t,o.face,b[0],h[0],y.asValue);ft(v,(o.card.w-o.face.boxW)/2,18),k.append(v)}return k}function W(h,b,y=!1){let[k,v]=[h[0],
+h.at(-1)].map(O=>X(t,O)),A=h.length-1;return A<0?`${b} B`:A?A+1===t.C?"all":h.at(-1)-h[0]===A?`${k}–${v.slice(1)}`:`${k}\
+ +${A}`:s&&y?`${k} ${b} B`:k}function I(h,b){let y=[b.focus,h.flights.length>0,!!h.failure,...h.moves.map(O=>O.n)];if(!f(
+"arrows",y.join("|")))return;let k=[],v=[],A=h.moves.slice().sort((O,C)=>+(O.src===b.focus)-+(C.src===b.focus));for(let O of A){
+let{line:C,head:F,middle:_}=d(O.src,O.dst);if(!C)continue;let N={strong:O.src===b.focus,lost:h.failure&&!O.land};if(k.push(
+j("path",{class:G("arrow",N),d:C})),k.push(j("path",{class:G("head",N),d:F})),h.flights.length||t.P>8&&!N.strong)continue;
+let V=W(O.chunks,O.nbytes,N.strong);v.push(At(G("pill",N),V,re(t,o,_),`move ${O.n}`))}for(let[O,C]of h.failure?.waiting??
+[]){let{line:F}=d(C,O);F&&k.push(j("path",{class:"missing",d:F}))}n.arrows.replaceChildren(...k),n.pills.replaceChildren(
+...v)}function S(h){let b=h.slice(1).map((k,v)=>d(h[v],k)),y=(k,v)=>b.filter(A=>A[k]).map(A=>j("path",{class:v,d:A[k]}));
+n.path.replaceChildren(...y("line","way"),...y("head","wayhead"))}function B(h,b,y){let k=h.src===b.focus,v=!k&&h.dst!==
+b.focus,A=[];return o.alone||A.push(it(h,G("parcel",{strong:k,pale:v}),b,y)),!y&&h.terms&&(o.kind==="slots"||o.kind==="c\
+ounts")&&A.push(...h.chunks.map((O,C)=>ct(h,O,h.terms[C],{strong:k,pale:v},b))),{nodes:A.map(O=>O.node),at:O=>A.forEach(
+C=>C.at(O))}}function it(h,b,y,k){let v=Rt(t,o,h.src,h.dst);if(!o.face||k||!h.chunks.length){let N=At(b,W(h.chunks,h.nbytes),
+[0,0]);return{node:N,at:V=>ft(N,...v(V))}}let{w:A,h:O}=o.card,C=j("rect",{class:"box",x:2,y:2,width:A-4,height:O-4,rx:5}),
+F=j("g",{class:b},C,H(h.chunks,h.terms??[],y));if(s){let N={width:(A-8)*h.nbytes/s,height:3};F.append(j("rect",{class:"f\
+illed",x:4,y:O-7,...N}))}return{node:F,at:N=>{let[V,nt]=v(N);ft(F,V-A/2,nt-O/2)}}}function ct(h,b,y,k,v){let A=h.land?.changes.
+find(J=>J.c===b),O=k.pale?null:A?.sign,C=Pt(t,o,y,b,{asValue:v.asValue,sign:O,bare:!0});C.setAttribute("class",`${C.getAttribute(
+"class")} ${G("parcel",k)}`);let F=o.ghost&&h.dst===0&&h.src===t.P-1?t.P:h.dst,[_,N]=o.cellAt(h.src,b),[V]=o.cellAt(F,b),
+nt=A?.sign==="+"?[C.firstChild,...C.querySelectorAll(".hollow, .zero")]:[];return{node:C,at:J=>{ft(C,yt(_,V,J),N);for(let Mt of nt)
+Mt.style.opacity=J>.8?(1-J)*5:1}}}function Z(h){if(n.cursor.replaceChildren(),!h||o.kind==="none")return;let[b,y]=o.cellAt(
+...h),{boxW:k,boxH:v}=o.cell;n.cursor.append(j("rect",{class:"frameof",x:b-4,y:y-4,width:k+8,height:v+8,rx:7}))}function et(h){
+let b=h.target.closest("[data-hit]");if(b){let[O,C,F]=b.dataset.hit.split(" ");return O==="cell"?{kind:O,r:+C,c:+F}:O===
+"rank"?{kind:O,r:+C}:{kind:O,n:+C}}if(o.kind!=="bars")return null;let y=e.getBoundingClientRect(),k=o.width/y.width,v=Math.
+floor(((h.clientX-y.left)*k-o.x0)/o.col),A=Math.floor(((h.clientY-y.top)*k-o.y0)/o.pitch);return v>=0&&v<t.P&&A>=0&&A<t.
+C?{kind:"cell",r:v,c:A}:null}return{root:e,resize:l,draw:x,fly:p,hit:et,firstRow:()=>e.getBoundingClientRect().top+(o.y0-
+2)*e.clientWidth/o.width}}function Fe(t,e){let n=e.most>1?`×${e.most}`:"",s=e.counts.map((o,r)=>o?r:"·").join("");return`${t.P>8?`${e.ranks.length}\
+ of ${t.P}`:s}${n}${e.complete?"*":""}`}function Nt(t,e,n){return n?.length?n.every(s=>s.text===n[0].text)?`${rt(t,e)} ${Fe(
+t,n[0])}`:e.map((s,o)=>`${X(t,s)} ${Fe(t,n[o])}`).join(", "):rt(t,e)}var $n=(t,e)=>Nt(t,e.map(n=>n.c),e.map(n=>n.after));
+function We(t,e){let n=Array.from({length:t.P},(c,a)=>a),s=(c,a)=>[...c.moves.filter(l=>l.src===a).map(l=>`sends ${Nt(t,
+l.chunks,l.terms)} to ${l.dst}`),...c.landings.filter(l=>l.dst===a).flatMap(({chunks:l,terms:u,land:{changes:i}})=>[`rec\
+eives ${Nt(t,l,u)}`,...i.length?[`holds ${$n(t,i)}`]:[]])],o=["round",...n.map(c=>`rank ${c}`)].map(c=>R("th",{scope:"co\
+l"},c)),r=t.rounds.slice(0,e).map((c,a)=>{let l=K(t,a),u=n.map(i=>R("td",{},s(c,i).join(`
+`)));return R("tr",{},R("th",{scope:"row"},`${a}${l?`, ${l}`:""}`),...u)});return R("table",{},R("thead",{},R("tr",{},...o)),
+R("tbody",{},...r))}var Ie=900,Ne=1100,yn=50,He=242,vn=856,Mn=500;function De(t,e,n={}){let s=[e,n.beside].filter(Boolean).map(Tt),[o]=s,r=s.
+reduce((g,P)=>P.R>g.R?P:g),c=s.length>1?r.stops.filter(({kind:g})=>g!=="turn"):o.stops,a=n.ask==null||s.length>1?null:Ee(
+o,n.ask),l=matchMedia("(prefers-reduced-motion: reduce)"),u=[],i={s:0,flying:!1,playing:!1,catchingUp:!1,lead:"",told:!1,
+speed:1,focus:a?a.rank:U(n.focus??1,0,o.P-1),asValue:!1,byTime:!1,now:0,cursor:null,roving:!1,path:null},d=s.map(ze),f=$e(
+t,s,d,{step:N,toggle:_,seek:Ht,setSpeed:qe}),x={state:i,run:o,runs:s,stages:d,parts:f,quiz:a,last:p,asking:m,stopIn:M,sceneOf:w,
+paint:T,refresh:L,say:S,explain:it,settle:C,step:N,toggle:_,jumpTo:V,jumpToPhase:nt,choose:Ve,setFocus:Dt,setValues:Ue,setClock:Ye,
+hasValues:o.known&&!!o.values&&o.P<=8,hasTimes:o.timed&&s.length===1};function p(){return a?a.last():c.length-1}function m(){
+return!!a?.open()&&i.s===a.last()&&!i.flying}function $(g){if(s.length===1)return i.s;let{kind:P,t:E}=c[i.s],z=g.stops.findIndex(
+Y=>Y.kind===P&&(P!=="round"||Y.t===E));return z<0?g.stops.length-1:z}function M(g){return g.stops[$(g)]}function w(g){if(i.
+byTime)return $t(g,i.now);let P=Xt(g,$(g),i.flying&&M(g).kind==="round");if(a?.open())for(let E in P.cards)P.cards[E].own&&
+delete P.cards[E];return P}function T(){let g=m()?a.rank:null;s.forEach((Y,Q)=>{let kt=Q?{cursor:null,path:null}:{};d[Q].
+draw(w(Y),{...i,ask:g,...kt}),d[Q].root.setAttribute("role",m()?"group":"img")});let{s:P,playing:E,focus:z}=i;Object.assign(
+t.dataset,{step:P,steps:c.length-1,playing:E,focus:z})}function L(g){T(),B(g)}function H(g){let P=E=>St(E,$(E),i.focus,g);
+return s.length===1?P(o):s.map(E=>`${E.name}: ${P(E)}`).join(`
+`)}function W(g){if(i.byTime)return[he(o,i.now)];if(m())return[i.lead||(i.s?H(g):`You are rank ${a.rank}.`),a.question()];
+let P=[`${i.lead} ${H(g)}`.trim()];return a?.open()&&!i.catchingUp&&P.push(a.ahead()),a&&!a.open()&&i.s===p()&&P.push(a.
+score()),P}function I(g,P){let E=g.flatMap(z=>z.split(`
+`));f.say.replaceChildren(...E.map((z,Y)=>R(P&&Y?"strong":"span",{},z)))}function S(g){f.live.textContent=g.join(" ")}function B(g){
+let P=W(!1);i.told=!1,I(P,!!a),g&&S(W(!0)),ct(),Z();let E=`${f.where.textContent}. ${P.join(" ")}`;d.forEach((z,Y)=>z.root.
+setAttribute("aria-label",`${s[Y].name}: ${E}`)),f.details.open&&et(),u.forEach(z=>z(i))}function it(g){I(g),S(g),i.told=
+!0}function ct(){let{code:g}=f;if(g.hidden=s.length>1||!o.source||!!a?.open()||o.moves.every(Q=>!Q.line),g.hidden)return;
+let{kind:P,t:E}=c[i.s],z=({no:Q,text:kt,filled:Gt})=>R("span",{},`line ${Q}  `,R("strong",{},Gt),Gt===kt?"":`   ${kt}`),
+Y=P==="round"&&!i.byTime?Oe(o,E,i.focus):[];g.replaceChildren(...Y.map(z))}function Z(){let{back:g,play:P,forward:E,where:z,
+scrubber:Y}=f,Q=le(r,c[i.s]);z.textContent=i.byTime?`${tt(i.now)} of ${tt(o.span)}`:Q,i.byTime?Y.drawTime(i.now,o.span,z.
+textContent):Y.drawStops(c,r,i.s,p(),z.textContent),g.disabled=i.byTime?i.now<=0:i.s===0,E.disabled=i.byTime?i.now>=o.span:
+i.s>=p(),P.hidden=f.speed.hidden=!!a?.open(),P.disabled=c.length<3,P.textContent=i.playing?"❚❚ Pause":E.disabled&&!P.
+disabled?"↻ Replay":"▶︎ Play"}function et(){let g=a?.open()?c[p()].t+1:1/0;f.table.dataset.rounds!==`${g}`&&(f.table.
+dataset.rounds=g,f.table.replaceChildren(...s.map(P=>We(P,g))))}let lt=0,h=0,b=0;function y(g,{jump:P=!1,aloud:E=!1,lead:z=""}={}){
+let Y=U(g,0,p()),Q=!P&&!l.matches&&c[Y].kind==="round";Object.assign(i,{s:Y,flying:Q,lead:z}),ut.forget(),b=0,L(E),(Q||i.
+playing||i.catchingUp)&&k()}function k(){cancelAnimationFrame(lt),h=performance.now(),lt=requestAnimationFrame(v)}function v(g){
+let P=Math.min(100,g-h)*i.speed;if(h=g,!t.isConnected)return F();if(i.byTime)return A(P);b+=P,i.flying&&b>=Ie?O():i.flying&&
+d.forEach(z=>z.fly(b/Ie));let E=i.playing||i.catchingUp;if(E&&b>=Math.max(Ne,yn*f.say.textContent.length))return i.s<p()?
+y(i.s+1,{aloud:i.catchingUp}):F();(E||i.flying)&&(lt=requestAnimationFrame(v))}function A(g){i.now=Math.min(o.span,i.now+
+g*o.span/(Ne*o.R)),i.now>=o.span&&(i.playing=!1),L(),i.playing&&(lt=requestAnimationFrame(v))}function O(){if(i.flying=!1,
+!a||i.s<p())return T();Object.assign(i,{catchingUp:!1,lead:""}),L(!0)}function C(){cancelAnimationFrame(lt),i.flying&&O(),
+i.catchingUp&&(i.catchingUp=!1,y(p(),{jump:!0,aloud:!0}))}function F(){let g=i.catchingUp;i.playing=i.catchingUp=!1,L(g),
+i.flying&&k()}function _(){if(i.playing)return F();if(!(f.play.disabled||f.play.hidden)){if(C(),i.playing=!0,!i.byTime)return y(
+i.s>=p()?0:i.s+1);i.now>=o.span&&(i.now=0),k()}}function N(g){if(i.playing=!1,i.byTime)return Mt(g);if(C(),g<0||i.s<p())
+return y(i.s+g,{jump:g<0,aloud:!0});i.lead=m()?"First choose a chunk.":"",B(m())}function V(g){i.playing=!1,C(),i.byTime?
+J(g>0?o.span:0):y(g,{jump:!0,aloud:!0})}function nt(){let g=({kind:E,t:z})=>E==="round"&&z>0&&r.phases[z]!==r.phases[z-1],
+P=c.flatMap((E,z)=>E.kind==="turn"||o.turn<0&&g(E)?[z]:[]);V([...P,p()].find(E=>E>i.s&&E<=p())??0)}function Ht(g){if(i.playing=
+!1,i.byTime)return J(g*o.span);C(),y(Math.round(g*(c.length-1)),{jump:!0,aloud:!0})}function J(g){i.now=U(g,0,o.span),L(
+!0)}function Mt(g){let P=o.byLanding.map(E=>E.times[3]);J(g>0?P.find(E=>E>i.now)??o.span:P.findLast(E=>E<i.now)??0)}function Ve(g,P){
+let E={text:`You are rank ${a.rank}: choose in your own column.`},z=g===a.rank?a.choose(P):E;if(t.dataset.right=!!z.right,
+z.right)return i.catchingUp=!0,y(i.s+1,{aloud:!0,lead:z.text});i.lead=z.text,i.cursor=z.reveal==null?null:[a.rank,z.reveal],
+L(!0)}function Dt(g){i.focus=U(g,0,o.P-1),gt(),L()}function qe(g){i.speed=g}function Ue(g){i.asValue=g&&x.hasValues,gt(),
+T()}function Ye(g){if(!x.hasTimes)return it(["Use rl.show(run, times=True) to include timings."]);a?.open()||(C(),Object.
+assign(i,{byTime:g,playing:!1,now:0}),ut.forget(),gt(),L(!0))}let Vt=new AbortController,ot=(g,P,E)=>g.addEventListener(
+P,E,{signal:Vt.signal}),ut=Te(x),gt=Ce(t,x),qt=ve(t,f.frame,ot),Ge=Bt(t);ot(t,"keydown",Me(t,x,ut)),d.forEach((g,P)=>{ot(
+g.root,"pointermove",E=>ut.hover(P,E)),ot(g.root,"pointerleave",()=>f.tip.hidden=!0),ot(g.root,"click",E=>ut.click(P,E))}),
+ot(f.details,"toggle",()=>f.details.open&&et()),ot(document,"fullscreenchange",()=>ye(t,f.frame));let Ut="";function Ct(){
+qt.watch();let g=Math.min(vn,Math.floor(f.scenery.clientWidth)),P=t.closest(".jp-WindowedPanel-outer")?.clientHeight||innerHeight,
+E=document.fullscreenElement?1/0:P-He;!g||Ut===`${g} ${E}`||(Ut=`${g} ${E}`,f.scrubber.resize(g),f.frame.classList.toggle(
+"narrow",g<560),f.frame.classList.toggle("low",E+He<Mn),d.forEach(z=>z.resize(s.length>1&&g>=640?(g-24)/2:g,E)),L())}ot(
+window,"resize",Ct);let Yt=new ResizeObserver(Ct);Yt.observe(f.scenery),gt(),Ct();function _e(){cancelAnimationFrame(lt),
+Vt.abort(),Ge(),qt.leave(),Yt.disconnect()}return{go:g=>y(g,{jump:!0}),focus:Dt,on:g=>u.push(g),leave:_e}}var No={initialize:({model:t})=>{_t(t)},render({model:t,el:e}){let n=document.createElement("div");n.className="ringlab-\
+player",e.replaceChildren(n);let s=null;function o(){s?.leave(),s=De(n,t.get("data"),{...t.get("options"),focus:t.get("f\
+ocus")}),s.go(t.get("step")),s.on(({s:l,focus:u})=>{l===t.get("step")&&u===t.get("focus")||(t.set({step:l,focus:u}),t.save_changes())})}
+let a={"change:data":o,"change:step":()=>s.go(t.get("step")),"change:focus":()=>s.focus(t.get("focus"))};o();for(let l in a)
+t.on(l,a[l]);return()=>{for(let l in a)t.off(l,a[l]);s.leave()}}};export{No as default};

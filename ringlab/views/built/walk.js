@@ -1,10 +1,10 @@
-var walk=(()=>{var E=Object.defineProperty;var _=Object.getOwnPropertyDescriptor;var Z=Object.getOwnPropertyNames;var J=Object.prototype.hasOwnProperty;var Q=(t,e)=>{for(var o in e)E(t,o,{get:e[o],enumerable:!0})},tt=(t,e,o,n)=>{if(e&&typeof e=="object"||typeof e=="functi\
-on")for(let s of Z(e))!J.call(t,s)&&s!==o&&E(t,s,{get:()=>e[s],enumerable:!(n=_(e,s))||n.enumerable});return t};var et=t=>tt(E({},"__esModule",{value:!0}),t);var ut={};Q(ut,{mountWalk:()=>pt});var j=t=>t.ctrlKey||t.metaKey||t.altKey||t.key==="Enter"&&t.shiftKey;function L(t){let e=new AbortController,{signal:o}=e,
+var walk=(()=>{var E=Object.defineProperty;var V=Object.getOwnPropertyDescriptor;var Z=Object.getOwnPropertyNames;var J=Object.prototype.hasOwnProperty;var Q=(t,e)=>{for(var o in e)E(t,o,{get:e[o],enumerable:!0})},tt=(t,e,o,n)=>{if(e&&typeof e=="object"||typeof e=="functi\
+on")for(let s of Z(e))!J.call(t,s)&&s!==o&&E(t,s,{get:()=>e[s],enumerable:!(n=V(e,s))||n.enumerable});return t};var et=t=>tt(E({},"__esModule",{value:!0}),t);var mt={};Q(mt,{mountWalk:()=>ut});var j=t=>t.ctrlKey||t.metaKey||t.altKey||t.key==="Enter"&&t.shiftKey;function L(t){let e=new AbortController,{signal:o}=e,
 n=(i,l)=>t.addEventListener(i,l,{signal:o}),s=i=>t.toggleAttribute("data-lm-suppress-shortcuts",!j(i));t.toggleAttribute(
 "data-lm-suppress-shortcuts",!0),n("focusin",()=>window.addEventListener("keydown",s,{capture:!0,signal:o})),n("focusout",
 ()=>window.removeEventListener("keydown",s,!0));for(let i of["mousedown","focusin"])n(i,l=>l.stopPropagation());for(let i of[
-"keydown","keypress","keyup"])n(i,l=>j(l)||l.stopPropagation());return()=>e.abort()}function S(t,e,o){for(let[n,s]of Object.entries(e))s!=null&&t.setAttribute(n,s);return t.append(...o.filter(n=>n!=null)),
-t}var a=(t,e,...o)=>S(document.createElement(t),e,o);var b=(t,e,o)=>Math.min(o,Math.max(e,t));var O=':host{display:block;outline:none;max-width:882px}*{box-sizing:border-box}[hidden]{display:none!important}.frame{-\
+"keydown","keypress","keyup"])n(i,l=>j(l)||l.stopPropagation());return()=>e.abort()}function A(t,e,o){for(let[n,s]of Object.entries(e))s!=null&&t.setAttribute(n,s);return t.append(...o.filter(n=>n!=null)),
+t}var a=(t,e,...o)=>A(document.createElement(t),e,o);var b=(t,e,o)=>Math.min(o,Math.max(e,t));var P=':host{display:block;outline:none;max-width:882px}*{box-sizing:border-box}[hidden]{display:none!important}.frame{-\
 -r0: #5b9bea;--r1: #f7b733;--r2: #38b28a;--r3: #dcbcfb;--r4: #a98be8;--r5: #9fe0f4;--r6: #c48f5c;--r7: #dfe766;--ink: #1\
 b1b1f;--soft: #5a5a62;--line: #c4c4cc;--faint: #e4e4e9;--band: #f1f2f5;--bad: #c2182b;--paper: var(--jp-layout-color0, #\
 fff);position:relative;padding:10px 12px 8px;border:1px solid var(--faint);border-radius:10px;background:var(--paper);co\
@@ -15,77 +15,81 @@ f7a80;--paper: var(--jp-layout-color0, #131316)}:host(:focus-visible) .frame{out
 rap;gap:24px}figure{flex:1 1 100%;min-width:0;margin:0}.two figure{flex:1 1 320px}figcaption{font-weight:600;margin-bott\
 om:4px;overflow-wrap:anywhere}.stage{display:block;width:100%;user-select:none;touch-action:manipulation}text{font-famil\
 y:inherit;font-size:12px;fill:var(--ink);text-anchor:middle}.number{font-weight:600}.digit{font-size:11px;font-weight:60\
-0;fill:#141416}.halo{stroke:#fff;stroke-width:3px;paint-order:stroke;stroke-linejoin:round}.slot{stroke:#0005}.hollow{fi\
-ll:none;stroke:var(--line)}.hatch{fill:none;stroke:#b00020;stroke-width:1.5}.tick circle,.sign circle{fill:var(--ink)}.t\
-ick path,.sign path{fill:none;stroke:var(--paper);stroke-width:1.8;stroke-linecap:round;stroke-linejoin:round}.times rec\
-t{fill:#b00020}.times text{fill:#fff;font-size:11px;font-weight:700}.name{fill:var(--soft);cursor:pointer}.name.focus{fi\
-ll:var(--ink);font-weight:700}.name.row{text-anchor:end;cursor:default}.ghost{opacity:.42}.edge{fill:none;stroke:var(--l\
-ine);stroke-dasharray:2 4}.focusband{fill:var(--band)}.box{fill:var(--paper);stroke:var(--line)}.changed .box{fill:var(-\
--band);stroke:var(--soft);stroke-width:1.5}.sends .box{stroke:var(--ink);stroke-width:1.5;stroke-dasharray:4 3}.complete\
- .box{stroke:var(--ink);stroke-width:2.5}.wrong .box{stroke:var(--bad);stroke-width:2.5}.choice{cursor:pointer;outline:n\
-one}.choice .box{stroke:var(--ink);stroke-width:1.5;stroke-dasharray:none}.choice.complete .box{stroke-width:2.5}.choice\
-:hover .box,.choice:focus-visible .box{stroke-width:4}.frameof{fill:none;stroke:var(--ink);stroke-width:3}.bars.outline{\
-fill:none;stroke:var(--line);stroke-width:.5}.bars.bar{fill:var(--soft)}.bars.full{fill:var(--ink);stroke:var(--ink)}.ba\
-rs.bad{fill:var(--bad)}.card{cursor:pointer}.card.focus .box{stroke:var(--ink);stroke-width:2}.card.dead .box,.card.off \
-.box{stroke:var(--bad);stroke-width:2}.title,.chunk{font-size:11.5px;text-anchor:start}.title.middle{text-anchor:middle}\
-.focus .title{font-weight:700}.chunk{text-anchor:end;fill:var(--soft)}.parcel .chunk{fill:var(--ink);font-weight:600}.no\
-te{font-size:11px;fill:var(--soft);stroke:var(--paper);stroke-width:4px;paint-order:stroke}.dead .note,.off .note{fill:v\
-ar(--bad);font-weight:700}.cross{fill:none;stroke:var(--bad);stroke-width:3;opacity:.55}.link{fill:none;stroke:var(--fai\
-nt);stroke-width:2}.arrow{fill:none;stroke:var(--line);stroke-width:1.5}.head{fill:var(--line)}.arrow.strong{stroke:var(\
---ink);stroke-width:2.5}.head.strong{fill:var(--ink)}.arrow.lost,.missing{fill:none;stroke:var(--bad);stroke-width:2;str\
-oke-dasharray:2 5}.head.lost{fill:var(--bad)}.pill{cursor:pointer}.pill rect,.parcel>rect{fill:var(--paper);stroke:var(-\
--line)}.pill text{font-size:11.5px;fill:var(--soft)}.pill.strong rect{stroke:var(--ink);stroke-width:1.5}.pill.strong te\
-xt{fill:var(--ink);font-weight:700}.way{fill:none;stroke:var(--ink);stroke-width:5;stroke-linecap:round}.wayhead{fill:va\
-r(--ink);stroke:var(--ink);stroke-width:4}.parcels{pointer-events:none}.parcel>rect{stroke:var(--soft);stroke-width:1.2}\
-.parcel.strong>rect{stroke:var(--ink);stroke-width:2.5}.parcel.pale>:not(rect){opacity:.6}.parcel>rect.filled{fill:var(-\
--ink);stroke:none}.tip{position:absolute;z-index:5;max-width:460px;padding:6px 10px;border-radius:7px;background:var(--i\
-nk);color:var(--paper);font-size:13px;pointer-events:none}.tip p{margin:0}.say{margin:8px 0 2px;min-height:2.9em;font-si\
-ze:15px}.say>*,.code>*{display:block}.code{min-height:2.9em;margin:0;overflow:hidden;color:var(--soft);font:12px/1.45 va\
-r(--jp-code-font-family, ui-monospace, Menlo, Consolas, monospace)}.code>*{white-space:pre;overflow:hidden;text-overflow\
-:ellipsis}.code strong{color:var(--ink);font-weight:400}.aloud{position:absolute;width:1px;height:1px;overflow:hidden;cl\
-ip-path:inset(50%);white-space:nowrap}.track{height:48px;margin:2px 0 4px;border-radius:6px;cursor:pointer;touch-action:\
-none;outline-offset:1px}.track svg{display:block;width:100%;height:100%}.track text{font-size:11px;fill:var(--soft)}.tra\
-ck .here{fill:var(--ink);font-weight:700}.rail{fill:none;stroke:var(--line);stroke-width:5}.rail.c{stroke-dasharray:5 4}\
-.rail.m{stroke-dasharray:9 2}.rail.end{stroke-width:1.5}.rail.past{stroke:var(--soft)}.mark{fill:none;stroke:var(--soft)\
-;stroke-width:1.5}.thumb{fill:var(--ink);stroke:var(--paper);stroke-width:2}.locked{opacity:.4}.bar{display:flex;flex-wr\
-ap:wrap;gap:8px;align-items:center}button,select{min-width:40px;min-height:36px;padding:4px 12px;border:1px solid var(--\
-soft);border-radius:8px;background:var(--paper);color:var(--ink);font:inherit;cursor:pointer}button:hover:enabled{backgr\
-ound:var(--band)}button:disabled{color:var(--soft);border-color:var(--line);cursor:default}button[aria-pressed=true]{bac\
-kground:var(--ink);color:var(--paper)}.play{min-width:112px;min-height:44px;border-color:var(--ink);background:var(--ink\
-);color:var(--paper);font-size:16px;font-weight:600}.play:hover:enabled{background:var(--soft)}.play:disabled{border-col\
-or:var(--line);background:var(--band);color:var(--soft)}.speed{padding:4px 6px}.where{margin-left:4px;color:var(--soft)}\
-.more{margin-left:auto}.panel{display:flex;flex-wrap:wrap;gap:10px 20px;padding:12px 0 4px}.panel>div{display:flex;gap:4\
-px;align-items:center}.panel span{margin-right:4px;color:var(--soft)}.keys{columns:2 260px;margin:8px 0 0;padding:0;list\
--style:none}kbd{padding:0 5px;border:1px solid var(--line);border-radius:4px;font:12px var(--jp-code-font-family, ui-mon\
-ospace, monospace)}.narrow .where{display:none}.narrow button,.narrow select{min-width:44px;min-height:44px}.narrow .bar\
-{gap:6px}.narrow .play{min-width:100px}.narrow.low:has(>.panel[hidden])>:is(.code,details){display:none}.narrow.low .say\
-{font-size:14px}.narrow.low :is(button,select){min-height:36px}details{margin-top:6px}summary{width:max-content;color:va\
-r(--soft);cursor:pointer}.narrow summary{padding:10px 0}.table{max-height:420px;overflow:auto}table{margin-top:6px;borde\
-r-collapse:collapse;font-size:12px}th,td{padding:3px 7px;border:1px solid var(--faint);text-align:left;vertical-align:to\
-p;white-space:pre-line}th{position:sticky;left:0;background:var(--paper);font-weight:600}slot{display:none}:host(:fullsc\
-reen){max-width:none;overflow:auto;background:var(--jp-layout-color0, Canvas)}:host(:fullscreen) .frame{max-width:882px;\
-margin:0 auto;border-color:transparent}@media print{.frame{display:none}slot{display:block}}';function v(t,e,o){let n=a("button",{type:"button",...o},t);return n.addEventListener("click",e),n}function R(){let{body:t,documentElement:e}=document;if(t.dataset.jpThemeLight)return t.dataset.jpThemeLight==="false";let[
+0;fill:#141416}.zero{font-size:11px;font-weight:600}.halo{stroke:#fff;stroke-width:3px;paint-order:stroke;stroke-linejoi\
+n:round}.slot{stroke:#0005}.hollow{fill:none;stroke:var(--line)}.hatch{fill:none;stroke:#b00020;stroke-width:1.5}.tick c\
+ircle,.sign circle{fill:var(--ink)}.tick path,.sign path{fill:none;stroke:var(--paper);stroke-width:1.8;stroke-linecap:r\
+ound;stroke-linejoin:round}.times rect{fill:#b00020}.times text{fill:#fff;font-size:11px;font-weight:700}.name{fill:var(\
+--soft);cursor:pointer}.name.focus{fill:var(--ink);font-weight:700}.name.row{text-anchor:end;cursor:default}.ghost{opaci\
+ty:.42}.edge{fill:none;stroke:var(--line);stroke-dasharray:2 4}.focusband{fill:var(--band)}.box{fill:var(--paper);stroke\
+:var(--line)}.changed .box{fill:var(--band);stroke:var(--soft);stroke-width:1.5}.sends .box{stroke:var(--ink);stroke-wid\
+th:1.5;stroke-dasharray:4 3}.complete .box{stroke:var(--ink);stroke-width:2.5}.wrong .box{stroke:var(--bad);stroke-width\
+:2.5}.choice{cursor:pointer;outline:none}.choice .box{stroke:var(--ink);stroke-width:1.5;stroke-dasharray:none}.choice.c\
+omplete .box{stroke-width:2.5}.choice:hover .box,.choice:focus-visible .box{stroke-width:4}.frameof{fill:none;stroke:var\
+(--ink);stroke-width:3}.bars.outline{fill:none;stroke:var(--line);stroke-width:.5}.bars.bar{fill:var(--soft)}.bars.full{\
+fill:var(--ink);stroke:var(--ink)}.bars.bad{fill:var(--bad)}.card{cursor:pointer}.card.focus .box{stroke:var(--ink);stro\
+ke-width:2}.card.dead .box,.card.off .box{stroke:var(--bad);stroke-width:2}.title,.chunk{font-size:11.5px;text-anchor:st\
+art}.title.middle{text-anchor:middle}.focus .title{font-weight:700}.chunk{text-anchor:end;fill:var(--soft)}.parcel .chun\
+k{fill:var(--ink);font-weight:600}.note{font-size:11px;fill:var(--soft);stroke:var(--paper);stroke-width:4px;paint-order\
+:stroke}.dead .note,.off .note{fill:var(--bad);font-weight:700}.cross{fill:none;stroke:var(--bad);stroke-width:3;opacity\
+:.55}.link{fill:none;stroke:var(--line);stroke-width:1.5}.direction{fill:var(--soft)}.arrow{fill:none;stroke:var(--soft)\
+;stroke-width:1.5}.head{fill:var(--soft)}.arrow.strong{stroke:var(--ink);stroke-width:2.5}.head.strong{fill:var(--ink)}.\
+arrow.lost,.missing{fill:none;stroke:var(--bad);stroke-width:2;stroke-dasharray:2 5}.head.lost{fill:var(--bad)}.pill{cur\
+sor:pointer}.pill rect,.parcel>rect{fill:var(--paper);stroke:var(--line)}.pill text{font-size:11.5px;fill:var(--soft)}.p\
+ill.strong rect{stroke:var(--ink);stroke-width:1.5}.pill.strong text{fill:var(--ink);font-weight:700}.way{fill:none;stro\
+ke:var(--ink);stroke-width:5;stroke-linecap:round}.wayhead{fill:var(--ink);stroke:var(--ink);stroke-width:4}.phase{font-\
+size:16px;font-weight:700}.detail{fill:var(--soft)}.detail.left{text-anchor:start}.finished circle{fill:var(--ink)}.fini\
+shed path{fill:none;stroke:var(--paper);stroke-width:3;stroke-linecap:round;stroke-linejoin:round}.meter{fill:var(--fain\
+t)}.meter.level{fill:var(--soft)}.parcels{pointer-events:none}.parcel>rect{stroke:var(--soft);stroke-width:1.2}.parcel.s\
+trong>rect{stroke:var(--ink);stroke-width:2.5}.parcel.pale>:not(rect){opacity:.6}.parcel>rect.filled{fill:var(--ink);str\
+oke:none}.tip{position:absolute;z-index:5;max-width:460px;padding:6px 10px;border-radius:7px;background:var(--ink);color\
+:var(--paper);font-size:13px;pointer-events:none}.tip p{margin:0}.say{margin:8px 0 2px;min-height:2.9em;font-size:15px}.\
+say>*,.code>*{display:block}.code{min-height:2.9em;margin:0;overflow:hidden;color:var(--soft);font:12px/1.45 var(--jp-co\
+de-font-family, ui-monospace, Menlo, Consolas, monospace)}.code>*{white-space:pre;overflow:hidden;text-overflow:ellipsis\
+}.code strong{color:var(--ink);font-weight:400}.aloud{position:absolute;width:1px;height:1px;overflow:hidden;clip-path:i\
+nset(50%);white-space:nowrap}.track{height:48px;margin:2px 0 4px;border-radius:6px;cursor:pointer;touch-action:none;outl\
+ine-offset:1px}.track svg{display:block;width:100%;height:100%}.track text{font-size:11px;fill:var(--soft)}.track .span{\
+font-size:12.5px}.track .here{fill:var(--ink);font-weight:700}.rail{fill:none;stroke:var(--line);stroke-width:5}.rail.c{\
+stroke-dasharray:5 4}.rail.m{stroke-dasharray:9 2}.rail.end{stroke-width:1.5}.rail.past{stroke:var(--soft)}.mark{fill:no\
+ne;stroke:var(--soft);stroke-width:1.5}.thumb{fill:var(--ink);stroke:var(--paper);stroke-width:2}.locked{opacity:.4}.bar\
+{display:flex;flex-wrap:wrap;gap:8px;align-items:center}button,select{min-width:40px;min-height:36px;padding:4px 12px;bo\
+rder:1px solid var(--soft);border-radius:8px;background:var(--paper);color:var(--ink);font:inherit;cursor:pointer}button\
+:hover:enabled{background:var(--band)}button:disabled{color:var(--soft);border-color:var(--line);cursor:default}button[a\
+ria-pressed=true],button[aria-pressed=true]:hover:enabled{background:var(--ink);color:var(--paper)}.play{min-width:112px\
+;min-height:44px;border-color:var(--ink);background:var(--ink);color:var(--paper);font-size:16px;font-weight:600}.play:h\
+over:enabled{background:var(--soft)}.play:disabled{border-color:var(--line);background:var(--band);color:var(--soft)}.sp\
+eed{padding:4px 6px}.where{margin-left:4px;color:var(--soft)}.more{margin-left:auto}.panel{display:flex;flex-wrap:wrap;g\
+ap:10px 20px;padding:12px 0 4px}.panel>div{display:flex;gap:4px;align-items:center}.panel span{margin-right:4px;color:va\
+r(--soft)}.keys{columns:2 260px;margin:8px 0 0;padding:0;list-style:none}kbd{padding:0 5px;border:1px solid var(--line);\
+border-radius:4px;font:12px var(--jp-code-font-family, ui-monospace, monospace)}.narrow .where{display:none}.narrow butt\
+on,.narrow select{min-width:44px;min-height:44px}.narrow .bar{gap:6px}.narrow .play{min-width:100px}.narrow.low:has(>.pa\
+nel[hidden])>:is(.code,details){display:none}.narrow.low .say{font-size:14px}.narrow.low :is(button,select){min-height:3\
+6px}details{margin-top:6px}summary{width:max-content;color:var(--soft);cursor:pointer}.narrow summary{padding:10px 0}.ta\
+ble{max-height:420px;overflow:auto}table{margin-top:6px;border-collapse:collapse;font-size:12px}th,td{padding:3px 7px;bo\
+rder:1px solid var(--faint);text-align:left;vertical-align:top;white-space:pre-line}th{position:sticky;left:0;background\
+:var(--paper);font-weight:600}slot{display:none}:host(:fullscreen){max-width:none;overflow:auto;background:var(--jp-layo\
+ut-color0, Canvas)}:host(:fullscreen) .frame{max-width:882px;margin:0 auto;border-color:transparent}@media print{.frame{\
+display:none}slot{display:block}}';function v(t,e,o){let n=a("button",{type:"button",...o},t);return n.addEventListener("click",e),n}function R(){let{body:t,documentElement:e}=document;if(t.dataset.jpThemeLight)return t.dataset.jpThemeLight==="false";let[
 ,o]=t.className.match(/vscode-(dark|light|high-contrast-light|high-contrast)/)??[];return o?!o.endsWith("light"):e.getAttribute(
-"theme")?e.getAttribute("theme")==="dark":matchMedia("(prefers-color-scheme: dark)").matches}function F(t,e,o){let n=new MutationObserver(
+"theme")?e.getAttribute("theme")==="dark":matchMedia("(prefers-color-scheme: dark)").matches}function z(t,e,o){let n=new MutationObserver(
 ()=>t.isConnected?s():n.disconnect());function s(){e.classList.toggle("dark",R()),t.style.colorScheme=R()?"dark":"light"}
 function i(){n.disconnect(),n.observe(document.body,{attributes:!0,attributeFilter:["data-jp-theme-light","class"]}),s()}
-return o(matchMedia("(prefers-color-scheme: dark)"),"change",s),{watch:i,leave:()=>n.disconnect()}}var z=":host{max-width:700px}.drawing svg{display:block;width:100%;height:auto}text{text-anchor:start}.bar{margin-top:6p\
+return o(matchMedia("(prefers-color-scheme: dark)"),"change",s),{watch:i,leave:()=>n.disconnect()}}var F=":host{max-width:700px}.drawing svg{display:block;width:100%;height:auto}text{text-anchor:start}.bar{margin-top:6p\
 x}.bar [type=range]{flex:1 1 160px;min-height:32px;margin:0;accent-color:var(--soft);cursor:pointer}p{margin:8px 0 0;min\
--height:2.9em}pre{overflow-x:auto;font-size:12px}";var it={" ":"none",i:"lost",o:"lost"},ct={" ":"",i:"1",o:"0"},[lt,dt,ft]=[1100,320,8];function ht(t){let e=atob(t.src.split(
-",")[1]);return new TextDecoder().decode(Uint8Array.from(e,o=>o.charCodeAt(0)))}function pt(t,{frames:e,start:o,zoom:n,table:s}){
-let i=e.length-1,l=a("div",{class:"drawing"});l.innerHTML=ht(t.querySelector("img"));let f=r=>[...l.querySelectorAll(r)],
-[W,H,I]=[f(".dot"),f(".said"),f(".bits").map(r=>[...r.children])],N=f("[data-small]").map(r=>[r,r.getAttribute("transfor\
+-height:2.9em}pre{overflow-x:auto;font-size:12px}";var ct={" ":"none",i:"lost",o:"lost"},lt={" ":"",i:"1",o:"0"},[dt,ft,ht]=[1100,320,8];function pt(t){let e=atob(t.src.split(
+",")[1]);return new TextDecoder().decode(Uint8Array.from(e,o=>o.charCodeAt(0)))}function ut(t,{frames:e,start:o,zoom:n,table:s}){
+let i=e.length-1,l=a("div",{class:"drawing"});l.innerHTML=pt(t.querySelector("img"));let f=r=>[...l.querySelectorAll(r)],
+[I,W,H]=[f(".dot"),f(".said"),f(".bits").map(r=>[...r.children])],N=f("[data-small]").map(r=>[r,r.getAttribute("transfor\
 m")]),w=v("",K,{class:"play"}),h=a("input",{type:"range",min:0,max:i,"aria-label":"ranks that the sum has passed"}),$=a(
-"input",{type:"checkbox"}),y=a("p",{}),g=a("div",{class:"bar"});g.append(v("←",()=>P(-1),{"aria-label":"Back"}),w),g.append(
-v("→",()=>P(1),{"aria-label":"Forward"}),h),n&&g.append(a("label",{},$,` ${n}`));let D=a("details",{},a("summary",{},"\
-The same as a table"),a("pre",{tabindex:0},s)),A=a("div",{class:"frame"},l,g,y,D);(t.shadowRoot??t.attachShadow({mode:"o\
-pen"})).replaceChildren(a("style",{},O+z),A,a("slot",{}));let[c,p]=[0,0];function x(r,d=!0){c=b(r,0,i);let{said:M,bits:G,
-heard:Y,at:B,wide:X}=e[c];W.forEach((u,m)=>u.classList.toggle("in",m<=c)),f(".parcel")[0].setAttribute("transform",B),f(
-".who")[0].textContent=`rank ${c}`,f(".shown")[0].setAttribute("width",X),H.forEach((u,m)=>u.textContent=M[m]),I.forEach(
-(u,m)=>u.forEach((U,V)=>q(U,G[m][V]))),h.value=c,h.setAttribute("aria-valuetext",`rank ${c}`),y.setAttribute("aria-live",
-d?"polite":"off"),y.textContent=Y}function q(r,d){r.setAttribute("class",it[d]??"kept"),r.lastChild.textContent=ct[d]??d}
-function k(){clearTimeout(p),p=0,w.textContent="▶︎ Play"}function C(){if(!t.isConnected||c===i)return k();x(c+1,!1),
-p=setTimeout(C,c<ft?lt:dt)}function K(){if(p)return k();w.textContent="❚❚ Pause",c===i&&x(0,!1),p=setTimeout(C,300)}
-function T(r){k(),x(r)}let P=r=>T(c+r);h.addEventListener("input",()=>T(+h.value)),$.addEventListener("change",()=>N.forEach(
-([r,d])=>r.setAttribute("transform",$.checked?r.dataset.small:d))),L(t),F(t,A,(r,d,M)=>r.addEventListener(d,M)).watch(),
-k(),x(o)}return et(ut);})();
+"input",{type:"checkbox"}),y=a("p",{}),g=a("div",{class:"bar"});g.append(v("←",()=>O(-1),{"aria-label":"Back"}),w),g.append(
+v("→",()=>O(1),{"aria-label":"Forward"}),h),n&&g.append(a("label",{},$,` ${n}`));let D=a("details",{},a("summary",{},"\
+The same as a table"),a("pre",{tabindex:0},s)),C=a("div",{class:"frame"},l,g,y,D);(t.shadowRoot??t.attachShadow({mode:"o\
+pen"})).replaceChildren(a("style",{},P+F),C,a("slot",{}));let[c,p]=[0,0];function x(r,d=!0){c=b(r,0,i);let{said:M,bits:G,
+heard:Y,at:B,wide:X}=e[c];I.forEach((u,m)=>u.classList.toggle("in",m<=c)),f(".parcel")[0].setAttribute("transform",B),f(
+".who")[0].textContent=`rank ${c}`,f(".shown")[0].setAttribute("width",X),W.forEach((u,m)=>u.textContent=M[m]),H.forEach(
+(u,m)=>u.forEach((U,_)=>q(U,G[m][_]))),h.value=c,h.setAttribute("aria-valuetext",`rank ${c}`),y.setAttribute("aria-live",
+d?"polite":"off"),y.textContent=Y}function q(r,d){r.setAttribute("class",ct[d]??"kept"),r.lastChild.textContent=lt[d]??d}
+function k(){clearTimeout(p),p=0,w.textContent="▶︎ Play"}function S(){if(!t.isConnected||c===i)return k();x(c+1,!1),
+p=setTimeout(S,c<ht?dt:ft)}function K(){if(p)return k();w.textContent="❚❚ Pause",c===i&&x(0,!1),p=setTimeout(S,300)}
+function T(r){k(),x(r)}let O=r=>T(c+r);h.addEventListener("input",()=>T(+h.value)),$.addEventListener("change",()=>N.forEach(
+([r,d])=>r.setAttribute("transform",$.checked?r.dataset.small:d))),L(t),z(t,C,(r,d,M)=>r.addEventListener(d,M)).watch(),
+k(),x(o)}return et(mt);})();

@@ -29,6 +29,7 @@ def encode(trace, times=False):
         "R": trace.rounds,
         "op": trace.op,
         "phases": "".join(PHASE_LETTERS.get(trace.phase(k), "v") for k in range(trace.rounds)),
+        "phaseNames": {PHASE_LETTERS[phase]: name for phase, name in trace.phase_names.items()},
         "init": initial,
         "moves": moves,
         "edits": edits,

@@ -13,7 +13,7 @@ const KEYS = [
   ["Home End", "first, last"],
   ["↑ ↓", "focus rank"],
   ["P", "next change of phase"],
-  ["V", "slots or values"],
+  ["V", "contributions or values"],
   ["T", "rounds or as it happened"],
   ["Enter", "history of a chunk, then arrows"],
   ["Esc", "close, then leave"],

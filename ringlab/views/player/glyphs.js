@@ -39,6 +39,7 @@ export function chunkGlyph(run, slots, terms, c, asValue) {
     const x = 3 + (i % slots.perRow) * slots.w;
     const y = 3 + row * slots.h;
     if (!count) {
+      if (asValue && rank < terms.ranks.at(-1)) group.append(label("zero", x + slots.w / 2, y + slots.h / 2 + 4, 0));
       hollow += `M${x + 1.5} ${y + 1.5}h${slots.w - 3}v${slots.h - 3}h${3 - slots.w}z`;
       continue;
     }

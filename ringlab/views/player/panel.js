@@ -18,7 +18,7 @@ export function fillPanel(host, player) {
   }
 
   const values = (words, on) => [words, () => state.asValue === on, () => player.setValues(on)];
-  if (player.hasValues) group("show", values("slots", false), values("values", true));
+  if (player.hasValues) group("show", values("contributions", false), values("values", true));
   const clock = (words, on) => [words, () => state.byTime === on, () => player.setClock(on)];
   if (player.hasTimes) group("clock", clock("rounds", false), clock("as it happened", true));
 

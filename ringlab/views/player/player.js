@@ -15,11 +15,11 @@ import { readRun, sceneAtStop, sceneAtTime } from "./run.js";
 import { sourceOfRound } from "./source.js";
 import { makeStage } from "./stage.js";
 import { tableOf } from "./table.js";
-import { micro, narrate, narrateTime } from "./words.js";
+import { micro, narrate, narrateTime, progressText } from "./words.js";
 
-const FLIGHT = 560; // milliseconds that a message is on its way
-const ROUND = 700; // the least that a round takes, at speed 1
-const LETTER = 60; // to read a letter: 17 in a second, as subtitles have it
+const FLIGHT = 900; // milliseconds that a message is on its way
+const ROUND = 1100; // the least that a round takes, at speed 1
+const LETTER = 50; // to read a character: 20 a second, as for subtitles
 const BELOW = 242; // pixels of all that stands around the stage
 const WIDEST = 856; // pixels of the stage
 const LOW = 500; // pixels of a window that has no room for more than the picture, its sentence and the buttons
@@ -163,17 +163,15 @@ export function mountRing(host, data, options = {}) {
 
   function showControls() {
     const { back, play, forward, where, scrubber } = parts;
-    const { kind, t } = stops[state.s];
-    const ends = { start: "start", turn: "between the phases", done: "end", failed: "stopped" };
-    const place = kind === "round" ? `round ${t} of ${longest.R}` : ends[kind];
+    const place = progressText(longest, stops[state.s]);
     where.textContent = state.byTime ? `${micro(state.now)} of ${micro(run.span)}` : place;
     if (state.byTime) scrubber.drawTime(state.now, run.span, where.textContent);
-    else scrubber.drawStops(stops, longest.phases, state.s, last(), where.textContent);
+    else scrubber.drawStops(stops, longest, state.s, last(), where.textContent);
     back.disabled = state.byTime ? state.now <= 0 : state.s === 0;
     forward.disabled = state.byTime ? state.now >= run.span : state.s >= last();
     play.hidden = parts.speed.hidden = !!quiz?.open();
     play.disabled = stops.length < 3;
-    play.textContent = state.playing ? "❚❚ Pause" : forward.disabled && !play.disabled ? "↻ Again" : "▶\uFE0E Play";
+    play.textContent = state.playing ? "❚❚ Pause" : forward.disabled && !play.disabled ? "↻ Replay" : "▶\uFE0E Play";
   }
 
   function fillTable() {
@@ -335,7 +333,7 @@ export function mountRing(host, data, options = {}) {
   }
 
   function setClock(byTime) {
-    if (!player.hasTimes) return explain(["No times here: rl.show(run, times=True) has them."]);
+    if (!player.hasTimes) return explain(["Use rl.show(run, times=True) to include timings."]);
     if (quiz?.open()) return;
     settle();
     Object.assign(state, { byTime, playing: false, now: 0 });

@@ -11,6 +11,9 @@ import html
 import json
 import zlib
 
+from ... import algorithms
+from ...algorithms import bugs
+from ...trace.source import source_of
 from ...trace.trace import trace_of
 from ...verdicts import BadInput, WrongResult, given
 from ...verdicts.door import door
@@ -40,20 +43,39 @@ def loader(mount, data, options):
 
 
 HOW = (
-    "A still picture. In JupyterLab it moves when you run the cell, or trust the notebook: "
+    "This is a static picture. To animate it in JupyterLab, run the cell or trust the notebook: "
     "View &gt; Activate Command Palette &gt; Trust Notebook."
 )
 
 
 @door
 def show(run_or_trace, ask=None, times=False, beside=None, source=None):
-    """A player for a run, a trace, or the error of a run that failed.
+    """Animate a recorded run, round by round.
 
-    ask: a rank; the learner says which chunk it sends in each round, and sees no further than that.
-    times: also carry the real start and end of every message ("as it happened").
-    beside: a second run, shown on the same clock of rounds.
-    source: whether the lines of code that act are shown (default: yes, but not with `ask`, which they would answer).
-    Raises BadInput when there is no trace, or no such rank.
+    Parameters
+    ----------
+    run_or_trace
+        The result of `rl.run` or `rl.check`, a trace, or the error raised by a failed run.
+    ask
+        A rank. The player stops before each round until you click the chunk that this rank sends.
+    times
+        Include the start and end time of every message, for the "as it happened" clock.
+    beside
+        A second run, played in step with the first.
+    source
+        Whether to show the lines of code that send and receive. By default they are shown for your own functions,
+        except with `ask`, where they would give away the answer.
+
+    Raises
+    ------
+    BadInput
+        If there is no trace, or `ask` is not one of its ranks.
+
+    Examples
+    --------
+    ::
+
+        rl.show(rl.run("ring"), beside=rl.run("star"))
     """
     return Player(run_or_trace, ask=ask, times=times, beside=beside, source=source)
 
@@ -68,10 +90,11 @@ class Player:
         if ask is not None:
             rank, most = given.as_whole(ask), self.trace.ranks - 1
             if rank is None or not 0 <= rank <= most:
-                raise BadInput(f"ask={given.shown(ask)} is no rank of this run", f"give a rank from 0 to {most}")
+                raise BadInput(f"ask={given.shown(ask)} is not a rank of this run", f"give a rank from 0 to {most}")
             self.trace.need_provenance()  # else there is no chunk to choose
         self.ask, self.times = ask, given.truth("times", times)
-        self.source = ask is None if source is None else given.truth("source", source)
+        by_default = ask is None and not _is_builtin(self.trace)
+        self.source = by_default if source is None else given.truth("source", source)
 
     def __repr__(self):
         both = " beside ".join(_summary(trace) for trace in (self.trace, self.beside) if trace is not None)
@@ -102,6 +125,13 @@ class Player:
 
     def _description(self):
         return f"Still picture of the {self!r}."
+
+
+def _is_builtin(trace):
+    """Whether the trace's source is one of the library's files, which the reader has not seen."""
+    name = str(trace.algorithm)
+    function = getattr(algorithms, name, None) or getattr(bugs, name, None)
+    return callable(function) and source_of(function) == [tuple(line) for line in trace.source or ()]
 
 
 def _wrong(run):

@@ -21,7 +21,7 @@ export function makeQuiz(run, rank) {
   function question() {
     const { t } = open();
     if (answered) return `Round ${t}: which chunk do you send now?`;
-    return `Round ${t} of ${run.R}: which chunk do you send? Click it in your column.`;
+    return `Round ${t}: which chunk do you send? Click it in your column.`;
   }
 
   const ahead = () => `You are rank ${rank}: you send in round ${open().t}.`;
@@ -41,7 +41,7 @@ export function makeQuiz(run, rank) {
     const first = asked.t === 0 && everyOwn;
     const others = `if every rank sent its ${chunkName(run, c)} now, nobody would send the other chunks`;
     const why = first ? others : originOf(c, asked.t);
-    const reason = first ? "every rank begins with the chunk of its own number" : originOf(m.chunks[0], asked.t);
+    const reason = first ? "rank r starts by sending chunk r" : originOf(m.chunks[0], asked.t);
     const helps = ["Try again.", hint(m), `It is ${name}: ${reason}.`];
     return {
       right: false,
@@ -56,20 +56,20 @@ export function makeQuiz(run, rank) {
     const sent = run.moves.find((m) => m.src === rank && m.t > since && m.t < t && m.chunks.includes(c));
     if (sent) return `you sent it to rank ${sent.dst} in round ${sent.t} already`;
     if (came) return `it came from rank ${came.src} in round ${since}`;
-    return "nothing has come in for it, it is still your own part only";
+    return "it still holds only your own contribution";
   }
 
   function hint(m) {
     const came = lastChange(run, rank, m.chunks[0], m.t - 1);
-    if (came?.land.t === m.t - 1) return "Hint: send on what you just received.";
+    if (came?.land.t === m.t - 1) return "Hint: forward the chunk you just received.";
     return m.chunks[0] === rank
-      ? "Hint: begin with the chunk that has your own number."
+      ? "Hint: start with the chunk whose index is your rank."
       : `Hint: it goes to rank ${m.dst}.`;
   }
 
   function score() {
     const found = questions.filter((x) => !x.misses).length;
-    return questions.length ? `You found ${found} of ${questions.length} at the first try.` : "You had nothing to send.";
+    return questions.length ? `You found ${found} of ${questions.length} on the first try.` : "You had nothing to send.";
   }
   return { rank, open, last, question, ahead, choose, score };
 }

@@ -129,6 +129,15 @@ export function chunkName(run, c) {
   return pieces > 1 ? `c${Math.floor(c / pieces)}${"abcdefgh"[c % pieces]}` : `c${c}`;
 }
 
+// The standard name of the phase that round t belongs to, if it has one.
+/** @type {(run: Run, t: number) => string | undefined} */
+export const phaseOf = (run, t) => run.phaseNames?.[run.phases[t]];
+
+// Whether the run ended as an all-reduce should: every chunk complete on every rank.
+/** @type {(run: Run) => boolean} */
+export const succeeded = (run) =>
+  run.known && !run.failure && !run.wrong && !run.missing && run.holds.at(-1).every((terms) => terms.complete);
+
 // -- scenes ------------------------------------------------------------------------------------------------
 
 // Stop number `s`, at rest or (`flying`) with its messages on their way.
@@ -139,11 +148,16 @@ export function sceneAtStop(run, s, flying) {
   const done = flying ? t - 1 : t;
   const shown = kind === "round" || kind === "failed";
   return {
+    stop: run.stops[s],
+    done: done + 1,
     held: run.holds[done + 1],
     moves: shown ? round.moves : [],
     flights: flying ? round.moves.map((move) => ({ move, u: 0 })) : [],
     changed: shown && !flying ? round.landings.flatMap((m) => m.land.changes.map((x) => ({ r: m.dst, ...x }))) : [],
-    cards: cardsOf(run, run.holds[done + 1], landingsUpTo(run, done), flying ? round.landings : []),
+    cards:
+      kind === "done" && succeeded(run)
+        ? finalCards(run)
+        : cardsOf(run, run.holds[done + 1], landingsUpTo(run, done), flying ? round.landings : []),
     queued: run.moves.reduce((all, m) => {
       if (m.t <= done && (m.land ? m.land.t > done : m.t < done)) all[m.dst] = (all[m.dst] ?? 0) + 1;
       return all;
@@ -169,12 +183,19 @@ function cardsOf(run, held, landed, coming) {
   return cards;
 }
 
+// After a successful run every card shows the rank's whole buffer.
+/** @type {(run: Run) => Scene["cards"]} */
+function finalCards(run) {
+  const chunks = Array.from({ length: run.C }, (_, c) => c);
+  return Array.from({ length: run.P }, (_, r) => ({ chunks, terms: run.holds.at(-1).slice(r * run.C, (r + 1) * run.C) }));
+}
+
 // Pairs of ranks that send to each other, to be drawn as links; none when there are too many to tell apart.
 /** @type {(run: Run) => [number, number][]} */
-export function linksOf({ moves, P }) {
+export function linksOf({ moves, P, neighbours }) {
   /** @type {Record<string, [number, number]>} */
   const links = {};
-  for (const { src, dst } of moves) links[`${Math.min(src, dst)} ${Math.max(src, dst)}`] ??= [src, dst];
+  for (const { src, dst } of moves) links[neighbours ? src : `${Math.min(src, dst)} ${Math.max(src, dst)}`] ??= [src, dst];
   const found = Object.values(links);
   return found.length <= 2 * P ? found : [];
 }

@@ -1,8 +1,9 @@
-// The scrubber: a tick per round, a gap between adding and copying; in real time a plain line with a clock.
+// The scrubber: a tick per round, a gap between the two phases; in real time a plain line with a clock.
 
 import { classes, element, html, label, svg } from "./glyphs.js";
 import { clamp } from "./layout.js";
-import { PHASES, micro } from "./words.js";
+import { phaseOf } from "./run.js";
+import { micro } from "./words.js";
 
 // `seek(u)` is called with the place of the pointer, 0..1.
 export function makeScrubber(seek) {
@@ -22,7 +23,8 @@ export function makeScrubber(seek) {
   const resize = (room) => (width = Math.max(200, room));
 
   // stops: of the run; at: where the player stands; last: the last stop that can be seen yet.
-  function drawStops(stops, phases, at, last, words) {
+  function drawStops(stops, run, at, last, words) {
+    const { phases } = run;
     const x = (s) => EDGE + ((width - 2 * EDGE) * s) / Math.max(1, stops.length - 1);
     const every = Math.ceil((26 * stops.length) / width); // every how many rounds there is room for a number
     const parts = [];
@@ -37,15 +39,18 @@ export function makeScrubber(seek) {
         parts.push(rail(phases[t], from), tick(`M${x(s)} 18v12`));
         if (t % every === 0) parts.push(label(classes("", here), x(s), 45, t));
         if (spans.at(-1)?.phase === phases[t] && spans.at(-1).to === from) spans.at(-1).to = x(s);
-        else spans.push({ phase: phases[t], from, to: x(s) });
+        else spans.push({ phase: phases[t], name: phaseOf(run, t), from, to: x(s) });
       } else if (kind === "turn") {
         parts.push(tick(`M${x(s) - 4} 24l4 -4l4 4l-4 4z`));
       } else if (kind !== "start") {
         parts.push(rail("end", x(s - 1)), tick(`M${x(s)} 16v16`));
+        if (x(s) - x(s - 1) > 26) parts.push(label(classes("", { here: s === at }), x(s), 45, "end"));
       }
     });
-    for (const { phase, from, to } of spans)
-      if (PHASES[phase] && to - from > 54) parts.push(label("", (from + to) / 2, 11, PHASES[phase]));
+    for (const { name, from, to } of spans) {
+      const here = from < x(at) && x(at) <= to;
+      if (name && to - from > 7 * name.length) parts.push(label(classes("span", { here }), (from + to) / 2, 11, name));
+    }
     show(picture(...parts, thumb(x(at))), at, last, words);
   }
 

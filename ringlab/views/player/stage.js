@@ -4,14 +4,15 @@ import { fullest } from "./filling.js";
 import { barGlyphs, cellGlyph, chunkGlyph, classes, element, label, pillGlyph, place, svg } from "./glyphs.js";
 import { arrowOf, mix, nameOfArrow, planStage, smooth, wayOf } from "./layout.js";
 import { chunkName, linksOf } from "./run.js";
+import { statusGlyphs } from "./status.js";
 import { cellWords } from "./words.js";
 
 /** @import { Run } from "./types" */
 
 const STILL_ALIVE = ["WRONG_RESULT", "UNREAD", "DEADLOCK"]; // nobody died: something came out wrong, or waits
-const SHORT_FATES = { KILLED: "died", EXITED: "left", EXCEPTION: "error", STALL: "stopped" };
+const SHORT_FATES = { KILLED: "died", EXITED: "exited", EXCEPTION: "error", STALL: "stalled" };
 const WRONG = "goes wrong";
-const LAYERS = ["band", "names", "cells", "links", "path", "arrows", "cards", "pills", "parcels", "cursor"];
+const LAYERS = ["status", "band", "names", "cells", "links", "path", "arrows", "cards", "pills", "parcels", "cursor"];
 
 // draw(scene, view) with view: focus, asValue, cursor ([rank, chunk] or null), path (ranks or null), ask (the rank
 // whose cells can be chosen, or null). Only what differs from the last drawing is made anew.
@@ -33,6 +34,10 @@ export function makeStage(run) {
     arrows = {};
     if (plan.kind !== "none") drawNames();
     if (!plan.alone) layers.links.append(...linksOf(run).map((link) => svg("path", { class: "link", d: linkLine(link) })));
+    if (!plan.alone && run.neighbours) {
+      const senders = new Set(run.moves.map((m) => m.src));
+      for (const r of senders) layers.links.append(svg("path", { class: "direction", d: arrow(r, (r + 1) % run.P).head }));
+    }
   }
 
   // Along the ring where its messages go; else straight, below the cards.
@@ -57,6 +62,8 @@ export function makeStage(run) {
       layers.cells.replaceChildren(...barGlyphs(run, plan, (shown.held = scene.held)));
     else if (plan.kind === "slots" || plan.kind === "counts") drawCells(scene, view);
     if (plan.kind !== "none" && changed("band", `${view.focus}`)) drawBand(view.focus);
+    if (changed("status", [scene.stop?.kind, scene.stop?.t, scene.done, view.focus, view.asValue].join()))
+      layers.status.replaceChildren(...statusGlyphs(run, plan, scene, view));
     if (!plan.alone) {
       drawCards(scene, view);
       drawArrows(scene, view);
@@ -276,7 +283,7 @@ export function makeStage(run) {
     const [until] = plan.cellAt(to, c);
     // Over its target an added chunk turns to glass, so that its slots join those below.
     /** @type {any[]} */
-    const glass = change?.sign === "+" ? [node.firstChild, ...node.querySelectorAll(".hollow")] : [];
+    const glass = change?.sign === "+" ? [node.firstChild, ...node.querySelectorAll(".hollow, .zero")] : [];
     const at = (u) => {
       place(node, mix(from, until, u), y);
       for (const part of glass) part.style.opacity = u > 0.8 ? (1 - u) * 5 : 1;

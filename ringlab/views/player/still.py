@@ -1,4 +1,4 @@
-"""The still picture of a run: who holds whose gradients at the start, when adding is over, and at the end.
+"""The still picture of a run: who holds whose gradients at the start, between the phases, and at the end.
 
 One SVG text that needs no script: what a player shows in print, in an untrusted notebook and before it starts.
 """
@@ -15,7 +15,7 @@ STYLE = (
     "text{font:11px system-ui,sans-serif;fill:#1b1b1f;text-anchor:middle}.t{font-weight:600;text-anchor:start}"
     "path:not([fill]){fill:none}.b{stroke:#c9c9d0}.c{stroke:#1b1b1f;stroke-width:2}.x{stroke:#b00020;stroke-width:2}"
 )
-PAD, NAME_W, HEAD_H = 12, 26, 44
+PAD, NAME_W, HEAD_H, TITLE_W = 12, 26, 44, 120
 
 
 def still_svg(trace, start_only=False):
@@ -23,7 +23,7 @@ def still_svg(trace, start_only=False):
     panels = _moments(trace) if trace.provenance and trace.ranks <= 16 else []
     panels = panels[:1] if start_only else panels
     cell = _cell_size(trace.ranks)
-    panel_w = NAME_W + trace.ranks * cell[0] + PAD
+    panel_w = NAME_W + max(trace.ranks * cell[0], TITLE_W) + PAD
     width = max(320, PAD + len(panels) * panel_w)
     height = HEAD_H + trace.nchunks * cell[1] + PAD if panels else 60
     if len(panels) > 1 and width > 1010:  # one below the other
@@ -42,7 +42,9 @@ def still_svg(trace, start_only=False):
         x, y = (PAD, 16 + i * height) if rows > 1 else (PAD + i * panel_w, 16)
         parts.append(f'<g transform="translate({x} {y})">{_panel(words, held, cell, i == 0)}</g>')
     if not panels:
-        reason = "too many ranks for a still picture" if trace.ranks > 16 else "whose gradients moved is not known"
+        reason = (
+            "too many ranks for a still picture" if trace.ranks > 16 else "the contents of the messages are not known"
+        )
         parts.append(f'<text class="t" x="{PAD}" y="44">{reason}</text>')
     return "".join(parts) + "</svg>"
 
@@ -51,7 +53,7 @@ def _title(trace):
     failed = f", ended by {trace.failure.get('verdict')}" if trace.failure else ""
     failed = ", up to where it goes wrong" if failed.endswith("WRONG_RESULT") else failed
     failed += f", {trace.lacks}" if trace.missing else ""
-    bars = ", the longer a bar the more ranks are in" if trace.ranks > 8 else ""
+    bars = ", bar length shows how many ranks have contributed" if trace.ranks > 8 else ""
     title = f"{trace.algorithm}, {plural(trace.ranks, 'rank')}{failed}{bars}"
     return "".join(c if c.isprintable() else " " for c in title)
 
@@ -60,12 +62,14 @@ def _moments(trace):
     """(words, holdings) of the start, of the end of adding where there is one, and of the end."""
     phases = [trace.phase(k) for k in range(trace.rounds)]
     moments = [("at the start", _held(trace, -1))]
+    end = "at the end"
     if "copying" in phases:
         turn = phases.index("copying")
         if 0 < turn and set(phases[:turn]) == {"adding"} and set(phases[turn:]) == {"copying"}:
-            moments.append(("adding is over", _held(trace, turn - 1)))
+            moments.append((f"after {trace.phase_names['adding']}", _held(trace, turn - 1)))
+            end = f"after {trace.phase_names['copying']}"
     if trace.rounds:
-        words = "where it stopped" if trace.failure else "so far" if trace.missing else "at the end"
+        words = "where it stopped" if trace.failure else "so far" if trace.missing else end
         moments.append((words, _held(trace, trace.rounds - 1)))
     return moments
 
@@ -100,7 +104,7 @@ def _panel(words, held, cell, first):
 
 def _names(p, chunks, cell):
     w, h = cell
-    names: list = [(NAME_W + rank * w + (w - 4) / 2, 34, rank) for rank in range(p)]
+    names: list = [(NAME_W + rank * w + (w - 4) / 2, 34, f"rank {rank}" if w > 40 else rank) for rank in range(p)]
     names += [
         (NAME_W / 2 - 2, HEAD_H + chunk * h + (h - 4) / 2 + 4, chunk_name(chunk, chunks // p))
         for chunk in range(chunks)

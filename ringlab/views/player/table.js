@@ -1,8 +1,8 @@
 // The table of all rounds: all that the picture shows, as text.
 
 import { html } from "./glyphs.js";
-import { chunkName } from "./run.js";
-import { PHASES, chunkText } from "./words.js";
+import { chunkName, phaseOf } from "./run.js";
+import { chunkText } from "./words.js";
 
 /** @import { Change, Run, Terms } from "./types" */
 
@@ -38,13 +38,13 @@ export function tableOf(run, known) {
     ...round.landings
       .filter((m) => m.dst === r)
       .flatMap(({ chunks, terms, land: { changes } }) => [
-        `gets ${partsText(run, chunks, terms)}`,
+        `receives ${partsText(run, chunks, terms)}`,
         ...(changes.length ? [`holds ${heldText(run, changes)}`] : []),
       ]),
   ];
   const head = ["round", ...ranks.map((r) => `rank ${r}`)].map((words) => html("th", { scope: "col" }, words));
   const rows = run.rounds.slice(0, known).map((round, t) => {
-    const phase = PHASES[run.phases[t]];
+    const phase = phaseOf(run, t);
     const cells = ranks.map((r) => html("td", {}, lines(round, r).join("\n")));
     return html("tr", {}, html("th", { scope: "row" }, `${t}${phase ? `, ${phase}` : ""}`), ...cells);
   });

@@ -67,7 +67,8 @@ export interface Run {
   C: number;
   R: number;
   op: string;
-  phases: string;
+  phases: string; // a letter per round: a adding, c copying, m mixed, v moving
+  phaseNames?: Record<string, string>;
   moves: Move[];
   rounds: Round[];
   holds: Terms[][]; // after round t: holds[t + 1][rank * C + chunk]
@@ -104,6 +105,8 @@ export interface Scene {
   queued: Record<number, number>;
   failure: Failure | null;
   rounds?: number[];
+  stop?: Stop; // absent in real time
+  done?: number; // rounds whose messages have arrived
 }
 
 export type Point = [x: number, y: number];

@@ -1,10 +1,9 @@
 // What is said about a run: the sentence of every stop, the history of a chunk. Texts only.
 
-import { adds, chunkName, landingsUpTo, numberText, sceneAtTime, valueIn } from "./run.js";
+import { adds, chunkName, landingsUpTo, numberText, phaseOf, sceneAtTime, succeeded, valueIn } from "./run.js";
 
-/** @import { Move, Run, Terms } from "./types" */
+/** @import { Move, Run, Stop, Terms } from "./types" */
 
-export const PHASES = { a: "adding", c: "copying" };
 // 12,640. (toLocaleString takes 20 ms when it is first used.)
 const grouped = (n) => String(n).replace(/\B(?=(\d{3})+$)/g, ",");
 /** @type {(n: number, word: string) => string} */
@@ -46,14 +45,23 @@ export function cellWords(run, held, r, c) {
   const name = `${chunkName(run, c)} on rank ${r}`;
   if (!terms) return name;
   if (terms.complete) return `${name}: all ${plural(run.P, "rank")}, complete`;
-  if (!terms.ranks.length) return `${name}: something else than sums of the inputs`;
+  if (!terms.ranks.length) return `${name}: not a sum of the inputs`;
   const there = terms.ranks.map((x) => (terms.counts[x] > 1 ? `${x} ${often(terms.counts[x])}` : x));
   const missing = terms.counts.flatMap((n, x) => (n ? [] : [x]));
   const gone = missing.length > 8 ? `${missing.length}` : missing.join(", ");
-  return `${name}: rank${there.length === 1 ? "" : "s"} ${there.join(", ")}; ${gone || "nobody"} missing`;
+  return `${name}: rank${there.length === 1 ? "" : "s"} ${there.join(", ")}; ${gone || "none"} missing`;
 }
 
 // -- the sentence of a stop --------------------------------------------------------------------------------
+
+// The short text beside the buttons. Rounds are numbered from 0, so it counts those that are done.
+/** @type {(run: Run, stop: Stop) => string} */
+export function progressText(run, { kind, t }) {
+  if (kind === "failed") return "stopped";
+  if (run.counters) return kind;
+  const count = `${t + 1} of ${plural(run.R, "round")} done`;
+  return kind === "turn" ? `${phaseOf(run, t)} finished` : kind === "done" && succeeded(run) ? `✓ ${count}` : count;
+}
 
 // `aloud`: as it is read out, always with the sender.
 /** @type {(run: Run, s: number, focus: number, aloud?: boolean) => string} */
@@ -73,10 +81,10 @@ function narrateStart(run) {
     const sent = `${plural(messages, "message")}, ${plural(bytes, "byte")}`;
     return `${plural(run.P, "rank")} are too many to draw: ${plural(rounds, "round")}, ${sent} were counted.`;
   }
-  if (run.P === 1) return "One rank: its gradient is the sum already.";
-  if (!run.known) return "Whose gradients the messages carry is not known for this run.";
-  const value = run.decimal ? ` Rank r holds 10 to the r: ${"1".repeat(run.P)} will mean everybody once.` : "";
-  return `Every rank holds only its own gradient, in ${plural(run.C, run.C > run.P ? "half chunk" : "chunk")}.${value}`;
+  if (run.P === 1) return "One rank: its gradient is already the sum.";
+  if (!run.known) return "This run records messages, but not which ranks contributed to them.";
+  const value = run.decimal ? ` Rank r starts with 10^r, so ${"1".repeat(run.P)} means each rank contributed once.` : "";
+  return `Every rank holds its own gradient, split into ${plural(run.C, run.C > run.P ? "half chunk" : "chunk")}.${value}`;
 }
 
 // Whether in round t everybody sends on what came in the round before.
@@ -89,12 +97,12 @@ const goesOn = (run, t) =>
 /** @type {(run: Run, t: number, focus: number, aloud?: boolean) => string} */
 function narrateRound(run, t, focus, aloud) {
   const { moves, landings } = run.rounds[t];
-  const phase = t > 0 && run.phases[t] === run.phases[t - 1] ? null : PHASES[run.phases[t]];
-  const parts = [`Round ${t}${t ? "" : ` of ${run.R}`}${phase ? `, ${phase}` : ""}.`];
+  const phase = phaseOf(run, t);
+  const parts = [`Round ${t}${phase ? `, ${phase}` : ""}.`];
   if (run.P > 1 && moves.length === run.P) {
     const own = (m) => m.chunks.length === 1 && m.chunks[0] === m.src;
-    if (t === 0 && moves.every(own)) parts.push("Every rank sends its own chunk.");
-    if (t === 1 && goesOn(run, t)) parts.push("Every rank sends on what it just received.");
+    if (t === 0 && moves.every(own)) parts.push("Rank r sends chunk r.");
+    if (t === 1 && goesOn(run, t)) parts.push("Each rank forwards its latest chunk.");
   }
   const got = landings.filter((m) => m.dst === focus);
   const sent = moves.filter((m) => m.src === focus);
@@ -102,7 +110,7 @@ function narrateRound(run, t, focus, aloud) {
   else if (sent.length)
     parts.push(`Rank ${focus} sends ${listed(sent.map((m) => `${chunkText(run, m.chunks)} to rank ${m.dst}`))}.`);
   else if (landings.length) parts.push(narrateLanding(run, landings[0], true));
-  else parts.push(`Rank ${focus} has nothing to do.`);
+  else parts.push(`Rank ${focus} is idle.`);
   return parts.join(" ");
 }
 
@@ -112,7 +120,7 @@ const VERBS = { "+": "adds", "=": "copies", "~": "changes" };
 function narrateLanding(run, m, withSender) {
   const { changes } = m.land;
   const from = withSender || !run.neighbours ? ` from rank ${m.src}` : "";
-  const gets = `Rank ${m.dst} gets ${chunkText(run, m.chunks)}${from}`;
+  const gets = `Rank ${m.dst} receives ${chunkText(run, m.chunks)}${from}`;
   if (!run.known) return `${gets}.`;
   if (!changes.length) return `${gets}; nothing changes.`;
   const [{ c, before, after, sign }] = changes;
@@ -138,21 +146,23 @@ function narrateTurn(run, t) {
   if (owned.every((n) => n === 1)) where = "one complete chunk per rank";
   else if (all === run.C && owned.includes(all)) where = `rank ${owned.indexOf(all)} holds the whole sum`;
   const same = run.neighbours && goesOn(run, t + 1);
-  return `Adding is over: ${where}. ${same ? "Same sends from here;" : "From here,"} receivers copy.`;
+  const next = same ? "forwards chunks in the same way, but receivers overwrite" : "distributes the result";
+  return `The ${phaseOf(run, t)} phase is finished: ${where}. The ${phaseOf(run, t + 1)} ${next}.`;
 }
 
 /** @type {(run: Run, focus: number) => string} */
 function narrateDone(run, focus) {
   if (run.counters) return narrateStart(run);
   if (run.missing)
-    return `This is the beginning: ${plural(run.moves.length, "message")}. ${grouped(run.missing)} more events were not kept.`;
+    return `Only the start of the run was recorded: ${plural(run.moves.length, "message")}. ${grouped(run.missing)} more events were not kept.`;
   if (!run.moves.length) return "Done: nothing had to be sent.";
   const bytes = (moves) => moves.reduce((sum, m) => sum + m.nbytes, 0);
   const mine = bytes(run.moves.filter((m) => m.src === focus));
   const times = run.buffer && numberText(+(mine / run.buffer).toPrecision(3));
   const share = times === "1" ? ", as much as its buffer" : times ? `, ${times} times its buffer` : "";
   const total = `${plural(run.moves.length, "message")}, ${plural(bytes(run.moves), "byte")}`;
-  return `Done: ${total}; rank ${focus} sent ${grouped(mine)}${share}.${run.known ? outcome(run) : ""}`;
+  const head = succeeded(run) ? `All-reduce complete: every rank holds the ${run.op}. In total` : "Done:";
+  return `${head} ${total}; rank ${focus} sent ${grouped(mine)}${share}.${run.known ? outcome(run) : ""}`;
 }
 
 // What is wrong or unfinished at the end, in words; empty when every chunk is complete everywhere.
@@ -165,17 +175,17 @@ function outcome(run) {
     return ` Every gradient was counted ${often(most)}.`;
   if (held.some((terms) => terms.most > 1)) return " Some gradients were counted more than once.";
   if (complete < held.length) return ` ${complete} of ${held.length} chunks are complete.`;
-  return run.wrong ? ` Every gradient is in once, and yet: ${run.wrong}.` : "";
+  return run.wrong ? ` Every gradient was counted once, but ${run.wrong}.` : "";
 }
 
-const FATES = { KILLED: "died", EXITED: "left", STALL: "stopped moving" };
+const FATES = { KILLED: "died", EXITED: "exited", STALL: "stalled" };
 
 /** @type {(run: Run) => string} */
 function narrateFailure(run) {
   const { rank, round, verdict, text, waiting } = run.failure;
   const waits = ([who, peer]) => `rank ${who} waits for rank ${peer}`;
   if (verdict === "DEADLOCK" && waiting.length)
-    return `Nobody can move: ${waiting.slice(0, 4).map(waits).join(", ")}${waiting.length > 4 ? " and so on" : ""}.`;
+    return `Deadlock: ${waiting.slice(0, 4).map(waits).join(", ")}${waiting.length > 4 ? " and so on" : ""}.`;
   const [reason] = text.split("\n");
   const waiter = rank == null ? null : waiting.find(([, peer]) => peer === rank);
   const what = waiter?.[2] == null ? "a message" : chunkName(run, waiter[2]);
@@ -211,7 +221,7 @@ export function rankWords(run, r, t) {
   const count = (moves) => `${plural(moves.length, "message")}, ${plural(bytes(moves), "byte")}`;
   const sent = run.moves.filter((m) => m.src === r && m.t <= t);
   const taken = landingsUpTo(run, t).filter((m) => m.dst === r);
-  return [`Rank ${r} so far: out ${count(sent)};`, `in ${count(taken)}.`];
+  return [`Rank ${r} so far: sent ${count(sent)};`, `received ${count(taken)}.`];
 }
 
 // -- the history of a chunk ----------------------------------------------------------------------------------
@@ -252,8 +262,8 @@ export function historyOf(run, r, c, t) {
 export function historyWords(run, r, c, t, until) {
   const { sum, path } = historyOf(run, r, c, t);
   const next = run.moves.find((m) => m.src === r && m.t > t && m.t < until && m.chunks.includes(c));
-  const later = t < until - 1 ? "It is not sent on from here." : "";
+  const later = t < until - 1 ? "It is not forwarded from here." : "";
   const used = next ? `Next: sent to rank ${next.dst} in round ${next.t}.` : later;
-  const came = path.length > 1 ? `${sum}, by rank ${path.join(" → ")}.` : "Nothing has arrived here yet.";
+  const came = path.length > 1 ? `${sum}, via rank ${path.join(" → ")}.` : "Nothing has arrived here yet.";
   return { lines: [cellWords(run, run.holds[t + 1], r, c), `${came} ${used}`.trim()], path };
 }

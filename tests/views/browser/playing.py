@@ -51,14 +51,23 @@ def killed(trace, rank, round):
 
 # What is said about the ring of four ranks, stop by stop.
 NARRATION = [
-    "Round 0 of 6, adding. Every rank sends its own chunk. Rank 1 gets c0: 10 + 1 = 11, ranks 0 and 1.",
-    "Round 1. Every rank sends on what it just received. Rank 1 gets c3: 10 + 1001 = 1011, ranks 0, 1 and 3.",
-    "Round 2. Rank 1 gets c2: 10 + 1101 = 1111, complete.",
-    "Adding is over: one complete chunk per rank. Same sends from here; receivers copy.",
-    "Round 3, copying. Rank 1 gets c1: 1111 replaces 10.",
-    "Round 4. Rank 1 gets c0: 1111 replaces 11.",
-    "Round 5. Rank 1 gets c3: 1111 replaces 1011.",
-    "Done: 24 messages, 384 bytes; rank 1 sent 96, 1.5 times its buffer.",
+    "Round 0, reduce-scatter. Rank r sends chunk r. Rank 1 receives c0: 10 + 1 = 11, ranks 0 and 1.",
+    (
+        "Round 1, reduce-scatter. Each rank forwards its latest chunk. "
+        "Rank 1 receives c3: 10 + 1001 = 1011, ranks 0, 1 and 3."
+    ),
+    "Round 2, reduce-scatter. Rank 1 receives c2: 10 + 1101 = 1111, complete.",
+    (
+        "The reduce-scatter phase is finished: one complete chunk per rank. "
+        "The all-gather forwards chunks in the same way, but receivers overwrite."
+    ),
+    "Round 3, all-gather. Rank 1 receives c1: 1111 replaces 10.",
+    "Round 4, all-gather. Rank 1 receives c0: 1111 replaces 11.",
+    "Round 5, all-gather. Rank 1 receives c3: 1111 replaces 1011.",
+    (
+        "All-reduce complete: every rank holds the sum. "
+        "In total 24 messages, 384 bytes; rank 1 sent 96, 1.5 times its buffer."
+    ),
 ]
 
 

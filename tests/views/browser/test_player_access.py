@@ -103,8 +103,11 @@ def test_the_table_says_all_that_the_picture_shows(show):
     shown = show(rl.show(traced()))
     shown.open_table()
     rows = [row.inner_text().split("\t") for row in shown["tbody tr"].all()]
-    assert [row[0] for row in rows] == [*(f"{t}, adding" for t in range(3)), *(f"{t}, copying" for t in range(3, 6))]
-    assert rows[1][2] == "sends c0 01·· to 2\ngets c3 0··3\nholds c3 01·3"
+    assert [row[0] for row in rows] == [
+        *(f"{t}, reduce-scatter" for t in range(3)),
+        *(f"{t}, all-gather" for t in range(3, 6)),
+    ]
+    assert rows[1][2] == "sends c0 01·· to 2\nreceives c3 0··3\nholds c3 01·3"
 
 
 FITTED = """() => {

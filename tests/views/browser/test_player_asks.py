@@ -10,14 +10,14 @@ pytestmark = pytest.mark.browser
 
 def test_asking_leads_rank_1_through_all_six_sends(show):
     shown = show(rl.show(traced(), ask=1), clock=True)
-    assert shown.say() == "You are rank 1.\nRound 0 of 6: which chunk do you send? Click it in your column."
+    assert shown.say() == "You are rank 1.\nRound 0: which chunk do you send? Click it in your column."
     assert not shown[".play"].is_visible()
     assert shown.button("Forward").is_disabled()
     for chunk in (1, 0, 3, 2, 1, 0):
         shown[f'.choice[data-hit="cell 1 {chunk}"]'].click()
         assert shown.say().startswith(f"Right: c{chunk} goes to rank 2.")
         shown.page.clock.run_for(9000)
-    assert shown.say() == NARRATION[-1] + "\nYou found 6 of 6 at the first try."
+    assert shown.say() == NARRATION[-1] + "\nYou found 6 of 6 on the first try."
     assert shown[".play"].is_visible()
 
 
@@ -27,10 +27,10 @@ def test_a_miss_says_where_that_chunk_came_from_then_how_then_which(show):
     shown.page.clock.run_for(1500)
     assert shown.say().endswith("Round 1: which chunk do you send now?")
     shown.press("3")
-    assert shown.say().startswith("Not c3: nothing has come in for it, it is still your own part only. Try again.")
+    assert shown.say().startswith("Not c3: it still holds only your own contribution. Try again.")
     shown.press("1")
     assert shown.say().startswith(
-        "Not c1: you sent it to rank 2 in round 0 already. Hint: send on what you just received."
+        "Not c1: you sent it to rank 2 in round 0 already. Hint: forward the chunk you just received."
     )
     shown.press("2")
     assert "It is c0: it came from rank 0 in round 0." in shown.say()
@@ -51,8 +51,8 @@ def test_a_miss_before_anything_has_come_in_says_what_would_go_wrong(show):
     why = "if every rank sent its c3 now, nobody would send the other chunks."
     assert told == [
         f"{why} Try again.",
-        f"{why} Hint: begin with the chunk that has your own number.",
-        f"{why} It is c1: every rank begins with the chunk of its own number.",
+        f"{why} Hint: start with the chunk whose index is your rank.",
+        f"{why} It is c1: rank r starts by sending chunk r.",
     ]
 
 
@@ -102,10 +102,10 @@ def test_a_rank_that_seldom_sends_is_asked_only_then(show):
     shown = show(rl.show(traced(rl.star_allreduce), ask=2), reduced_motion="reduce")
     assert shown.say().endswith("You are rank 2: you send in round 1.")
     shown.press("ArrowRight")
-    assert shown.say().endswith("Round 1 of 6: which chunk do you send? Click it in your column.")
+    assert shown.say().endswith("Round 1: which chunk do you send? Click it in your column.")
     shown.press("3")
     shown.page.wait_for_function("document.querySelector('.ringlab-player').dataset.step == 8")
-    assert shown.say().endswith("You found 1 of 1 at the first try.")
+    assert shown.say().endswith("You found 1 of 1 on the first try.")
 
 
 def test_a_rank_that_sends_nothing_is_told_so(show):

@@ -15,7 +15,8 @@ def test_it_opens_paused_with_one_sentence_and_four_controls(show):
     shown = show(rl.show(traced()))
     assert (shown.step(), shown.host.get_attribute("data-playing")) == (0, "false")
     assert shown.say() == (
-        "Every rank holds only its own gradient, in 4 chunks. Rank r holds 10 to the r: 1111 will mean everybody once."
+        "Every rank holds its own gradient, split into 4 chunks. "
+        "Rank r starts with 10^r, so 1111 means each rank contributed once."
     )
     assert [name.strip() for name in shown["button:visible"].all_inner_texts()] == ["←", "▶\ufe0e Play", "→", "More"]
     assert shown.host.get_by_label("Speed").locator("option:checked").inner_text() == "1×"
@@ -47,23 +48,23 @@ def test_steps_by_hand_tell_the_story(show, hand):
 def test_a_step_by_hand_is_read_out_with_its_sender_and_playing_is_not(show):
     shown = show(rl.show(traced()), clock=True)
     shown.press("ArrowRight")
-    assert "Rank 1 gets c0 from rank 0: 10 + 1 = 11" in shown.aloud()
+    assert "Rank 1 receives c0 from rank 0: 10 + 1 = 11" in shown.aloud()
     shown.button("▶\ufe0e Play").click()
     shown.page.clock.run_for(reading(NARRATION[1]) + 100)
     assert shown.step() == 3
-    assert "gets c0" in shown.aloud()
+    assert "receives c0" in shown.aloud()
 
 
 def test_the_chunk_itself_travels_and_joins_what_is_there(show):
     shown = show(rl.show(traced()), clock=True)
     shown.press("ArrowRight")
-    shown.page.clock.run_for(280)
+    shown.page.clock.run_for(450)
     assert shown.parcels() == 8  # four on the ring, four in the matrix
     assert shown.terms(1, 0) == "1"
     middle = shown[".parcels > .cell"].first.bounding_box()["x"]
     columns = [shown[f'.cells > [data-hit="cell {rank} 0"]'].first.bounding_box()["x"] for rank in (0, 1)]
     assert columns[0] < middle < columns[1]
-    shown.page.clock.run_for(400)
+    shown.page.clock.run_for(550)
     assert (shown.parcels(), shown.terms(1, 0)) == (0, "01")
 
 
@@ -80,8 +81,8 @@ def test_a_key_in_mid_flight_finishes_the_move_at_once(show):
 
 
 def reading(sentence):
-    """Milliseconds that a sentence stands there: 17 letters a second, as subtitles have it."""
-    return 60 * len(sentence)
+    """Milliseconds that a sentence stands there: 20 letters a second, as subtitles have it."""
+    return 50 * len(sentence)
 
 
 def test_it_plays_at_reading_speed_to_the_end_and_again(show):
@@ -93,8 +94,8 @@ def test_it_plays_at_reading_speed_to_the_end_and_again(show):
         assert shown.step() == number, "who reads is not interrupted"
         shown.page.clock.run_for(540)  # a little longer, since a step waits for the next frame
     assert shown.host.get_attribute("data-playing") == "false"
-    assert shown.button("↻ Again").is_visible()
-    shown.button("↻ Again").click()
+    assert shown.button("↻ Replay").is_visible()
+    shown.button("↻ Replay").click()
     assert (shown.step(), shown.host.get_attribute("data-playing")) == (0, "true")
     shown.press(" ")
     assert shown.host.get_attribute("data-playing") == "false"
@@ -119,7 +120,7 @@ def test_the_scrubber_goes_anywhere_and_says_where(show):
     slider = shown.host.get_by_role("slider")
     box = slider.bounding_box()
     shown.page.mouse.click(box["x"] + box["width"] / 2, box["y"] + 24)
-    assert slider.get_attribute("aria-valuetext") == "between the phases"
+    assert slider.get_attribute("aria-valuetext") == "reduce-scatter finished"
     shown.page.mouse.move(box["x"] + box["width"] / 2, box["y"] + 24)
     shown.page.mouse.down()
     shown.page.mouse.move(box["x"] + box["width"] - 2, box["y"] + 24)
@@ -143,9 +144,9 @@ def test_all_keys_do_what_the_help_says(show):
     shown.press("ArrowUp", "ArrowUp", "ArrowUp")
     assert shown.host.get_attribute("data-focus") == "0"
     shown.press("ArrowRight")
-    assert "Rank 0 gets c3: 1 + 1000 = 1001, ranks 0 and 3." in shown.say()
+    assert "Rank 0 receives c3: 1 + 1000 = 1001, ranks 0 and 3." in shown.say()
     shown.press("t")
-    assert shown.say() == "No times here: rl.show(run, times=True) has them."
+    assert shown.say() == "Use rl.show(run, times=True) to include timings."
     shown.press("?")
     assert shown[".keys"].is_visible()
     shown.press("Escape")
@@ -186,7 +187,7 @@ def test_pointing_at_a_chunk_names_who_is_in(show):
     assert shown[".tip"].inner_text() == "c2 on rank 0: ranks 0, 2, 3; 1 missing"
     shown['[data-hit="rank 3"]'].first.hover()
     assert shown[".tip"].inner_text().split() == (
-        "Rank 3 so far: out 2 messages, 32 bytes; in 2 messages, 32 bytes.".split()
+        "Rank 3 so far: sent 2 messages, 32 bytes; received 2 messages, 32 bytes.".split()
     )
     shown["[data-hit^=move]"].first.hover()
     assert re.match(r"Round 1: c\d from rank \d to rank \d, 16 bytes\.", shown[".tip"].inner_text())
@@ -209,7 +210,7 @@ def test_a_click_tells_the_history_and_draws_the_path(show):
     shown['[data-hit="cell 0 2"]'].first.click()
     first, second = shown.say().split("\n")
     assert first == "c2 on rank 0: ranks 0, 2, 3; 1 missing"
-    assert second == "((2 + 3) + 0), by rank 2 → 3 → 0. Next: sent to rank 1 in round 2."
+    assert second == "((2 + 3) + 0), via rank 2 → 3 → 0. Next: sent to rank 1 in round 2."
     assert shown[".way"].count() == 2
     shown.press("ArrowRight")
     assert (shown.say(), shown[".way"].count()) == (NARRATION[2], 0)
@@ -218,7 +219,7 @@ def test_a_click_tells_the_history_and_draws_the_path(show):
 def test_history_by_keyboard(show):
     shown = show(rl.show(traced()))
     shown.press("ArrowRight", "ArrowRight", "Enter")
-    assert shown.say().startswith("c3 on rank 1: ranks 0, 1, 3; 2 missing\n((3 + 0) + 1), by rank 3 → 0 → 1.")
+    assert shown.say().startswith("c3 on rank 1: ranks 0, 1, 3; 2 missing\n((3 + 0) + 1), via rank 3 → 0 → 1.")
     shown.press("ArrowLeft", "ArrowUp")
     assert "c2 on rank 0" in shown.aloud()
     shown.press("Escape")
@@ -226,7 +227,7 @@ def test_history_by_keyboard(show):
 
 
 def test_the_line_of_source_has_no_shift_by_nothing(show):
-    shown = show(rl.show(traced()))
+    shown = show(rl.show(traced(), source=True))
     shown.press("ArrowRight", "ArrowRight")
     assert [line.split("  ", 1)[1].strip() for line in shown[".code > span"].all_inner_texts()] == [
         "send(chunks[(1 - 1) % 4], (1 + 1) % 4)   send(chunks[(rank - k) % p], (rank + 1) % p)",
@@ -277,6 +278,30 @@ def test_values_read_as_numbers_with_each_rank_at_its_place(show):
     fills = [slot.get_attribute("fill") for slot in cell.locator(".slot").all()]
     assert fills == ["var(--r3)", "var(--r2)", "var(--r0)"]
     assert shown.terms(1, 2) == "1111"
+    zeros = [shown[f'.cells > [data-hit="cell {rank} {rank}"]'].first.locator(".zero").count() for rank in range(4)]
+    assert zeros == [0, 1, 2, 3]  # 1, 10, 100, 1000
+
+
+def test_direction_phase_and_completion_are_visible(show):
+    shown = show(rl.show(traced()), reduced_motion="reduce")
+    assert shown[".direction"].count() == 4
+    phases = []
+    for _ in NARRATION:
+        assert shown[".finished"].count() == 0
+        shown.press("ArrowRight")
+        phases.append(shown[".phase"].text_content())
+    assert phases == ["reduce-scatter"] * 4 + ["all-gather"] * 3 + ["all-reduce"]
+    assert (shown[".finished"].count(), shown[".where"].inner_text()) == (1, "✓ 6 of 6 rounds done")
+    assert {"16 of 16", "96 of 96"} <= set(shown[".status text"].all_text_contents())
+
+
+def test_a_selected_toggle_keeps_its_fill_under_the_pointer(show):
+    shown = show(rl.show(traced()))
+    shown.button("More").click()
+    toggle, fill = shown.button("contributions"), "node => getComputedStyle(node).backgroundColor"
+    before = toggle.evaluate(fill)
+    toggle.hover()
+    assert toggle.evaluate(fill) == before
 
 
 def test_a_double_count_is_marked_without_relying_on_colour(show):
@@ -297,6 +322,7 @@ def test_the_mixed_numbering_bug_ends_equal_and_incomplete(show):
     shown = show(rl.show(traced(rl.bugs.mixed_numbering)))
     shown.press("End")
     assert shown.say().endswith("0 of 16 chunks are complete.")
+    assert (shown[".finished"].count(), shown[".where"].inner_text()) == (0, "6 of 6 rounds done")
     assert {shown.terms(rank, 2) for rank in range(4)} == {"2"}
 
 
@@ -404,8 +430,10 @@ def test_two_runs_share_one_clock(show):
     assert shown["figcaption"].all_inner_texts() == ["ring_allreduce", "pass_around_allreduce"]
     shown.press("ArrowRight", "ArrowRight", "ArrowRight", "ArrowRight")
     first, second = shown.say().split("\n")
-    assert first.startswith("ring_allreduce: Round 3, copying.")
-    assert second.startswith("pass_around_allreduce: Done: 12 messages, 768 bytes")
+    assert first.startswith("ring_allreduce: Round 3, all-gather.")
+    assert second.startswith(
+        "pass_around_allreduce: All-reduce complete: every rank holds the sum. In total 12 messages, 768 bytes"
+    )
 
 
 def test_two_players_on_a_page_keep_apart(show):
@@ -413,4 +441,4 @@ def test_two_players_on_a_page_keep_apart(show):
     two = Shown(one.page, 1)
     two.press("ArrowRight")
     assert (one.step(), two.step()) == (0, 1)
-    assert two.say().startswith("Round 0 of 6, adding. Rank 1 sends all chunks to rank 0.")
+    assert two.say().startswith("Round 0, reduce. Rank 1 sends all chunks to rank 0.")

@@ -51,7 +51,7 @@ def test_every_algorithm_plays_to_its_end(show):
     for nth, (name, _) in enumerate(ALGORITHMS):
         shown = Shown(first.page, nth)
         shown.press(*["ArrowRight"] * int(shown.host.get_attribute("data-steps")))
-        assert (name, shown.say()[:6]) == (name, "Done: ")
+        assert (name, shown.say().partition(":")[0]) == (name, "All-reduce complete")
         held = {shown.terms(rank, chunk) for rank in range(4) for chunk in (0, 3)}
         assert (name, held) == (name, {"0123"})
 
@@ -64,15 +64,15 @@ def test_sixteen_ranks_show_counts_and_more_show_bars(show):
     many.press("ArrowRight")
     assert many[".bars"].count() == 4
     assert many[".card"].count() == 0
-    assert many.say().startswith("Round 0 of 46, adding. Every rank sends its own chunk. Rank 1 gets c0")
+    assert many.say().startswith("Round 0, reduce-scatter. Rank r sends chunk r. Rank 1 receives c0")
 
 
 def test_half_chunks_are_called_by_their_chunk(show):
     shown = show(rl.show(traced(rl.two_way_ring_allreduce)), reduced_motion="reduce")
-    assert shown.say().startswith("Every rank holds only its own gradient, in 8 half chunks.")
+    assert shown.say().startswith("Every rank holds its own gradient, split into 8 half chunks.")
     assert shown[".names .row"].all_text_contents()[:3] == ["c0a", "c0b", "c1a"]
     shown.press("ArrowRight")
-    assert "Rank 1 gets c0a from rank 0" in shown.say()
+    assert "Rank 1 receives c0a from rank 0" in shown.say()
     shown['[data-hit="cell 1 0"]'].first.hover()
     assert shown[".tip"].inner_text() == "c0a on rank 1: ranks 0, 1; 2, 3 missing"
 
@@ -81,9 +81,9 @@ def test_what_is_not_known_is_said(show):
     trace = traced(ranks=3)
     programs = [[(event._replace(terms=None, chunks=()), ()) for event, _ in trace.by_rank(rank)] for rank in range(3)]
     shown = show(rl.show(Trace(programs, 3, trace.rounds, "ring_allreduce")))
-    assert shown.say() == "Whose gradients the messages carry is not known for this run."
+    assert shown.say() == "This run records messages, but not which ranks contributed to them."
     shown.press("ArrowRight")
-    assert "Rank 1 gets a message" in shown.say()
+    assert "Rank 1 receives a message" in shown.say()
     many = show(rl.show(traced(rl.star_allreduce, 80)))
     assert many.say().startswith("80 ranks are too many to draw: ")
     many.press("End")

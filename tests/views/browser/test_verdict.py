@@ -22,7 +22,7 @@ def test_it_stops_at_the_wrong_step_and_marks_the_chunk(show):
 def test_a_deadlock_shows_who_waits_for_whom(show):
     shown = show(rl.show(rl.check(wrong.receives_first, ranks=4)))
     shown.press("End")
-    assert shown.say().startswith("Nobody can move: rank 0 waits for rank 3")
+    assert shown.say().startswith("Deadlock: rank 0 waits for rank 3")
     assert shown[".missing"].count() == 4
     assert {shown[".card .note"].nth(i).text_content() for i in range(4)} == {"waits"}
 
@@ -32,7 +32,7 @@ def test_the_error_of_a_run_shows_how_far_it_came(show):
         rl.run(rl.ring_allreduce, wraps=[rl.faults.crash(rank=2, round=1)])
     shown = show(rl.show(caught.value))
     shown.press("ArrowRight")
-    assert shown.say().endswith("Rank 1 gets c0: 10 + 1 = 11, ranks 0 and 1.")
+    assert shown.say().endswith("Rank 1 receives c0: 10 + 1 = 11, ranks 0 and 1.")
     shown.press("End")
     assert shown.say() == "Rank 3 waits for c1 from rank 2, which died in round 1."
     assert (shown[".card.dead .note"].text_content(), shown[".cross"].count()) == ("died", 1)

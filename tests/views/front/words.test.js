@@ -14,13 +14,13 @@ test("every stop has its sentence", () => {
   assert.deepEqual(
     run.stops.map((_, s) => narrate(run, s, 2)),
     [
-      "Every rank holds only its own gradient, in 3 chunks. Rank r holds 10 to the r: 111 will mean everybody once.",
-      "Round 0 of 4, adding. Every rank sends its own chunk. Rank 2 gets c1: 100 + 10 = 110, ranks 1 and 2.",
-      "Round 1. Every rank sends on what it just received. Rank 2 gets c0: 100 + 11 = 111, complete.",
-      "Adding is over: one complete chunk per rank. Same sends from here; receivers copy.",
-      "Round 2, copying. Rank 2 gets c2: 111 replaces 100.",
-      "Round 3. Rank 2 gets c1: 111 replaces 110.",
-      "Done: 12 messages, 256 bytes; rank 2 sent 80, 1.25 times its buffer.",
+      "Every rank holds its own gradient, split into 3 chunks. Rank r starts with 10^r, so 111 means each rank contributed once.",
+      "Round 0, reduce-scatter. Rank r sends chunk r. Rank 2 receives c1: 100 + 10 = 110, ranks 1 and 2.",
+      "Round 1, reduce-scatter. Each rank forwards its latest chunk. Rank 2 receives c0: 100 + 11 = 111, complete.",
+      "The reduce-scatter phase is finished: one complete chunk per rank. The all-gather forwards chunks in the same way, but receivers overwrite.",
+      "Round 2, all-gather. Rank 2 receives c2: 111 replaces 100.",
+      "Round 3, all-gather. Rank 2 receives c1: 111 replaces 110.",
+      "All-reduce complete: every rank holds the sum. In total 12 messages, 256 bytes; rank 2 sent 80, 1.25 times its buffer.",
     ],
   );
 });
@@ -29,12 +29,12 @@ test("where copying does not begin with what came last, the sends are not called
   const other = data();
   for (const move of other.moves) if (move[2] === 2) move[3] = [move[0]];
   const [, , , turn] = readRun(other).stops.map((_, s) => narrate(readRun(other), s, 2));
-  assert.equal(turn, "Adding is over: one complete chunk per rank. From here, receivers copy.");
+  assert.equal(turn, "The reduce-scatter phase is finished: one complete chunk per rank. The all-gather distributes the result.");
 });
 
 test("the largest of 1, 10 and 100 is not 111", () => {
   const largest = readRun({ ...data(), op: "max" });
-  assert.equal(narrate(largest, 0, 2), "Every rank holds only its own gradient, in 3 chunks.");
+  assert.equal(narrate(largest, 0, 2), "Every rank holds its own gradient, split into 3 chunks.");
   assert.equal(largest.decimal, false); // so that values are shown as numbers, not as digits of ranks
 });
 
@@ -53,18 +53,18 @@ test("who waits and for whom is named where nobody died, too", () => {
 test("a result that is wrong though every gradient is in is not done in silence", () => {
   const scaled = readRun({ ...data(), wrong: "ranks agree on a wrong result" });
   const said = narrate(scaled, scaled.stops.length - 1, 0);
-  assert.match(said, /buffer\. Every gradient is in once, and yet: ranks agree on a wrong result\.$/);
+  assert.match(said, /buffer\. Every gradient was counted once, but ranks agree on a wrong result\.$/);
 });
 
 test("a chunk tells how its sum was made, and no later rounds than it may", () => {
   const [held, came] = historyWords(run, 2, 0, 1, run.R).lines;
   assert.equal(held, "c0 on rank 2: all 3 ranks, complete");
-  assert.equal(came, "((0 + 1) + 2), by rank 0 → 1 → 2. Next: sent to rank 0 in round 2.");
-  assert.equal(historyWords(run, 2, 0, 1, 2).lines[1], "((0 + 1) + 2), by rank 0 → 1 → 2.");
+  assert.equal(came, "((0 + 1) + 2), via rank 0 → 1 → 2. Next: sent to rank 0 in round 2.");
+  assert.equal(historyWords(run, 2, 0, 1, 2).lines[1], "((0 + 1) + 2), via rank 0 → 1 → 2.");
 });
 
 test("ranks and messages tell their bytes", () => {
-  assert.deepEqual(rankWords(run, 1, 2), ["Rank 1 so far: out 3 messages, 64 bytes;", "in 3 messages, 64 bytes."]);
+  assert.deepEqual(rankWords(run, 1, 2), ["Rank 1 so far: sent 3 messages, 64 bytes;", "received 3 messages, 64 bytes."]);
   assert.equal(moveWords(run, run.moves[4]), "Round 1: c0 from rank 1 to rank 2, 24 bytes.");
   assert.deepEqual([999.4, 1500, 25000, 2.5e6].map(micro), ["999 µs", "1.50 ms", "25.0 ms", "2.50 s"]);
 });
