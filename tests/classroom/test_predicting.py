@@ -339,7 +339,7 @@ def test_the_survey_does_not_tell_its_answers(folder):
     text = repr(claims("before"))
     title, *lines = text.split("\n")
     assert title == "Before the course: true, false, or depends? This is not graded."
-    assert [line[:9] for line in lines] == [f"{number}. A text" for number in range(1, 6)]
+    assert lines == [f"{number}. {claim.text}" for number, claim in enumerate(CLAIMS, 1)]
     assert not any(claim.why in text for claim in CLAIMS)
 
 
