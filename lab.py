@@ -6,6 +6,7 @@
     python3 lab.py --wheels DIR       the same without network, from a folder of wheels
     python3 lab.py wheels DIR         make such a folder, on a machine with network, same system, same Python
     python3 lab.py test               run the quick tests (--full: all that CI runs; --night: long ones too)
+    python3 lab.py install EXTRA      add optional packages: torch (for the PyTorch lesson) or mpi
     python3 lab.py doctor             say whether this machine is ready, and if not, exactly why
     python3 lab.py refresh [LESSON]   run the masters in notebooks/ again and save their outputs
     python3 lab.py screenshots [DIR]  pictures of each lesson, in light and dark
@@ -18,6 +19,7 @@ too old for the lab must still be able to read it, in order to say so: no syntax
 
 from __future__ import print_function
 
+import contextlib
 import errno
 import hashlib
 import io
@@ -64,8 +66,17 @@ def main(argv):
             sys.stdout.flush()
             return 0
         if command == "test":
-            ensure("test", wheels)
+            full = any(word.split("=")[0] in ("--full", "--night", "--part") for word in argv)
+            ensure(",".join(name for name in extras() if name != "mpi") if full else "test", wheels)
             return run("-u", os.path.join(HERE, "tests", "run.py"), *argv[1:])
+        if command == "install":
+            if not argv[1:] or not set(argv[1:]) <= set(extras()):
+                raise Stop(
+                    "`lab.py install` takes one of: %s." % ", ".join(extras()), "type: python3 lab.py install torch"
+                )
+            ensure(",".join(argv[1:]), wheels)
+            print("Installed: %s. Restart any running kernel to use it." % ", ".join(argv[1:]))
+            return 0
         if command == "refresh":
             ensure("", wheels)
             return run_module("ringlab.classroom.lab.masters", *argv[1:])
@@ -100,7 +111,8 @@ def main(argv):
 
 
 def refuse(stop):
-    print("lab.py: %s\n        What to do: %s" % (stop.what, stop.todo), file=sys.stderr)
+    todo = stop.todo.replace("python3 lab.py", "py lab.py") if os.name == "nt" else stop.todo
+    print("lab.py: %s\n        What to do: %s" % (stop.what, todo), file=sys.stderr)
     return 1
 
 
@@ -111,7 +123,7 @@ def check_python(version):
     """Stop when `version` is too old, naming a newer Python if this machine has one."""
     if tuple(version[:2]) >= NEEDS:
         return
-    newer = next((name for name in ("python3.13", "python3.12", "python3.11") if answers(name)), None)
+    newer = next((name for name in ("python3.14", "python3.13", "python3.12", "python3.11") if answers(name)), None)
     raise Stop(
         "This is Python %d.%d, and the lab needs %d.%d or newer." % (tuple(version[:2]) + NEEDS),
         "this machine has a newer one, so type: %s lab.py" % newer
@@ -186,17 +198,63 @@ def read_stamp():
     return stamp if works else {}
 
 
+def extras():
+    """The names of the optional dependency groups in pyproject.toml."""
+    with io.open(os.path.join(HERE, "pyproject.toml"), encoding="utf-8") as file:
+        table = file.read().partition("[project.optional-dependencies]")[2].partition("\n[")[0]
+    return sorted(re.findall(r"^([\w-]+) = ", table, re.MULTILINE))
+
+
 def ensure(extra, wheels):
-    """Make .venv, or complete it; nothing when it is ready (about 50 ms), whatever Python runs this."""
-    put_back()
-    stamp = read_stamp()
-    has_extra = extra in stamp.get("extras", ())
-    if has_extra and stamp["made_of"] == wanted():
-        return
-    if os.access(VENV if stamp else HERE, os.W_OK):
-        set_up(extra, wheels, stamp)
-    elif not (has_extra and answers(venv_python(), "import ringlab")):  # one that is only out of date works as it is
-        raise not_ours(extra)
+    """Make .venv, or complete it; nothing when it is ready (about 50 ms), whatever Python runs this.
+
+    `extra` names optional dependency groups, separated by commas.
+    """
+    with setup_lock():
+        put_back()
+        stamp = read_stamp()
+        has_extra = set(extra.split(",")) <= set(stamp.get("extras", ()))
+        if has_extra and stamp["made_of"] == wanted():
+            return
+        if os.access(VENV if stamp else HERE, os.W_OK):
+            set_up(extra, wheels, stamp)
+        elif not (has_extra and answers(venv_python(), "import ringlab")):  # one that is only out of date still works
+            raise not_ours(extra)
+
+
+@contextlib.contextmanager
+def setup_lock():
+    """Let one lab.py at a time work on .venv. The system releases the lock if this process is killed."""
+    try:
+        file = open(VENV + ".lock", "ab")
+    except EnvironmentError:  # a read-only folder, in which we set nothing up
+        file = None
+    try:
+        if file and not try_lock(file):
+            print("Another lab.py is setting up .venv; waiting for it to finish.")
+            sys.stdout.flush()
+            while not try_lock(file):
+                time.sleep(0.1)
+        yield
+    finally:
+        if file:
+            file.close()
+
+
+def try_lock(file):
+    """False while another process holds the lock. True if we have it, or if this drive has no locks."""
+    try:
+        if sys.platform == "win32":
+            import msvcrt
+
+            msvcrt.locking(file.fileno(), msvcrt.LK_NBLCK, 1)
+        else:
+            import fcntl
+
+            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except EnvironmentError as error:
+        return error.errno not in (errno.EAGAIN, errno.EACCES)
+    return True
 
 
 def set_up(extra, wheels, stamp):
@@ -209,15 +267,22 @@ def set_up(extra, wheels, stamp):
         print("Setting up the lab in .venv, once%s." % ("" if wheels else ": 80 MB to fetch, a minute or less"))
         make_venv()
     elif stamp["made_of"] == wanted():
-        print("Adding what the tests need to .venv.")
+        print("Adding optional packages to .venv: %s." % extra)
     else:
         print("Bringing .venv up to date.")
     install(["setuptools"], wheels, "Preparing")
-    target = ".[%s]" % extra if extra else "."
+    names = set(extra.split(",")) | set(stamp.get("extras", ())).intersection(extras())  # keep earlier ones current
+    names = sorted(names - {""})
+    if "torch" in extra.split(",") and sys.platform.startswith("linux"):
+        print(
+            "PyTorch's default build for Linux takes several GB; docs/installation.md shows how to get the CPU build."
+        )
+    target = ".[%s]" % ",".join(names) if names else "."
     install(["--no-build-isolation", "-e", target], wheels, "Fetching the packages")
     compile_some()
-    with io.open(stamp_path(VENV), "w", encoding="utf-8") as file:
-        file.write("%s" % json.dumps({"made_of": wanted(), "extras": sorted({"", extra})}))
+    with io.open(stamp_path(VENV) + ".tmp", "w", encoding="utf-8") as file:
+        file.write("%s" % json.dumps({"made_of": wanted(), "extras": [""] + names}))
+    os.replace(stamp_path(VENV) + ".tmp", stamp_path(VENV))
     shutil.rmtree(ASIDE, ignore_errors=True)
     print("Ready after %.0f s." % (time.time() - started))
 
@@ -226,7 +291,8 @@ def not_ours(extra):
     """The Stop for a lab that somebody else keeps, and has not set up."""
     return Stop(
         "The lab in %s is not complete, and you may not write there." % HERE,
-        "ask the owner of that folder to type there, once: python3 lab.py %s" % (extra or "doctor"),
+        "ask the owner of that folder to type there, once: python3 lab.py %s"
+        % {"": "doctor", "test": "test"}.get(extra, "install " + extra.replace(",", " ")),
     )
 
 
@@ -359,8 +425,11 @@ def full_disk():
 
 def make_wheels(argv):
     """Fill a folder with a wheel of everything, tests included, for machines without network."""
-    if len(argv) != 1:
-        raise Stop("`lab.py wheels` needs the folder to fill.", "type: python3 lab.py wheels wheels")
+    if not argv or not set(argv[1:]) <= set(extras()):
+        raise Stop(
+            "`lab.py wheels` needs the folder to fill, and then any extras such as torch.",
+            "type: python3 lab.py wheels wheels",
+        )
     same = "import sys; sys.exit(sys.version_info[:2] != %r)" % (tuple(sys.version_info[:2]),)
     if not answers(venv_python(), same):
         raise Stop(
@@ -368,7 +437,8 @@ def make_wheels(argv):
             "start lab.py with that one, or type the same in a fresh clone.",
         )
     folder = os.path.abspath(argv[0])
-    code, said = pip(["wheel", "--no-build-isolation", "-w", folder, "setuptools", ".[test]"], "Fetching")
+    target = ".[%s]" % ",".join(["test"] + argv[1:])
+    code, said = pip(["wheel", "--no-build-isolation", "-w", folder, "setuptools", target], "Fetching")
     if code != 0:
         raise pip_failed(said, None)
     print("Carry %s and a clone to the other machine and type there: python3 lab.py --wheels DIR" % argv[0])

@@ -18,6 +18,7 @@ from .verdicts import exports  # first, because it reports a learner's file that
 
 # isort: split
 from . import algorithms, verdicts
+from .algorithms import bugs as bugs
 
 __version__ = "0.2.0"
 

@@ -1,10 +1,12 @@
-"""The test command: python3 lab.py test [--full | --night] [what pytest is to run instead]
+"""The test command: python3 lab.py test [--full | --night | --part NAME... | --list | arguments for pytest]
 
-Each part has a budget, in seconds on two cores; the last lines say what each part took. Quick is what a learner or
-a teacher runs to see that all is well; full is what CI runs; night adds the long figures.
+The quick tier is what a learner or teacher runs to check an installation. The full tier is what CI runs, and the night
+tier adds long sweeps. Each part has a budget in seconds on two cores; the summary shows what it took.
 """
 
+import argparse
 import os
+import shlex
 import shutil
 import subprocess
 import sys
@@ -15,53 +17,64 @@ from typing import NamedTuple
 ROOT = Path(__file__).resolve().parents[1]
 PYTEST = ["-m", "pytest", "-q"]
 TWO = ["-n", "2", "--dist", "loadfile"]  # files at a time: tests wait more than they compute
-NBVAL = [
-    *PYTEST,
-    *TWO,
-    *("-p", "ringlab.classroom.lab.outputs", "--nbval", "--nbval-current-env", "--nbval-cell-timeout=60"),
-    *("--nbval-sanitize-with", "ringlab/classroom/lab/nbval_sanitize.cfg"),
-    "notebooks",
-]
+WHEEL, GIT, LOWEST = (["tests/platforms/installs.py", kind] for kind in ("wheel", "git", "lowest"))
+TOOL_MISSING = 77  # the exit code of a part that cannot run here, which is a failure only in CI
+NOT_APPLICABLE = 78  # of a part that no tool could make run on this hardware
 
 
 class Part(NamedTuple):
     name: str
     budget: int
-    command: list[str]  # for Python; one that begins with "npm" is for npm
+    command: list[str]  # for Python; one that begins with "npm" or "actionlint" is for that program
+    linux_only: bool = False
 
 
-STYLE = [
-    Part("style: ruff check", 5, ["-m", "ruff", "check", "."]),
-    Part("style: ruff format", 5, ["-m", "ruff", "format", "--check", "."]),
-    Part("types: mypy", 20, ["-m", "mypy"]),
-    Part("security: bandit", 10, ["-m", "bandit", "-q", "-ll", "-c", "pyproject.toml", "-r", "ringlab", "lab.py"]),
-]
-QUICK = [
-    Part("unit tests", 200, [*PYTEST, *TWO]),
-    Part("lessons: nbval", 100, NBVAL),
-]
-FRONT = [  # the browser's scripts; the tools come with `npm install`
-    Part("front end: built", 10, ["npm", "run", "-s", "built"]),
-    Part("front end: eslint", 15, ["npm", "run", "-s", "lint"]),
-    Part("front end: types", 20, ["npm", "run", "-s", "types"]),
-    Part("front end: unit tests", 10, ["npm", "run", "-s", "unit"]),
-]
+LESSONS = Part("lessons", 100, [*PYTEST, *TWO, "--nbval", "--nbval-cell-timeout=60", "notebooks"])
+QUICK = [Part("quick", 200, [*PYTEST, *TWO]), LESSONS]
 FULL = [
-    *STYLE,
-    *FRONT,
-    Part("unit tests, slow ones too", 600, [*PYTEST, *TWO, "-m", "not browser and not night"]),
-    Part("lessons: nbval", 110, NBVAL),
+    Part("ruff", 5, ["-m", "ruff", "check", "."]),
+    Part("format", 5, ["-m", "ruff", "format", "--check", "."]),
+    Part("mypy", 20, ["-m", "mypy"]),
+    Part("bandit", 10, ["-m", "bandit", "-q", "-ll", "-c", "pyproject.toml", "-r", "ringlab", "lab.py"]),
+    Part("actionlint", 5, ["actionlint", ".github/workflows/test.yml"]),
+    Part("js-built", 10, ["npm", "run", "-s", "built"]),
+    Part("js-lint", 15, ["npm", "run", "-s", "lint"]),
+    Part("js-types", 20, ["npm", "run", "-s", "types"]),
+    Part("js-unit", 10, ["npm", "run", "-s", "unit"]),
+    Part("unit", 600, [*PYTEST, *TWO, "-m", "not browser and not night"]),
+    LESSONS,
     Part("browser", 500, [*PYTEST, "-n", "2", "--dist", "worksteal", "-m", "browser"]),
+    Part("wheel", 45, WHEEL),
+    Part("macos", 70, ["tests/platforms/macos.py", "smoke", "-n2", "--dist=loadfile"], linux_only=True),
+    Part("wine", 120, ["tests/platforms/wine.py", "smoke"], linux_only=True),
 ]
-NIGHT = [*FULL, Part("night", 3600, [*PYTEST, "-m", "night"])]
+NIGHT = [
+    *FULL,
+    Part("git", 45, GIT),
+    Part("lowest", 240, [*LOWEST, "--run", "commands", "lessons"]),
+    Part("night", 3600, [*PYTEST, "-m", "night"]),
+]
+PARTS = {part.name: part for part in [*QUICK, *NIGHT]}
 
 
 def main(argv):
     """Run the parts of the tier, all of them even when one fails. Gives the exit code."""
-    tier, name = (NIGHT, "night") if "--night" in argv else (FULL, "full") if "--full" in argv else (QUICK, "quick")
-    chosen = [word for word in argv if word not in ("--full", "--night")]
-    if chosen:
-        return subprocess.call([sys.executable, *PYTEST, *chosen], cwd=ROOT, env=environment())
+    parser = argparse.ArgumentParser(prog="lab.py test", allow_abbrev=False, epilog="Other arguments go to pytest.")
+    parser.set_defaults(tier="quick")
+    parser.add_argument("--full", dest="tier", action="store_const", const="full", help="everything that CI runs")
+    parser.add_argument("--night", dest="tier", action="store_const", const="night", help="long sweeps too")
+    parser.add_argument("--part", nargs="+", action="extend", choices=PARTS, metavar="NAME", help="only these parts")
+    parser.add_argument("--list", action="store_true", help="list the parts")
+    options, for_pytest = parser.parse_known_args(argv)
+    if options.list:
+        print(*(f"{part.name:<12} {shlex.join(part.command)}" for part in PARTS.values()), sep="\n")
+        return 0
+    if for_pytest and options.part:
+        parser.error("--part cannot be combined with arguments for pytest")
+    if for_pytest:
+        return subprocess.call([sys.executable, *PYTEST, *for_pytest], cwd=ROOT, env=environment())
+    name = "selected" if options.part else options.tier
+    tier = [PARTS[one] for one in options.part or ()] or {"quick": QUICK, "full": FULL, "night": NIGHT}[name]
     lines, failed = [], 0
     started = time.monotonic()
     for part in tier:
@@ -71,7 +84,7 @@ def main(argv):
         took = time.monotonic() - began
         failed += said == "FAILED"
         over = ", over budget" if took > part.budget else ""
-        lines.append(f"{part.name:<28} {said}  {took:4.0f} s of {part.budget} s{over}")
+        lines.append(f"{part.name:<12} {said}  {took:4.0f} s of {part.budget} s{over}")
     total = time.monotonic() - started
     print(f"\n==== {name} tier: {total:.0f} s of {sum(part.budget for part in tier)} s", *lines, sep="\n")
     left_out = sum("left out" in line for line in lines)
@@ -80,15 +93,20 @@ def main(argv):
 
 
 def outcome(part):
-    """Run one part: "passed", "FAILED", or "left out" without npm and its tools, which only CI must have."""
-    program = sys.executable
-    command = part.command
-    if command[0] == "npm":
-        program, command = shutil.which("npm"), command[1:]
-        if not program or not (ROOT / "node_modules").exists():
-            print("This part needs Node and its tools: install Node 18 or newer, then type: npm install", flush=True)
-            return "FAILED" if os.environ.get("CI") else "left out"
-    return "FAILED" if subprocess.call([program, *command], cwd=ROOT, env=environment()) else "passed"
+    """Run one part: "passed", "FAILED", or "left out" for want of a tool that only CI must have."""
+    unavailable = "FAILED" if os.environ.get("CI") else "left out"
+    tool, *arguments = part.command
+    if part.linux_only and sys.platform != "linux":
+        return "left out"
+    if tool == "npm" and not (shutil.which(tool) and (ROOT / "node_modules").exists()):
+        print("This part needs Node and its tools: install Node 18 or newer, then type: npm install", flush=True)
+        return unavailable
+    if tool == "actionlint" and not shutil.which(tool):
+        print("This part needs actionlint, which conda-forge and Homebrew have.", flush=True)
+        return unavailable
+    program = [shutil.which(tool)] if tool in ("npm", "actionlint") else [sys.executable, tool]
+    code = subprocess.call([*program, *arguments], cwd=ROOT, env=environment())
+    return {0: "passed", TOOL_MISSING: unavailable, NOT_APPLICABLE: "left out"}.get(code, "FAILED")
 
 
 def environment():

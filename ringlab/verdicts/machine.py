@@ -94,12 +94,12 @@ def pids_left(root=ROOT):
     return min(left, default=None)
 
 
-def descriptors_left():
-    """File descriptors that this process may still open (its soft limit less those open); None on Windows."""
+def descriptors_left(hard=False):
+    """File descriptors that this process may still open (its soft or hard limit less those open); None on Windows."""
     try:
         import resource
 
-        limit = resource.getrlimit(resource.RLIMIT_NOFILE)[0]
+        limit = resource.getrlimit(resource.RLIMIT_NOFILE)[1 if hard else 0]
         return max(0, limit - len(os.listdir("/dev/fd"))) if limit != resource.RLIM_INFINITY else None
     except (ImportError, OSError):
         return None

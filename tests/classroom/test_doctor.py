@@ -85,10 +85,16 @@ def test_fewer_cores_than_ranks_is_a_note_and_names_the_quota(monkeypatch):
     ],
 )
 def test_each_resource_is_judged_and_a_bad_one_says_what_to_do(monkeypatch, check, function, left, level):
-    monkeypatch.setattr(machine, function, lambda root=None: left)
+    monkeypatch.setattr(machine, function, lambda root=None, hard=False: left)
     finding = check()
     assert finding.level == level
     assert bool(finding.todo) == (level == "bad")
+
+
+def test_the_default_soft_limit_of_macos_is_enough(monkeypatch):
+    resource = pytest.importorskip("resource")
+    monkeypatch.setattr(resource, "getrlimit", lambda kind: (256, resource.RLIM_INFINITY))
+    assert doctor.descriptors() == ("ok", "open files", "no limit", "")
 
 
 # ---- the self-test must be able to fail ------------------------------------------------------------------------------

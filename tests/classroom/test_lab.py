@@ -11,6 +11,7 @@ import socket
 import subprocess
 import sys
 import textwrap
+import threading
 import types
 import venv
 from pathlib import Path
@@ -48,7 +49,7 @@ def spoken(capsys):
         assert who in ("lab.py", "ringlab")
         assert lines[0].endswith(".")
         assert lines[1].startswith("        What to do: ")
-        return what, lines[1].removeprefix("        What to do: ")
+        return what, lines[1].removeprefix("        What to do: ").replace("py lab.py", "python3 lab.py")
 
     return read
 
@@ -89,7 +90,9 @@ def test_lab_py_imports_only_what_every_python_has():
 
 @pytest.mark.parametrize("version", [(2, 7, 18), (3, 6, 15), (3, 10, 13)])
 def test_too_old_a_python_is_told_so(lab, spoken, monkeypatch, version):
-    monkeypatch.setattr(lab, "sys", types.SimpleNamespace(version_info=version, stderr=sys.stderr))
+    monkeypatch.setattr(
+        lab, "sys", types.SimpleNamespace(platform=sys.platform, version_info=version, stderr=sys.stderr)
+    )
     monkeypatch.setattr(lab, "answers", lambda python, code="": False)
     assert lab.main([]) == 1
     what, todo = spoken()
@@ -98,7 +101,9 @@ def test_too_old_a_python_is_told_so(lab, spoken, monkeypatch, version):
 
 
 def test_a_newer_python_on_the_machine_is_named(lab, spoken, monkeypatch):
-    monkeypatch.setattr(lab, "sys", types.SimpleNamespace(version_info=(3, 9, 2), stderr=sys.stderr))
+    monkeypatch.setattr(
+        lab, "sys", types.SimpleNamespace(platform=sys.platform, version_info=(3, 9, 2), stderr=sys.stderr)
+    )
     monkeypatch.setattr(lab, "answers", lambda python, code="": python in ("python3.12", "python3.11"))
     assert lab.main(["test"]) == 1
     assert "type: python3.12 lab.py" in spoken()[1]
@@ -249,7 +254,7 @@ def packages(lab):
 @pytest.mark.parametrize("version", [(2, 7, 18), (3, 99, 0)])
 def test_a_complete_venv_is_left_alone_whatever_python_starts_it(made, monkeypatch, version):
     text = ".".join(map(str, version))
-    monkeypatch.setattr(made, "sys", types.SimpleNamespace(version_info=version, version=text))
+    monkeypatch.setattr(made, "sys", types.SimpleNamespace(platform=sys.platform, version_info=version, version=text))
     made.ensure("", None)
     assert made.done == []
 
@@ -257,6 +262,26 @@ def test_a_complete_venv_is_left_alone_whatever_python_starts_it(made, monkeypat
 def test_what_the_tests_need_is_added(made):
     made.ensure("test", None)
     made.ensure("test", None)
+    assert made.done == ["setuptools", ".[test]"]
+
+
+def test_an_extra_is_added_once_and_earlier_ones_are_kept(made, tmp_path, spoken):
+    shutil.copy(ROOT / "pyproject.toml", tmp_path)
+    for name in ("torch", "test", "torch"):
+        assert made.main(["install", name]) == 0
+    assert made.done == ["setuptools", ".[torch]", "setuptools", ".[test,torch]"]
+    assert made.main(["install", "pytorch"]) == 1
+    assert "test, torch" in spoken()[0]
+
+
+def test_a_second_set_up_waits_for_the_first_and_repeats_nothing(made, monkeypatch):
+    waiting = threading.Event()
+    second = threading.Thread(target=made.ensure, args=("test", None))
+    monkeypatch.setattr(made, "time", types.SimpleNamespace(time=made.time.time, sleep=lambda _: waiting.set()))
+    monkeypatch.setattr(made, "compile_some", lambda: second.start() or waiting.wait(30))
+    made.ensure("test", None)
+    second.join()
+    assert waiting.is_set()
     assert made.done == ["setuptools", ".[test]"]
 
 
@@ -351,7 +376,8 @@ def test_wheels_are_for_the_python_that_asks(made, monkeypatch, spoken, tmp_path
         (["--port", "9000", "--no-browser"], "", ["-P", "-m", "ringlab", "lab", "--port", "9000", "--no-browser"]),
         (["doctor", "--quiet"], "", ["-P", "-m", "ringlab", "doctor", "--quiet"]),
         (["refresh", "03"], "", ["-P", "-m", "ringlab.classroom.lab.masters", "03"]),
-        (["test", "--full"], "test", ["-u", os.path.join("HERE", "tests", "run.py"), "--full"]),
+        (["test"], "test", ["-u", os.path.join("HERE", "tests", "run.py")]),
+        (["test", "--full"], "test,torch", ["-u", os.path.join("HERE", "tests", "run.py"), "--full"]),
         (["explore"], "", ["-P", "-m", "ringlab", "lab", "--LabApp.default_url=/lab/tree/explorer.ipynb"]),
         (["screenshots"], "test", [os.path.join("HERE", "tests", "views", "browser", "screenshots.py")]),
     ],
@@ -359,6 +385,7 @@ def test_wheels_are_for_the_python_that_asks(made, monkeypatch, spoken, tmp_path
 def test_each_command_gets_what_it_needs(lab, monkeypatch, words, extra, handed):
     calls = []
     monkeypatch.setattr(lab, "HERE", "HERE")
+    monkeypatch.setattr(lab, "extras", lambda: ["mpi", "test", "torch"])
     monkeypatch.setattr(lab, "ensure", lambda extra, wheels: calls.append(extra))
     monkeypatch.setattr(lab, "run", lambda *arguments: calls.append(list(arguments)) or 7)
     assert lab.main(words) == 7

@@ -1,8 +1,10 @@
 """pyproject.toml, environment.yml, constraints.txt and what is installed must name the same things."""
 
+import ast
 import importlib.metadata
 import json
 import re
+import sys
 import tomllib
 from pathlib import Path
 
@@ -16,7 +18,7 @@ ROOT = Path(__file__).parents[2]
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
 CONDA = yaml.safe_load((ROOT / "environment.yml").read_text())
 PINS = [Requirement(line) for line in (ROOT / "constraints.txt").read_text().splitlines() if not line.startswith("#")]
-PYTHONS = ["3.11", "3.12", "3.13"]
+PYTHONS = ["3.11", "3.12", "3.13", "3.14"]
 
 # The first releases without CVE-2026-42557 (one click on a saved output runs commands), CVE-2026-44727 (stored
 # script through /nbconvert) and CVE-2026-39378 (nbconvert reads files).
@@ -44,6 +46,26 @@ def pins_for(python):
     }
 
 
+def imported_distributions(folder):
+    """{distribution: a file that imports it}, including imports inside functions."""
+    providers, found = importlib.metadata.packages_distributions(), {}
+    for path in folder.rglob("*.py"):
+        for node in ast.walk(ast.parse(path.read_bytes())):
+            modules = [alias.name for alias in node.names] if isinstance(node, ast.Import) else []
+            modules += [node.module] if isinstance(node, ast.ImportFrom) and not node.level else []
+            for top in {module.partition(".")[0] for module in modules} - {*sys.stdlib_module_names, "ringlab"}:
+                found[canonicalize_name(providers.get(top, [top])[0])] = path.name
+    return found
+
+
+@pytest.mark.slow
+def test_every_package_that_ringlab_imports_is_declared():
+    imported = imported_distributions(ROOT / "ringlab")
+    declared = {*dependencies(), *dependencies("mpi"), *dependencies("torch"), "setuptools"}
+    assert {"numpy", "bleach"} <= set(imported)
+    assert {name: file for name, file in imported.items() if name not in declared} == {}
+
+
 def test_environment_yml_has_the_names_and_ranges_of_pyproject():
     conda = [line for line in CONDA["dependencies"] if isinstance(line, str)]
     needs = [need for need in map(Requirement, conda[1:]) if need.name != "pip"]
@@ -61,13 +83,14 @@ def test_environment_yml_serves_conda_and_binder():
     assert not any((ROOT / name).exists() for name in ("binder", ".binder")), "Binder would ignore the root file"
 
 
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no executable bit")
 def test_post_build_can_be_run():
     assert (ROOT / "postBuild").stat().st_mode & 0o111
     assert (ROOT / "postBuild").read_text().startswith("#!/bin/bash\n")
 
 
 @pytest.mark.parametrize("python", PYTHONS)
-@pytest.mark.parametrize("extra", [None, "test", "mpi"])
+@pytest.mark.parametrize("extra", [None, *PROJECT["optional-dependencies"]])
 def test_every_dependency_is_pinned_inside_its_range(python, extra):
     pins = pins_for(python)
     for name, need in dependencies(extra).items():
@@ -101,6 +124,8 @@ def test_constraints_record_no_address():
 def test_what_is_installed_is_inside_the_ranges():
     for extra in (None, "test"):
         for name, need in dependencies(extra).items():
+            if need.marker and not need.marker.evaluate():
+                continue
             version = importlib.metadata.version(name)
             assert need.specifier.contains(version, prereleases=True), f"{name} {version} is not {need.specifier}"
 

@@ -17,6 +17,7 @@ ROOT = Path(__file__).resolve().parents[2]
 NAMES = [bug.what for bug in BUGS]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", BUGS, ids=NAMES)
 def test_a_bug_has_one_place_and_a_test_that_exists(bug):
     assert (ROOT / "ringlab" / bug.file).read_text().count(bug.old) == 1

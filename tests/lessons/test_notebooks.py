@@ -148,8 +148,7 @@ def test_a_master_that_fails_is_left_as_it_was(noisy, capsys, monkeypatch):
 
 def nbval(path, timeout=60):
     """Check a notebook, or a folder of them, as the test command does. Gives (exit code, what pytest said)."""
-    words = ["-p", "ringlab.classroom.lab.outputs", "--nbval", "--nbval-current-env", f"--nbval-cell-timeout={timeout}"]
-    words += ["--nbval-sanitize-with", str(ROOT / "ringlab" / "classroom" / "lab" / "nbval_sanitize.cfg")]
+    words = ["--nbval", f"--nbval-cell-timeout={timeout}"]
     command = [sys.executable, "-m", "pytest", "-q", "-c", str(ROOT / "pyproject.toml"), "-p", "no:cacheprovider"]
     done = subprocess.run([*command, *words, str(path)], capture_output=True, text=True, timeout=300, check=False)
     return done.returncode, re.sub(r"\x1b\[[0-9;]*m", "", done.stdout + done.stderr)

@@ -9,6 +9,7 @@ ROOT = Path(__file__).resolve().parents[2]
 COMMANDS = Path(__file__).resolve().with_name("commands.py")
 UV = [sys.executable, "-m", "uv", "--quiet"]
 TOOL_MISSING = 77  # an exit code that tests/run.py reports as "left out", except in CI
+NOT_APPLICABLE = 78  # "left out" in CI too
 
 
 def require(*programs):

@@ -13,6 +13,7 @@ prefix in ~/.cache/ringlab/wine, or in $RINGLAB_WINE_CACHE. All checkouts share 
 import fcntl
 import hashlib
 import os
+import platform
 import shutil
 import subprocess
 import sys
@@ -20,7 +21,7 @@ import threading
 import tomllib
 from pathlib import Path
 
-from common import COMMANDS, ROOT, UV, lessons, readme_example, require
+from common import COMMANDS, NOT_APPLICABLE, ROOT, UV, lessons, readme_example, require
 
 CACHE = Path(os.environ.get("RINGLAB_WINE_CACHE", Path.home() / ".cache/ringlab/wine")).resolve()
 PYTHON, PREFIX = CACHE / "python", CACHE / "prefix"
@@ -132,6 +133,9 @@ def main(action="--help", *arguments):
             runs = [arguments]
         case _:
             sys.exit(__doc__)
+    if platform.machine() != "x86_64":
+        print("Windows CPython runs under Wine only on x86-64.")
+        return NOT_APPLICABLE
     require(WINE, "micromamba", "ld")
     set_up()
     if action != "python":

@@ -17,7 +17,7 @@ from ringlab.verdicts import machine, shadows
 SECONDS = 15  # for the self-test, start-up of four Pythons included
 MEMORY = 300 * 10**6  # bytes: a kernel and four ranks
 SHM = 8 * 10**6  # bytes: the ranks' records, and the buffers of the lessons
-DESCRIPTORS = 256
+DESCRIPTORS = 200  # eight ranks and a kernel
 PROCESSES = 40  # four ranks, each with a few threads
 
 SELF_TEST = """
@@ -44,6 +44,7 @@ def examine(self_test=True):
     findings = [
         python(),
         packages(),
+        pytorch(),
         names(),
         cores(),
         shared_memory(),
@@ -54,7 +55,7 @@ def examine(self_test=True):
     ]
     if self_test:
         ill = any(finding.level == "bad" for finding in findings)
-        findings.append(Finding("note", "self-test", "left out until the above is mended") if ill else self_tested())
+        findings.append(Finding("note", "self-test", "left out until the above is fixed") if ill else self_tested())
     return findings
 
 
@@ -92,6 +93,13 @@ def packages(wanted=None):
     return Finding("ok", "packages", f"all {len(needed)}, in their ranges")
 
 
+def pytorch():
+    try:
+        return Finding("ok", "PyTorch", importlib.metadata.version("torch"))
+    except importlib.metadata.PackageNotFoundError:
+        return Finding("note", "PyTorch", "not installed; only lesson 17 needs it: python3 lab.py install torch")
+
+
 def names(folders=None):
     """Whether a file here takes the place of one of Python's own modules; ranks look here first."""
     if said := shadows.sentence(folders):
@@ -124,7 +132,7 @@ def shared_memory(root=machine.ROOT):
 def memory(root=machine.ROOT):
     free = machine.free_memory(root)
     if free is None:
-        return Finding("ok", "memory", "not told by this system")
+        return Finding("ok", "memory", "not reported by this system")
     if free < MEMORY:
         todo = f"close something, or give the container more: a kernel and four ranks take {megabytes(MEMORY)}"
         return Finding("bad", "memory", f"{megabytes(free)} free", todo)
@@ -132,9 +140,9 @@ def memory(root=machine.ROOT):
 
 
 def descriptors(left=None):
-    left = machine.descriptors_left() if left is None else left
+    left = machine.descriptors_left(hard=True) if left is None else left  # starting ranks raises the soft limit
     if left is not None and left < DESCRIPTORS:
-        todo = f"raise the limit of open files in this shell: ulimit -n {4 * DESCRIPTORS}"
+        todo = "raise the hard limit on open files (ulimit -Hn) to 1024 or more, or ask your administrator to"
         return Finding("bad", "open files", f"{left} more may be opened", todo)
     return Finding("ok", "open files", "no limit" if left is None else f"{left:,} more may be opened")
 
@@ -148,14 +156,16 @@ def processes(root=machine.ROOT):
 
 
 def start_method():
-    """Ranks are started afresh ("spawn") on every system: a forked kernel would share its threads' locks."""
+    """How ranks start here: from a fork server on Linux, as new interpreters ("spawn") elsewhere."""
     try:
         import multiprocess
+
+        from ringlab.ranks.pool import START
     except ImportError:
-        return Finding("note", "start method", "not looked at: multiprocess is missing")
+        return Finding("note", "start method", "not checked, because a package is missing")
     if "spawn" not in multiprocess.get_all_start_methods():
         return Finding("bad", "start method", "this Python cannot spawn processes", "use the Python of python.org")
-    return Finding("ok", "start method", "spawn")
+    return Finding("ok", "start method", START)
 
 
 def self_tested(code=SELF_TEST, seconds=SECONDS):

@@ -8,7 +8,9 @@ from a run whose text stands beside them, and editing the player must not break 
 there when all kernels have ended fails the run (where there is a /proc to see it in).
 """
 
+import importlib.util
 import os
+import re
 from pathlib import Path
 
 import nbval.kernel
@@ -30,6 +32,16 @@ PATIENCE = 5.0  # seconds that processes may take to end
 def pytest_collectstart(collector):
     if hasattr(collector, "skip_compare"):
         collector.skip_compare = (*collector.skip_compare, *NOT_COMPARED)
+
+
+def pytest_collection_modifyitems(items):
+    """Skip notebooks that import PyTorch where it is not installed. In CI they fail instead."""
+    cells = [item for item in items if hasattr(item, "cell")]
+    needs_torch = {item.parent for item in cells if re.search(r"^\s*(import|from) torch\b", item.cell.source, re.M)}
+    if needs_torch and not os.environ.get("CI") and importlib.util.find_spec("torch") is None:
+        for item in cells:
+            if item.parent in needs_torch:
+                item.add_marker(pytest.mark.skip(reason="needs PyTorch: python3 lab.py install torch"))
 
 
 def _start_kernel(start=nbval.kernel.start_new_kernel, **options):

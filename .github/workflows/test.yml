@@ -1,0 +1,59 @@
+# What a student runs, on the three real systems. The full tier is .ci/run.
+name: Tests
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+  schedule:
+    - cron: "17 4 1 * *"  # new releases of dependencies can break an unconstrained install
+
+permissions:
+  contents: read
+
+env:
+  CI: ""  # as on a student's machine, tests that need PyTorch, MPI or Chromium may skip
+
+jobs:
+  quick:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+        python: ["3.11", "3.14"]
+        include:
+          - {os: ubuntu-latest, python: "3.12"}
+          - {os: ubuntu-latest, python: "3.13"}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-python@v6
+        with:
+          python-version: ${{ matrix.python }}
+          cache: pip
+          cache-dependency-path: constraints.txt
+      - run: python lab.py doctor
+      - run: python lab.py test
+
+  install:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+        kind: [wheel]
+        include:
+          - {os: ubuntu-latest, kind: git}
+          - {os: ubuntu-latest, kind: lowest}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0  # the git install clones this checkout
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+      - run: python -m pip install -c constraints.txt uv
+      - run: python tests/platforms/installs.py ${{ matrix.kind }} --run commands lessons

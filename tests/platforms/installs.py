@@ -1,0 +1,73 @@
+"""Install ringlab into a fresh environment and try it there.
+
+    .venv/bin/python tests/platforms/installs.py wheel                   newest dependencies, no constraints
+    .venv/bin/python tests/platforms/installs.py git                     the same, from a git URL of the last commit
+    .venv/bin/python tests/platforms/installs.py lowest --run lessons    the lowest declared versions
+    .venv/bin/python tests/platforms/installs.py pinned --python 3.14 --run commands lessons tests
+
+The first three leave the checkout off the path, except for `--run tests`. `pinned` is what lab.py installs.
+"""
+
+import argparse
+import contextlib
+import os
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+from common import COMMANDS, ROOT, UV
+
+PACKAGED_LESSONS = "from ringlab.classroom.lab.copies import masters_folder; print(masters_folder())"
+
+
+def uv(*arguments):
+    subprocess.run([*UV, *arguments], cwd=ROOT, check=True)
+
+
+def install(kind, version, folder, with_tests):
+    """Return the Python of a new environment in `folder`."""
+    uv("venv", "--allow-existing", "--python", version, folder / "venv")
+    python = folder / ("venv/Scripts/python.exe" if os.name == "nt" else "venv/bin/python")
+    pip = ["pip", "install", "--python", python, "--reinstall-package", "ringlab"]
+    extra = "[test]" if with_tests else ""
+    if kind == "pinned":
+        uv(*pip, "-c", "constraints.txt", "-e", f".{extra}")
+    elif kind == "git":
+        uv(*pip, f"ringlab{extra} @ git+{ROOT.as_uri()}")
+    else:
+        if kind == "lowest":
+            uv(*pip, "--resolution", "lowest-direct", "-r", "pyproject.toml")
+        uv("build", "--python", python, "--out-dir", folder)  # a source archive, then a wheel from that
+        uv(*pip, f"{max(folder.glob('ringlab-*.whl'))}{extra}")
+    return python
+
+
+def run(what, python, folder):
+    # CI=1 would demand PyTorch, which is optional and not installed here.
+    dropped = ("CI", "PYTHONPATH", "PYTHONDONTWRITEBYTECODE")
+    environment = {name: value for name, value in os.environ.items() if name not in dropped}
+    if what == "tests":
+        return subprocess.call([python, "-m", "pytest", "-q"], cwd=ROOT, env=environment)
+    arguments = [COMMANDS]
+    if what == "lessons":
+        lessons = subprocess.check_output([python, "-c", PACKAGED_LESSONS], cwd=folder, env=environment, text=True)
+        arguments = ["-m", "pytest", "-q", "--nbval", "-p", "ringlab.classroom.lab.outputs", lessons.strip()]
+    return subprocess.call([python, *arguments], cwd=folder, env=environment)
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("kind", choices=["wheel", "git", "lowest", "pinned"])
+    parser.add_argument("--python", default=sys.executable, help="a version for uv to find, or an interpreter's path")
+    parser.add_argument("--run", nargs="*", choices=["commands", "lessons", "tests"], default=["commands"])
+    parser.add_argument("--keep", metavar="FOLDER", help="keep the environment here, and reuse it")
+    options = parser.parse_args()
+    with contextlib.nullcontext(options.keep) if options.keep else tempfile.TemporaryDirectory() as name:
+        folder = Path(name).resolve()
+        python = install(options.kind, options.python, folder, "tests" in options.run)
+        return max((abs(run(what, python, folder)) for what in options.run), default=0)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

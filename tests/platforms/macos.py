@@ -1,0 +1,61 @@
+"""Run this checkout on Linux with the limits of macOS: spawn, no /proc, 256 open files, refused memory limits.
+
+.venv/bin/python tests/platforms/macos.py smoke            doctor, grade and the core lessons
+.venv/bin/python tests/platforms/macos.py lessons [NN...]  lessons under nbval; all by default
+.venv/bin/python tests/platforms/macos.py commands         doctor, run, check, export, grade and the lab server
+.venv/bin/python tests/platforms/macos.py python ARGS...   Python with any arguments
+"""
+
+import os
+import resource
+import shutil
+import site
+import subprocess
+import sys
+import tempfile
+import venv
+from pathlib import Path
+
+from common import COMMANDS, ROOT, lessons
+
+CORE_LESSONS = ("00", "01", "03", "03b", "06", "09")
+IS_SIMULATED = """
+import os, ringlab.ranks.pool
+assert ringlab.ranks.pool.START == "spawn" and not os.path.exists("/proc"), "the simulation is not active"
+"""
+
+
+def simulated_python(folder):
+    """Make an environment over this one's packages. Unlike a variable, it reaches every process that we start."""
+    venv.create(folder, symlinks=True)
+    (packages,) = folder.glob("lib/*/site-packages")
+    shutil.copy(Path(__file__).with_name("macos_limits.py"), packages)
+    (packages / "macos.pth").write_text(f"import macos_limits, site; site.addsitedir({site.getsitepackages()[0]!r})\n")
+    for name in ("share", "etc"):
+        (folder / name).symlink_to(Path(sys.prefix, name))
+    return folder / "bin/python"
+
+
+def main(action="--help", *arguments):
+    match action:
+        case "smoke":
+            runs = [[COMMANDS, "doctor", "grade"], lessons(*CORE_LESSONS, *arguments)]
+        case "lessons":
+            runs = [lessons(*arguments)]
+        case "commands":
+            runs = [[COMMANDS, *arguments]]
+        case "python":
+            runs = [arguments]
+        case _:
+            sys.exit(__doc__)
+    if action != "python":
+        os.chdir(ROOT)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (256, resource.getrlimit(resource.RLIMIT_NOFILE)[1]))
+    with tempfile.TemporaryDirectory() as folder:
+        python = simulated_python(Path(folder))
+        subprocess.run([python, "-c", IS_SIMULATED], check=True)
+        return max(abs(subprocess.call([python, *run])) for run in runs)
+
+
+if __name__ == "__main__":
+    sys.exit(main(*sys.argv[1:]))
