@@ -4,12 +4,16 @@ The kernel's end never blocks: `queue` takes a message, `pump` moves what can be
 messages. A rank's end blocks, because between calls a rank has nothing else to do.
 """
 
+import contextlib
+import socket
 import struct
+import sys
 from collections import deque
 
 import numpy as np
 
 from ..wires import codec
+from ..wires.pipe import ready
 
 FRAME = struct.Struct("<IQ")  # length of the header, length of the payload
 SMALL = 1 << 16
@@ -38,6 +42,18 @@ class Channel:
         """Send a message as far as it goes now; the rest goes with `pump`."""
         self._out.extend(memoryview(part) for part in frame(value) if len(part))
         self.write()
+
+    def hand_over(self, order, ends, pid):
+        """Send an order with open sockets and files, for `take_over` in process `pid`. A dead rank is no error."""
+        if sys.platform == "win32":
+            with contextlib.suppress(OSError):
+                self.queue({**order, "ends": [end.share(pid) for end in ends]})
+            return
+        self.queue({**order, "ends": len(ends)})
+        while self.open and (self.writing or not ready((), [self.sock], 0)):
+            pump([self], 0.02)
+        with contextlib.suppress(ConnectionError):
+            socket.send_fds(self.sock, [b"L"], [end.fileno() for end in ends])
 
     @property
     def writing(self):
@@ -98,6 +114,26 @@ class Channel:
             if size:
                 yield payload.data
             self._messages.append(codec.decode(bytes(header), payload.data if size else b""))
+
+
+def pump(channels, seconds):
+    """Move bytes on these channels, waiting at most `seconds` until one of them is ready."""
+    channels = [one for one in channels if one.open]
+    found = ready([one.sock for one in channels], [one.sock for one in channels if one.writing], seconds)
+    for one in channels:
+        if one.sock.fileno() in found:
+            one.read()
+            one.write()
+
+
+def take_over(sock, order):
+    """On a rank: the descriptors that `Channel.hand_over` has sent with `order`."""
+    if sys.platform == "win32":
+        return [socket.fromshare(end).detach() for end in order["ends"]]
+    descriptors = socket.recv_fds(sock, 1, order["ends"])[1]
+    if len(descriptors) < order["ends"]:
+        raise OSError("too many open files")
+    return descriptors
 
 
 def check_system(error):

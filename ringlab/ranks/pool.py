@@ -1,7 +1,7 @@
-"""Pools: ranks that are there when a call comes, one call after the other.
+"""The failure policy that replaces all ranks.
 
-Behind a pool stands a crew of ranks; when a call fails, or ran code that could have changed its ranks, the next
-crew starts in the background while the caller reads the answer.
+When a call fails, or ran code that could have changed its ranks, the next group starts in the background while the
+caller reads the answer. No message, buffer, patch or timer of one call can reach the next.
 """
 
 import atexit
@@ -15,14 +15,17 @@ import weakref
 from ..verdicts import BadInput, Closed, NoResource, given
 from ..wires import WIRES
 from . import mpiexec
-from .crew import Crew, close_server, forget_server
+from .launching.forked import close_server, forget_server
+from .launching.launcher import Launcher
 from .launching.process import check_start
-from .mpi.mpi_crew import MpiCrew
+from .mpi.mpi_group import MpiGroup
+from .process_group import ProcessGroup
 from .worker import rank, traces_left
 
 CLOSE_SECONDS = 10  # at most this long `close` waits for a call that it has ended, and `kill` for a rank
 START = "forkserver" if sys.platform == "linux" else "spawn"  # how ranks start where nobody says how
 _pools: weakref.WeakSet = weakref.WeakSet()  # every world that is open, for the end of the kernel
+_abandoned: list = []  # groups whose descriptors were reused: even collecting them would close somebody else's files
 
 
 class Pool:
@@ -36,7 +39,7 @@ class Pool:
         if rank.serving:
             raise BadInput("ranks cannot start ranks", "use comm.allreduce here, and rl.run in the notebook")
         self.size, self.wire = given.ranks(ranks), given.choice("wire", wire, WIRES)
-        self.next_size = self.size  # of the crew that starts next
+        self.next_size = self.size  # of the group that starts next
         self._how, self.hosts = check_start(start or START), ()
         if wire == "mpi":
             self.hosts = mpiexec.hosts_of(hosts, self.size)
@@ -45,9 +48,9 @@ class Pool:
             raise BadInput(f"hosts= does not go with wire={wire!r}", "use wire='mpi', or leave it out")
         self._turn, self._owner = threading.Lock(), None  # the thread whose call is on
         self._keeper = None  # the thread whose calls are all about the same code
-        self._closed = False
-        self._crew, self._starter, self._served = None, None, None  # served: the crew of the last call
-        self._retired = []  # crews that have still to be ended
+        self.closed = False
+        self._group, self._starter, self._served = None, None, None  # served: the group of the last call
+        self._retired = []  # groups that have still to be ended
         self.used = time.monotonic()
         self.calls = 0
         _pools.add(self)
@@ -63,7 +66,7 @@ class Pool:
         """End the ranks of a world that nobody holds any more, somewhere else: this may come at any moment."""
         if "_retired" not in vars(self):  # it was never one
             return
-        left = [self._crew, *self._retired]
+        left = [self._group, *self._retired]
         if self._starter is not None or any(left):
             with contextlib.suppress(RuntimeError):  # the kernel ends, and all ranks with it
                 threading.Thread(target=_end, args=(self._starter, left), daemon=True, name="ringlab end").start()
@@ -97,23 +100,18 @@ class Pool:
         """Seconds by which the clocks of the last call's ranks may disagree: 0 on one machine."""
         return self._served.clock_error if self._served is not None else 0.0
 
-    @property
-    def closed(self):
-        """Whether `close` was called."""
-        return self._closed
-
     def ready(self, ranks=1):
-        """The crew, up and alive, for a call on `ranks` ranks: a fresh one when ranks have died or are not clean."""
-        while not self._closed:
-            if self._crew is None:
+        """The group, up and alive, for a call on `ranks` ranks: a fresh one when ranks have died or are not clean."""
+        while not self.closed:
+            if self._group is None:
                 self._await_start()
                 continue
-            crew = self._crew
-            clean = not crew.used or self._keeper == threading.get_ident()
-            if crew.size >= ranks and crew.usable and clean and not traces_left.edited(crew.modules):
-                self._served = crew
-                return crew
-            self.replace()
+            group = self._group
+            clean = not group.used or self._keeper == threading.get_ident()
+            if group.size >= ranks and group.usable and clean and not traces_left.edited(group.modules):
+                self._served = group
+                return group
+            self.invalidate()
         raise Closed("this world is closed", "make a new one, or use rl.run, which keeps its own")
 
     @contextlib.contextmanager
@@ -125,81 +123,89 @@ class Pool:
         finally:
             self._keeper = before
             with self.turn():
-                if before is None and self._crew is not None and self._crew.used:
-                    self.replace()
+                if before is None and self._group is not None and self._group.used:
+                    self.invalidate()
 
     def retire_used(self):
         """After a call that ran code which could have changed the ranks: the next one meets fresh ranks."""
-        self._crew.used = True
+        self._group.used = True
         if self._keeper != self._owner:
-            self.replace()
+            self.invalidate()
 
     def kill(self, rank):
         """Kill one rank, which is gone then: a call that is under way ends in KILLED. From any thread."""
         rank = given.whole("rank", rank, 0, self.size - 1)
-        crew = self._crew
-        for one in crew.ranks[rank : rank + 1] if crew is not None else ():
+        group = self._group
+        for one in group.ranks[rank : rank + 1] if group is not None else ():
             one.kill(CLOSE_SECONDS)
 
     def replace(self):
-        """Kill all ranks now and start a fresh crew in the background; an MPI job is started when it is needed."""
+        """Replace all ranks with fresh ones; a call that is under way ends in KILLED. From any thread."""
+        if (group := self._group) is not None:
+            group.kill()
+        with self.turn():
+            self.invalidate()
+
+    def invalidate(self):
+        """Kill all ranks now and start a fresh group in the background; an MPI job is started when it is needed."""
         self._retire()
-        if self._closed or self.wire == "mpi":
-            self.rest()
+        if self.closed or self.wire == "mpi":
+            self._rest()
         else:
             self._start_in_background()
 
     def rest(self):
-        """End the ranks; the next call starts fresh ones. For whoever has the floor."""
+        """End the ranks; the next call starts fresh ones. Waits for a call that is under way."""
+        with self.turn():
+            self._rest()
+
+    def _rest(self):
         self._retire()
         if self._starter is not None:
             self._starter.await_end()
-            self._retired.append(self._starter.crew)
+            self._retired.append(self._starter.group)
             self._starter = None
         self._end_retired()
 
     def rest_when_idle(self, seconds):
         """`rest` when no call came for so long; whether it rests now, or is closed."""
         if time.monotonic() - self.used < seconds or not self._turn.acquire(blocking=False):
-            return self._closed
+            return self.closed
         try:
-            self.rest()
+            self._rest()
         finally:
             self._turn.release()
         return True
 
     def close(self):
         """End the ranks. Closing twice is fine; a call that is under way ends with Closed."""
-        self._closed = True
-        crew = self._crew
-        if crew is not None:
-            crew.kill()
+        self.closed = True
+        group = self._group
+        if group is not None:
+            group.kill()
         if self._owner != threading.get_ident() and self._turn.acquire(timeout=CLOSE_SECONDS):
             try:  # else a call of this very thread was interrupted, and does this when it goes on
-                self.rest()
+                self._rest()
             finally:
                 self._turn.release()
         _pools.discard(self)
 
     def forget(self):
         """In a forked process: these ranks are our parent's. This world has none, and starts its own."""
-        for crew in (self._crew, self._starter and self._starter.crew, *self._retired):
-            if crew is not None:
-                crew.forget()
+        for group in (self._group, self._starter and self._starter.group, *self._retired):
+            if group is not None:
+                group.forget()
         self._turn, self._owner = threading.Lock(), None
-        self._crew, self._starter, self._retired = None, None, []
+        self._group, self._starter, self._retired = None, None, []
 
     def _retire(self):
         """The ranks serve no more calls. An interrupt may come between any two of these lines."""
-        crew = self._crew
-        if crew is not None:
-            crew.retired = True
-            if crew.intact:
-                self._retired.append(crew)
-            else:
-                crew.abandon()
-            self._crew = None
-            crew.kill()
+        group = self._group
+        if group is not None:
+            group.retired = True
+            (self._retired if group.intact else _abandoned).append(group)
+            self._group = None
+            group.kill()
 
     def _end_retired(self):
         while self._retired:
@@ -207,23 +213,23 @@ class Pool:
             self._retired.pop()
 
     def _start_in_background(self):
-        """Begin to start a crew, when those before it are gone; `ready` waits for it."""
-        before, crew = self._starter, self._new_crew()
+        """Begin to start a group, when those before it are gone; `ready` waits for it."""
+        before, group = self._starter, self._new_group()
 
         def work():
             if before is not None:  # somebody pressed interrupt again and again
                 before.await_end()
-                self._retired.append(before.crew)
+                self._retired.append(before.group)
             self._end_retired()
-            crew.start()
+            group.start()
 
-        self._starter = _Starter(work, crew)
+        self._starter = _Starter(work, group)
         self._starter.begin()
 
-    def _new_crew(self):
+    def _new_group(self):
         if self.wire == "mpi":
-            return MpiCrew(self.next_size, self.hosts)
-        return Crew(self.next_size, self._how)
+            return MpiGroup(self.next_size, self.hosts)
+        return ProcessGroup(Launcher(self.next_size, self._how))
 
     def _await_start(self):
         old_news = self._starter is not None and self._starter.ended
@@ -232,22 +238,22 @@ class Pool:
         starter = self._starter
         starter.await_end()
         if starter.error is None:
-            self._crew = starter.crew
+            self._group = starter.group
         self._starter = None
-        if starter.error is not None and not old_news and not self._closed:
+        if starter.error is not None and not old_news and not self.closed:
             raise starter.error  # old news may be true no more: then `ready` tries again
 
 
 class _Starter(threading.Thread):
-    """A thread that starts a crew, and its end, which one can await and be interrupted.
+    """A thread that starts a group, and its end, which one can await and be interrupted.
 
     An interrupted `join` would take the thread for dead (before Python 3.13), and the ranks that it starts for lost.
     """
 
-    def __init__(self, work, crew):
+    def __init__(self, work, group):
         super().__init__(daemon=True, name="ringlab starter")
         self._work, self._ended = work, threading.Event()
-        self.crew, self.error = crew, None
+        self.group, self.error = group, None
 
     def begin(self):
         """Start it; NoResource when the system lets no more threads start."""
@@ -262,6 +268,7 @@ class _Starter(threading.Thread):
             self._work()
         except Exception as error:
             self.error = error
+            self.group.end()
         finally:
             self._ended.set()
 
@@ -277,13 +284,13 @@ class _Starter(threading.Thread):
         self._ended.wait()
 
 
-def _end(starter, crews):
+def _end(starter, groups):
     if starter is not None:
         starter.await_end()
-        crews = [*crews, starter.crew]
-    for crew in crews:
-        if crew is not None:
-            crew.end()
+        groups = [*groups, starter.group]
+    for group in groups:
+        if group is not None:
+            group.end()
 
 
 def close():

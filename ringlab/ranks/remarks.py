@@ -51,7 +51,7 @@ class Heard:
 
     def collect(self, world, replies):
         """Take the ranks' remarks out of their record, while it stands."""
-        blocks = world.record.blocks[: len(replies)]
+        blocks = world.blocks[: len(replies)]
         self._remarks = [remark for block in blocks for remark in block.copy_remarks()]
         self._balances = [list(block.balances) for block in blocks]
 

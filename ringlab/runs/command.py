@@ -5,7 +5,7 @@ import shlex
 
 from ..algorithms import ALGORITHMS
 from ..ranks import mpiexec
-from ..ranks.mpi import mpi_crew
+from ..ranks.mpi import mpi_group
 from ..verdicts import BadInput
 from ..wires import WIRES
 from ..wires.choice import AUTO
@@ -37,7 +37,7 @@ def command(options):
         os.environ[mpiexec.OWN] = options.launcher
     if options.show_command:
         hosts = mpiexec.hosts_of(options.hosts, options.ranks)
-        print(shlex.join(mpi_crew.command(mpiexec.chosen(), options.ranks, hosts)))
+        print(shlex.join(mpi_group.command(mpiexec.chosen(), options.ranks, hosts)))
         return 0
     result = run(options.algorithm, ranks=options.ranks, size=options.size, wire=options.wire, hosts=options.hosts)
     trace = result.trace

@@ -12,18 +12,18 @@ USUAL = 4  # ranks that the first call will most likely want
 
 
 class _Elastic(Pool):
-    """A world whose next crew is as large as the last call wanted. exact: and so is that of the next call."""
+    """A world whose next group is as large as the last call wanted. exact: and so is that of the next call."""
 
     exact = False
 
     def ready(self, ranks=1):
-        """The crew for a call on `ranks` ranks."""
+        """The group for a call on `ranks` ranks."""
         self.size, self.next_size = max(self.size, ranks), ranks
-        crew = super().ready(ranks)
-        if self.exact and crew.size != ranks:
-            self.replace()
-            crew = super().ready(ranks)
-        return crew
+        group = super().ready(ranks)
+        if self.exact and group.size != ranks:
+            self.invalidate()
+            group = super().ready(ranks)
+        return group
 
 
 class _Shared:

@@ -86,7 +86,7 @@ def strike(elastic, draw):
     """Kill or stop one process, or two at once; [(how, what was going on)] of those that were alive."""
     struck = []
     for _ in range(1 + (draw.random() < 0.1)):
-        places = list(elastic.team._bench.places.values())
+        places = list(elastic.team.launcher.workers.values())
         with suppress(OSError, IndexError):  # it has just ended, or nobody is there
             process, doing = draw.choice(places).process, elastic.doing
             how = "SIGSTOP" if draw.random() < STOPS else "SIGKILL"

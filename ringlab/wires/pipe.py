@@ -5,7 +5,9 @@ for that destination, so messages of any size can cross each other. A rank whose
 waiting: the kernel sees the death and ends the call.
 """
 
+import contextlib
 import select
+import socket
 import struct
 import threading
 from collections import Counter, deque
@@ -23,14 +25,17 @@ CHECK_SECONDS = 0.005  # how often a rank in a full pipe looks whether it is ful
 BLOCKED = BlockingIOError
 
 
-def wait_for(sock, write=False, seconds=None):
-    """Wait until the socket can be read (or written), at most for `seconds`; whether it can."""
-    if hasattr(select, "poll"):
-        waiter = select.poll()
-        waiter.register(sock, select.POLLOUT if write else select.POLLIN)
-        return bool(waiter.poll(None if seconds is None else seconds * 1000))
-    ready = select.select([] if write else [sock], [sock] if write else [], [sock], seconds)  # Windows
-    return any(ready)
+def ready(readers, writers=(), seconds=None):
+    """Wait at most `seconds` until one of these sockets can be read or written; the descriptors of those that can."""
+    if not hasattr(select, "poll"):  # Windows, where select refuses to wait for nothing
+        found = select.select(readers, writers, [*readers, *writers], seconds) if readers or writers else ()
+        return {sock.fileno() for some in found for sock in some}
+    waiter = select.poll()
+    for sock in readers:
+        waiter.register(sock, select.POLLIN)
+    for sock in writers:
+        waiter.register(sock, select.POLLOUT | (select.POLLIN if sock in readers else 0))
+    return dict(waiter.poll(None if seconds is None else seconds * 1000))
 
 
 class Outbox:
@@ -69,7 +74,7 @@ class Outbox:
             taken = self._parts
             if taken != before:
                 yield False
-            elif not wait_for(self._sock, write=True, seconds=0):
+            elif not ready((), [self._sock], 0):
                 yield True
             before = taken
             writer.join(CHECK_SECONDS)
@@ -103,7 +108,7 @@ class Outbox:
                 part = self._left.popleft()
             while rest := self._write_now([part]):
                 part = rest[0]
-                wait_for(self._sock, write=True)
+                ready((), [self._sock])
 
 
 class PipeWire:
@@ -111,14 +116,15 @@ class PipeWire:
 
     `on_progress` is called while a large message arrives. `begin` numbers the calls: a message that was left over
     from an earlier one is dropped when it turns up. `tamper`, when set, is applied once, to the next frame: a fault.
+    `listen(sock)` replaces `_wait` for a rank whose waits can be revoked.
     """
 
     can_lend = False  # a pipe copies
 
-    def __init__(self, rank, links, on_progress=lambda: None):
-        self.rank = rank
+    def __init__(self, rank, links, listen=None):
+        self.rank, self._wait = rank, listen or _wait
         self.begin(0)
-        self.on_progress, self.on_wait = on_progress, lambda src: None
+        self.on_progress, self.on_wait = lambda: None, lambda src: None
         self._links = links
         self._outboxes = {peer: Outbox(sock) for peer, sock in links.items()}
         self._to_self = deque()
@@ -157,7 +163,7 @@ class PipeWire:
         self.on_wait(src)
         if src == self.rank:
             if not self._to_self:
-                self.wait(None)
+                self._wait(None)
             header, payload, tag = self._to_self.popleft()
             return codec.decode(header, bytearray(payload)), tag
         while True:
@@ -197,11 +203,14 @@ class PipeWire:
         for outbox in self._outboxes.values():
             outbox.flush(seconds)
 
-    def wait(self, sock):
-        """Return when `sock` can be read; None: nothing can come any more."""
-        if sock is None:
-            wait_for_the_kernel()
-        wait_for(sock)
+    def close(self):
+        """Close the links. Unsent and unread messages are dropped."""
+        for end in self._links.values():
+            with contextlib.suppress(OSError):
+                end.shutdown(socket.SHUT_RDWR)  # before the close: a thread may be writing
+        self.flush(1.0)
+        for end in self._links.values():
+            end.close()
 
     def _read(self, src, size):
         sock, buffer = self._links[src], np.empty(size, np.uint8)
@@ -210,12 +219,12 @@ class PipeWire:
             try:
                 count = sock.recv_into(view[:LARGEST_READ])
             except BLOCKED:
-                self.wait(sock)
+                self._wait(sock)
                 continue
             except OSError:
                 count = 0
             if count == 0:
-                self.wait(None)
+                self._wait(None)
             view = view[count:]
             self.on_progress()
         return buffer.data if size else b""
@@ -229,6 +238,13 @@ class FrameError(Exception):
     def __init__(self, src, dst, what):
         super().__init__(f"a message from rank {src} to rank {dst} {what}")
         self.peer, self.detail = src, what
+
+
+def _wait(sock):
+    """Return when `sock` can be read; None: nothing can come any more."""
+    if sock is None:
+        wait_for_the_kernel()
+    ready([sock])
 
 
 def wait_for_the_kernel():

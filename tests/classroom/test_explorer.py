@@ -150,8 +150,8 @@ def test_real_processes_wait_for_run_and_what_changes_meanwhile_is_answered_afte
 
 def at_work(exploration):
     """Whether the ranks of a run on processes have moved something."""
-    crew = getattr(exploration._world, "_crew", None)
-    return crew is not None and crew.busy and any(block.state[EVENTS] for block in crew.record.blocks)
+    crew = getattr(exploration._world, "_group", None)
+    return crew is not None and crew.busy and any(block.state[EVENTS] for block in crew.blocks)
 
 
 def test_a_run_is_stopped_and_the_next_one_works():

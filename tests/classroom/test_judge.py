@@ -12,7 +12,7 @@ from ringlab.classroom.judge import data, grades
 from ringlab.classroom.judge.diagnosis import diagnose
 from ringlab.classroom.judge.lending import hazard
 from ringlab.classroom.judge.seen import Seen
-from ringlab.ranks.launching.process import Rank
+from ringlab.ranks.launching.process import Worker
 from ringlab.runs.observe import observe
 from ringlab.verdicts import BadInput
 
@@ -494,7 +494,7 @@ def test_code_that_sends_for_ever_has_its_line_when_the_rank_is_too_busy_to_tell
             sum(range(600_000))
             send(chunks[0], (rank + 1) % len(chunks))
 
-    monkeypatch.setattr(Rank, "where", lambda _: None)
+    monkeypatch.setattr(Worker, "where", lambda _: None)
     found = rl.check(floods, ranks=4, timeout=0.5)
     assert (found.verdict, found.rank, found.finding.line) == ("STALL", None, floods.__code__.co_firstlineno + 3)
 

@@ -454,8 +454,8 @@ BUGS = [
     Bug(
         "what was short long ago is told today",
         "ranks/pool.py",
-        "if starter.error is not None and not old_news and not self._closed:",
-        "if starter.error is not None and not self._closed:",
+        "if starter.error is not None and not old_news and not self.closed:",
+        "if starter.error is not None and not self.closed:",
         "ranks/test_pool.py::test_what_was_short_when_ranks_started_ahead_is_no_answer_to_a_later_call",
     ),
     Bug(
@@ -496,8 +496,8 @@ BUGS = [
     Bug(
         "ranks rest once, and never again",
         "ranks/pool.py",
-        "            return self._closed\n        try:",
-        "            return self._closed or self._crew is None\n        try:",
+        "            return self.closed\n        try:",
+        "            return self.closed or self._group is None\n        try:",
         "runs/test_warm.py::test_ranks_rest_each_time_that_nobody_called_for_a_while",
     ),
     Bug(
@@ -682,7 +682,7 @@ BUGS = [
     ),
     Bug(
         "dead ranks are found out by the next call only",
-        "ranks/crew.py",
+        "ranks/interfaces.py",
         "all(rank.alive and rank.channel.open for rank in self.ranks)",
         "True",
         "ranks/test_pool.py::test_a_rank_that_dies_between_calls_is_replaced",
@@ -711,14 +711,14 @@ BUGS = [
     Bug(
         "a call that failed keeps its ranks",
         "ranks/supervision/supervisor.py",
-        "            world.replace()\n            raise\n",
-        "            crew.busy = False\n            raise\n",
+        "            world.invalidate()\n            raise\n",
+        "            group.busy = False\n            raise\n",
         "ranks/test_pool.py::test_fresh_ranks_after_a_failure",
     ),
     Bug(
         "forked ranks serve again after learner code",
         "ranks/supervision/supervisor.py",
-        'if self.crew.how == "forkserver" and code == ANY:',
+        "if self.group.disposable and code == ANY:",
         "if False:",
         "ranks/test_forkserver.py::test_the_next_call_does_not_meet",
     ),
@@ -1141,9 +1141,9 @@ BUGS = [
     ),
     Bug(
         "a rank does not hear that its ring is over",
-        "ranks/worker/joining.py",
-        "if any(fd == control.fileno() for fd, _ in waiter.poll()):",
-        "if not waiter.poll():",
+        "ranks/worker/membership.py",
+        "if control.fileno() in ready([control] if link is None else [control, link]):",
+        "if not ready([] if link is None else [link]):",
         "ranks/test_team.py::test_the_others_live_on_when_a_rank_dies",
     ),
     Bug(

@@ -107,7 +107,7 @@ def test_interrupts_end_the_cell_and_leave_the_notebook_usable(kernel, busy, pre
 
 def test_an_interrupt_while_nothing_runs_harms_no_rank(kernel):
     kernel.run(DEFINITIONS + RIGHT)
-    pids = "rl.run('ring'); print([rank.process.pid for rank in shared_world(4)._crew.ranks])"
+    pids = "rl.run('ring'); print([rank.process.pid for rank in shared_world(4)._group.ranks])"
     before, _ = kernel.run(f"from ringlab.runs.warm import shared_world; {pids}")
     kernel.manager.interrupt_kernel()
     kernel.run("pass")

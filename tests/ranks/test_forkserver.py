@@ -480,15 +480,15 @@ def test_threads_may_ask_at_once_for_the_number_of_a_process(monkeypatch):
     """Both see that the server has spoken, and only one can hear it: the other waited for its next word, the end."""
     heard, told = os.pipe()
     one, both, found = forked.Forked(None, heard), threading.Barrier(2), []
-    looked = forked.select_one
+    looked = forked.ready
 
-    def look(fd, seconds):
-        found_something = looked(fd, seconds)
+    def look(*args):
+        found_something = looked(*args)
         with contextlib.suppress(threading.BrokenBarrierError):
             both.wait(0.2)
         return found_something
 
-    monkeypatch.setattr(forked, "select_one", look)
+    monkeypatch.setattr(forked, "ready", look)
     os.write(told, forked.FATE.pack(4711))
     threads = [threading.Thread(target=lambda: found.append(one.pid), daemon=True) for _ in range(2)]
     for thread in threads:

@@ -248,4 +248,4 @@ def test_harmless_code_shares_ranks_and_other_code_gets_fresh_ones():
         assert world.launch(program, args=(np.arange(2.0),))[1].tolist() == [0.0, 1.0]
         assert world.ready() is ranks
         world.launch(lambda comm: os.getpid())
-        assert (world.ready() is ranks) == (ranks.how != "forkserver")
+        assert (world.ready() is ranks) == (not ranks.disposable)

@@ -183,7 +183,7 @@ def test_an_interrupt_ends_the_job(world):
     crew = world.ready(4)
 
     def press():
-        while crew.record.blocks[0].state[EVENTS] < 20:
+        while crew.blocks[0].state[EVENTS] < 20:
             threading.Event().wait(0.01)
         os.kill(os.getpid(), signal.SIGINT)
 

@@ -72,7 +72,7 @@ def test_a_cut_cable_in_the_middle_of_a_ring_is_a_verdict(hosts):
         crew = world.ready(2)
 
         def cut():
-            while not crew.record.blocks[0].state[EVENTS] > 20:
+            while not crew.blocks[0].state[EVENTS] > 20:
                 threading.Event().wait(0.01)
             hosts.cut()
 

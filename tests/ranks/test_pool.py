@@ -10,8 +10,8 @@ import pytest
 
 import ringlab as rl
 from ringlab import verdicts
-from ringlab.ranks.crew import Crew
 from ringlab.ranks.launching import preflight
+from ringlab.ranks.process_group import ProcessGroup
 from ringlab.ranks.supervision.supervisor import Supervisor
 
 
@@ -173,14 +173,14 @@ def interrupt_in(name):
 
 @pytest.mark.skipif(sys.platform == "win32", reason="no SIGINT to a thread on Windows")
 def test_an_interrupt_while_ranks_start_lets_them_start(monkeypatch):
-    started, hold, until_up = [], threading.Event(), Crew._wait_until_up
+    started, hold, until_up = [], threading.Event(), ProcessGroup.configure
 
-    def slowly(crew):
+    def slowly(crew, *args):
         started.append(crew)
         hold.wait(60)
-        until_up(crew)
+        return until_up(crew, *args)
 
-    monkeypatch.setattr(Crew, "_wait_until_up", slowly)
+    monkeypatch.setattr(ProcessGroup, "configure", slowly)
     before = signal.signal(signal.SIGINT, signal.default_int_handler)  # ignored in a shell's background
     try:
         with rl.World(ranks=2) as world:

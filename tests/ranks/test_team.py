@@ -13,12 +13,12 @@ from processes import forget_other_tests
 
 import ringlab as rl
 from ringlab import verdicts
-from ringlab.ranks import crew
+from ringlab.ranks.launching import launcher
 from ringlab.ranks.launching.forked import Server
-from ringlab.ranks.launching.process import Rank
+from ringlab.ranks.launching.process import Worker
 from ringlab.ranks.supervision import supervisor
-from ringlab.ranks.team import Bench, Team
-from ringlab.ranks.worker.joining import Revoked
+from ringlab.ranks.team import Team
+from ringlab.ranks.worker.membership import Revoked
 from ringlab.training import members
 from ringlab.training.recipe import recipe_of
 from ringlab.wires.record import IDLE, PHASE, RECEIVING
@@ -68,7 +68,7 @@ def test_a_spare_takes_the_dead_ranks_place_and_a_fresh_one_becomes_the_spare(wi
         before = pids(rl.launch(total, world=team))
         assert team.spares == (3,)
         team.kill(1)
-        assert not team._bench.places[1].alive, "it cannot answer the next call"
+        assert not team.launcher.workers[1].alive, "it cannot answer the next call"
         with pytest.raises(verdicts.RankKilled):
             rl.launch(total, world=team)
         assert team.repair() == [1]
@@ -104,10 +104,10 @@ def test_who_was_stopped_before_it_read_is_blamed_and_not_the_message(wire, tmp_
     with Team(2, wire=wire) as team:
 
         def stop():
-            state = team._bench.record.blocks[1].state
+            state = team.launcher.blocks[1].state
             while state[PHASE] != RECEIVING:
                 pass
-            os.kill(team._bench.places[1].process.pid, signal.SIGSTOP)
+            os.kill(team.launcher.workers[1].process.pid, signal.SIGSTOP)
             gate.write_text("go")
 
         stopping = threading.Thread(target=stop)
@@ -125,7 +125,7 @@ def test_who_was_stopped_at_rest_costs_a_time_limit_and_no_more(wire):
         rl.launch(members.enter, world=team, args=(recipe, 0, (7.0, 0.0, []), 0, []))
         assert run() == [7.0] * 3
         for place in (1, 3):
-            os.kill(team._bench.places[place].process.pid, signal.SIGSTOP)
+            os.kill(team.launcher.workers[place].process.pid, signal.SIGSTOP)
         with pytest.raises(verdicts.Stall, match="rank 1 made no progress for 1 s") as caught:
             run()
         assert team.repair(caught.value.rank) == [1]
@@ -135,24 +135,24 @@ def test_who_was_stopped_at_rest_costs_a_time_limit_and_no_more(wire):
 def test_who_was_stopped_before_its_first_call_had_time_to_load(monkeypatch):
     monkeypatch.setattr(supervisor, "START_UP", 0.5)
     with Team(2) as team:
-        os.kill(team._bench.places[1].process.pid, signal.SIGSTOP)
+        os.kill(team.launcher.workers[1].process.pid, signal.SIGSTOP)
         with pytest.raises(verdicts.Stall, match=r"for 1 s, its time limit and 0.5 s to load its function"):
             rl.launch(total, world=team, timeout=0.5)
 
 
 def test_ranks_that_die_on_their_way_up_are_started_again(monkeypatch):
-    seat, deaths = Bench._seat, [2, 0, 2]
+    seat, deaths = launcher.Launcher._launch, [2, 0, 2]
 
-    def fatal(bench, place):
-        seat(bench, place)
+    def fatal(self, place):
+        one = seat(self, place)
         if place in deaths:
             deaths.remove(place)
-            one = bench.places[place]
             one.kill()
             one.process.join(10)
             one.channel.open = False  # it may have been up before the kill came
+        return one
 
-    monkeypatch.setattr(Bench, "_seat", fatal)
+    monkeypatch.setattr(launcher.Launcher, "_launch", fatal)
     with Team(3) as team:
         assert deaths == [] and sums(rl.launch(total, world=team)) == [111.0] * 3
     deaths += [1] * 6
@@ -163,7 +163,7 @@ def test_ranks_that_die_on_their_way_up_are_started_again(monkeypatch):
 
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="looks into /proc")
-@pytest.mark.parametrize("moment", [(Rank, "end"), (crew, "Rank"), (Team, "form"), (Server, "start")])
+@pytest.mark.parametrize("moment", [(Worker, "end"), (launcher, "Worker"), (Team, "form"), (Server, "start")])
 def test_interrupts_at_any_moment_leave_no_files_behind(monkeypatch, wire, moment):
     """One as a rank starts or ends, or between the two: what is open is closed before it is heard."""
     where, name = moment
@@ -225,10 +225,10 @@ def test_what_ranks_waited_for_in_the_last_ring_is_forgotten():
         with pytest.raises(verdicts.RankKilled):
             rl.launch(struck, world=team, args=(2, signal.SIGKILL))
         team.repair()
-        waited = [block.state[PHASE] for block in team._ring.record.blocks[:2]]
+        waited = [block.state[PHASE] for block in team._group.blocks[:2]]
         team.form([0, 1])
         assert waited == [RECEIVING] * 2
-        assert [block.state[PHASE] for block in team._ring.record.blocks] == [IDLE] * 2
+        assert [block.state[PHASE] for block in team._group.blocks] == [IDLE] * 2
 
 
 def test_who_is_blamed_is_lost_even_if_it_lives():

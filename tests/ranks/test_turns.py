@@ -59,7 +59,7 @@ def in_the_middle(world, act):
 
     def watch():
         wake = threading.Event()
-        while world._crew is None or not world._crew.busy:
+        while world._group is None or not world._group.busy:
             wake.wait(0.005)
         act()
 

@@ -35,7 +35,7 @@ class Played:
         self.state[CURRENT] = current
 
     def where(self):
-        """As `process.Rank` tells it."""
+        """As `process.Worker` tells it."""
         return self._where
 
 

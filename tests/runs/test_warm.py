@@ -21,7 +21,7 @@ def test_ranks_rest_each_time_that_nobody_called_for_a_while(shared):
         assert rl.run("ring", ranks=2, world=world).outputs[0].tolist() == [11] * 8
         watch.join(60)
         assert not watch.is_alive() and shared._janitor is None
-        assert world._crew is None and world._starter is None
+        assert world._group is None and world._starter is None
 
 
 def test_a_world_that_is_asked_for_does_not_rest_before_its_call(shared):

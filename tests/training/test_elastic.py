@@ -439,7 +439,7 @@ def test_ranks_that_are_killed_from_outside():
     def told(course):
         if course.at.steps == 2 and not pids:
             place = course.elastic.team.members[1]
-            pids.append(course.elastic.team._bench.places[place].process.pid)
+            pids.append(course.elastic.team.launcher.workers[place].process.pid)
             os.kill(pids[0], signal.SIGKILL)
 
     with courses.Course(3, told=told, **SMALL) as course:

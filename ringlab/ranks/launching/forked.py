@@ -3,13 +3,13 @@
 import contextlib
 import json
 import os
-import select
 import socket
 import subprocess
 import sys
 import threading
 import time
 
+from ...wires.pipe import ready
 from ...wires.shm.segment import nameless_file
 from .forkserver import FATE, HEAD
 from .process import here, identity, pair
@@ -24,6 +24,8 @@ sys.path += [path for path in sys.argv[4:] if path not in sys.path]
 from ringlab.ranks.launching import forkserver
 forkserver.main()
 """
+starting = threading.Lock()  # held while any worker starts: spawning changes os.environ, forking needs the server
+_servers: list["Server"] = []  # the one fork server of this process, once there is one
 
 
 class Forked:
@@ -80,24 +82,17 @@ class Forked:
             left = end - time.monotonic()
             if self._ended or self._fate < 0 or left <= 0:
                 return False
-            select_one(self._fate, left)
+            ready([self._fate], (), left)
         return True
 
     def _has_said(self, size):
         """The same, now."""
         with self._reading:
-            while len(self._said) < size and not self._ended and self._fate >= 0 and select_one(self._fate, 0):
+            while len(self._said) < size and not self._ended and self._fate >= 0 and ready([self._fate], (), 0):
                 heard = os.read(self._fate, 2 * FATE.size - len(self._said))
                 self._said += heard
                 self._ended = not heard or len(self._said) == 2 * FATE.size
             return len(self._said) >= size
-
-
-def select_one(fd, seconds):
-    """Whether a descriptor of any number can be read within `seconds`."""
-    waiter = select.poll()
-    waiter.register(fd, select.POLLIN)
-    return bool(waiter.poll(seconds * 1000))
 
 
 class Server:
@@ -132,7 +127,7 @@ class Server:
     @property
     def alive(self):
         """Whether it can be asked."""
-        return self.intact and not select_one(self._line.fileno(), 0)  # it never says anything, but ends
+        return self.intact and not ready([self._line.fileno()], (), 0)  # it never says anything, but ends
 
     @property
     def intact(self):
@@ -140,7 +135,7 @@ class Server:
         return self._identity is not None and self._identity == identity(self._line.fileno())
 
     def start(self, about, lines):
-        """A Forked rank; `about` and `lines` (descriptors) are what `serve` hands to `rank.begin`."""
+        """A Forked rank; `about` and `lines` (descriptors) are what `serve` hands to `rank.forked`."""
         fate, told = os.pipe()
         try:
             self.ask(about, [told, *lines])
@@ -178,6 +173,45 @@ class Server:
         if self._words >= 0:
             os.close(self._words)
             self._words = -1
+
+
+def server():
+    """The fork server of this process, started when it is first needed or has died. Under `starting` only."""
+    if _servers and not _servers[0].alive:
+        _servers.pop().close()
+    if not _servers:
+        _servers.append(Server())
+    return _servers[0]
+
+
+def last_words():
+    """What the fork server said last, if it did not come up."""
+    return _servers[0].last_words() if _servers and not _servers[0].alive else ""
+
+
+def load_libraries(names):
+    """Have the fork server load what ranks had to import, once each, so that those to come have it."""
+    for one in _servers[:1]:
+        new = [name for name in names if name not in one.loaded]
+        if new and one.alive:
+            one.loaded.update(new)
+            with contextlib.suppress(OSError):
+                one.ask({"load": new})
+
+
+def close_server(unless):
+    """End the fork server, and with it all ranks that it has forked."""
+    with starting:
+        if _servers and not unless():
+            _servers.pop().close()
+
+
+def forget_server():
+    """In a forked process: the server is our parent's."""
+    global starting
+    starting = threading.Lock()
+    while _servers:
+        _servers.pop().forget()
 
 
 def _python():

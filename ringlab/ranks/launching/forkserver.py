@@ -3,7 +3,8 @@
 Ranks that ran code which could have changed them are never used again, so fresh ones must be cheap. The server has
 imported all that ranks need, has one thread, opens no listening socket and never runs a learner's code. It is the
 parent of all ranks: it knows how each ended, and ends them, and whatever they started, when the kernel is gone, however
-busy they are and whatever signals they ignore.
+busy they are and whatever signals they ignore. Each rank is a `multiprocess.Process` of the fork context; that
+library's own fork server is not used because it listens on a socket.
 """
 
 import contextlib
@@ -23,7 +24,7 @@ from . import libraries
 
 HEAD = struct.Struct("<I")  # length of a request
 FATE = struct.Struct("<i")  # to the kernel, per rank: its pid (or minus the error number), later how it ended
-MOST_LINES = 253  # descriptors that one message may carry on Linux
+MOST_LINES = 4  # descriptors that come with a request
 LOOK = 0.5  # seconds between two looks whether the kernel is still there
 GRACE = 1.0  # seconds that processes whose rank has ended get to tidy up by themselves
 SET_DEATH_SIGNAL, SET_SUBREAPER = 1, 36  # for prctl
@@ -32,7 +33,7 @@ SET_DEATH_SIGNAL, SET_SUBREAPER = 1, 36  # for prctl
 # What ranks may need as well: they are fresh for each learner's call, and would import it again and again. By name
 # only, since most of it stands above this room: without it a rank works, and imports what its call brings along.
 ALSO = (
-    *("cloudpickle", "greenlet", "numpy.random", "resource"),
+    *("cloudpickle", "greenlet", "multiprocess.popen_fork", "numpy.random", "resource"),
     *(f"ringlab.runs.{name}" for name in ("sandbox", "probe", "simulate", "observe")),
     *("ringlab.classroom.exercises", "ringlab.training.loop"),
 )
@@ -94,44 +95,31 @@ def _answer(line, family, ours):
         family.kill(request["kill"])
         return True
     if "load" in request:
-        family.try_out(request["load"])
+        with contextlib.suppress(OSError):  # no process to spare: ranks import for themselves
+            family.try_out(request["load"])
         return True
     told, *lines = lines
-    try:
-        pid = os.fork()
-    except OSError as error:
-        os.write(told, FATE.pack(-error.errno))
-        os.close(told)
-    else:
-        if pid == 0:
-            _become_a_rank(request, lines, [told, *family.told(), *(end.detach() for end in ours)])
-        with contextlib.suppress(OSError):  # the kernel may have lost interest
-            os.write(told, FATE.pack(pid))
-        family.add(pid, told)
+    family.start(told, _become_a_rank, request, lines, [told, *family.told()], ours)
     for fd in lines:
         os.close(fd)
     return True
 
 
-def _become_a_rank(about, lines, not_ours):
+def _become_a_rank(about, lines, not_ours, sockets):
     """In the forked process: be a rank until the end."""
-    code = 1
-    try:
-        call_system(SET_DEATH_SIGNAL, signal.SIGKILL)
-        signal.set_wakeup_fd(-1)
-        signal.signal(signal.SIGCHLD, signal.SIG_DFL)
-        for fd in not_ours:
-            os.close(fd)
-        from ..worker import rank
+    from ..worker import rank
 
-        rank.begin(about, lines)
-        code = 0
-    except BaseException:
-        import traceback
+    call_system(SET_DEATH_SIGNAL, signal.SIGKILL)
+    signal.set_wakeup_fd(-1)
+    signal.signal(signal.SIGCHLD, signal.SIG_DFL)
+    for fd in (*not_ours, *(end.detach() for end in sockets)):
+        os.close(fd)
+    rank.forked(about, *lines)
 
-        traceback.print_exc()
-    finally:
-        os._exit(code)
+
+def _tell(told, number):
+    with contextlib.suppress(OSError):  # the kernel may have lost interest
+        os.write(told, FATE.pack(number))
 
 
 @functools.cache
@@ -150,17 +138,27 @@ class Family:
     """The processes below the server: ranks, and what ranks have started and left behind."""
 
     def __init__(self):
-        self._told = {}  # pid of a rank -> where the kernel hears of its end
+        self._told = {}  # pid of a rank -> (its Process, where the kernel hears of its end)
         self._trials = {}  # pid of a process that tries out libraries -> their names
         self._strays = {}  # pid of another process -> when it was first seen without its rank
 
     def told(self):
         """The descriptors to the kernel."""
-        return list(self._told.values())
+        return [told for _, told in self._told.values()]
 
-    def add(self, pid, told):
-        """A new rank."""
-        self._told[pid] = told
+    def start(self, told, target, *args):
+        """Fork a rank, and write its pid, or minus the error number, to the descriptor `told`."""
+        import multiprocess
+
+        process = multiprocess.get_context("fork").Process(target=target, args=args)
+        try:
+            process.start()
+        except OSError as error:
+            _tell(told, -error.errno)
+            os.close(told)
+        else:
+            _tell(told, process.pid)
+            self._told[process.pid] = process, told
 
     def try_out(self, names):
         """Load libraries, once a process of its own has shown that this starts no threads."""
@@ -179,8 +177,7 @@ class Family:
 
     def look(self):
         """Reap who has ended, and tell; end what ended ranks have left behind."""
-        while self._reap():
-            pass
+        self._reap()
         now = time.monotonic()
         left = [pid for pid in _children() if pid not in self._told and pid not in self._trials]
         self._strays = {pid: self._strays.get(pid, now) for pid in left}
@@ -201,20 +198,17 @@ class Family:
             time.sleep(0.02)
 
     def _reap(self):
-        try:
-            pid, status = os.waitpid(-1, os.WNOHANG)
-        except ChildProcessError:
-            return False
-        names = self._trials.pop(pid, None)
-        if names is not None and status == 0:
-            libraries.load(names)
-            gc.freeze()
-        told = self._told.pop(pid, None)
-        if told is not None:
-            with contextlib.suppress(OSError):
-                os.write(told, FATE.pack(os.waitstatus_to_exitcode(status)))
+        for pid in [pid for pid, (process, _) in self._told.items() if process.exitcode is not None]:
+            process, told = self._told.pop(pid)
+            _tell(told, process.exitcode)
             os.close(told)
-        return pid != 0
+            process.close()
+        with contextlib.suppress(ChildProcessError):  # look first: a rank's status belongs to its Process
+            while (one := os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOHANG | os.WNOWAIT)) and one[0] not in self._told:
+                pid, status = os.waitpid(one.si_pid, 0)
+                if (names := self._trials.pop(pid, None)) and status == 0:
+                    libraries.load(names)
+                    gc.freeze()
 
 
 def _children():

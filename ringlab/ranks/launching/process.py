@@ -76,15 +76,6 @@ def check_start(start):
     return start
 
 
-def spawn_process(target, args, name):
-    """A fresh Python that calls `target`; it ends with this process."""
-    import multiprocess
-
-    process = multiprocess.get_context("spawn").Process(target=target, args=args, name=name, daemon=True)
-    process.start()
-    return process
-
-
 @contextlib.contextmanager
 def environment():
     """Start processes with our environment, and without the user's main module: a script needs no guard.
@@ -120,8 +111,8 @@ def environment():
 class Spawned:
     """A process of `multiprocess`, with an end that is noticed even when its status went to somebody else."""
 
-    def __init__(self, process):
-        self._process = process
+    def __init__(self, process, lifeline):
+        self._process, self._lifeline = process, lifeline  # the process dies when its lifeline closes
         self.pid = process.pid
 
     @property
@@ -157,6 +148,7 @@ class Spawned:
 
     def close(self):
         """Let go of it."""
+        self._lifeline.close()
         with contextlib.suppress(ValueError):
             self._process.close()
 
@@ -164,15 +156,15 @@ class Spawned:
         """In a forked process: it is no child of ours, and must not be ended when we end."""
         import multiprocess
 
+        self._lifeline.close()
         multiprocess.process._children.discard(self._process)
 
 
-class Rank:
-    """The kernel's side of one rank: its process (Spawned or Forked) and its lines."""
+class Worker:
+    """The kernel's side of one worker: its process (Spawned or Forked) and its lines."""
 
-    def __init__(self, process, channel, life, death=None):
-        self.process, self.channel = process, channel
-        self._life, self._death = life, death
+    def __init__(self, process, channel, life):
+        self.process, self.channel, self._life = process, channel, life
         self._line = identity(channel.sock.fileno())
         self._asked = deque()  # when it was asked where it is, and has not been heard yet
 
@@ -180,6 +172,11 @@ class Rank:
     def alive(self):
         """Whether the process runs (asked of the system, not of a pipe)."""
         return self.process.alive
+
+    @property
+    def reachable(self):
+        """Whether it can still answer."""
+        return self.channel.open and self.alive
 
     @property
     def intact(self):
@@ -229,6 +226,6 @@ class Rank:
         self.process.forget()
 
     def _close_lines(self):
-        for line in (self.channel.sock, self._life, self._death):
-            if line is not None:
-                line.close()
+        self.channel.open = False
+        self.channel.sock.close()
+        self._life.close()

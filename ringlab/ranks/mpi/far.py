@@ -1,4 +1,4 @@
-"""One rank of an MPI job as the kernel sees it, by its files: for whoever expects a `process.Rank`."""
+"""One rank of an MPI job as the kernel sees it, by its files: for whoever expects a `process.Worker`."""
 
 import contextlib
 import os
@@ -128,9 +128,10 @@ class FarRank:
             self.look()
         return self.about["where"] if self.about["answers"] >= self.asked else None
 
-    def kill(self):
-        """Kill the process, wherever it is."""
+    def kill(self, seconds=0):
+        """Kill the process, wherever it is, and wait at most so long until it is gone."""
         self._kill(self.number)
+        self.join(seconds)
 
     def join(self, seconds):
         """Wait at most so long for its end."""
@@ -149,11 +150,6 @@ class Letters:
         self._number, self._folder, self._order = number, folder, order
         self.sent = self.got = self.moved = 0
         self.open, self._waiting = True, deque()
-
-    @property
-    def waiting(self):
-        """Whether a message is here that nobody has received yet."""
-        return bool(self._waiting)
 
     def queue(self, value):
         """Send a message."""
@@ -183,3 +179,7 @@ class Letters:
     def receive(self):
         """The next message, or None."""
         return self._waiting.popleft() if self._waiting else None
+
+    def put_back(self, message):
+        """Let `receive` give this message next."""
+        self._waiting.appendleft(message)

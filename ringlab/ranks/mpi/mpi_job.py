@@ -72,7 +72,7 @@ def _be_a_rank(ranks, segment, control, life, death):
         wire = MpiWire(post, Record(ranks, segment), clocks)
         send_message(control, {"say": "here", "rank": comm.rank, "host": socket.gethostname()})
         memory = machine.free_memory()
-        rank_module.main(comm.rank, ranks, segment, control, life, {}, None, memory, wire=wire, seat=seat)
+        rank_module.main(comm.rank, ranks, segment, control, life, memory, wire=wire, seat=seat)
     except BaseException as error:
         print(f"ringlab: {error or type(error).__name__}", file=sys.__stderr__, flush=True)
         os._exit(1)

@@ -59,17 +59,17 @@ class Sight:
         ]
 
 
-def settle(crew, ranks, sight, raised):
+def settle(group, ranks, sight, raised):
     """Let the others run until each has answered, died, or waits for what cannot come; gives who is stuck then.
 
     They get SETTLE seconds in which they could have acted: on a busy machine that may take longer.
 
-    ranks: the processes of this call, whose `crew` hears them.  raised: rank -> what it raised, filled in here.
+    ranks: the processes of this call, whose `group` hears them.  raised: rank -> what it raised, filled in here.
     """
     begin, before = time.monotonic(), None
     pulses = [Pulse(rank.process.pid) for rank in ranks]
     while True:
-        crew.poll(0.002)
+        group.poll(0.002)
         for rank, process in enumerate(ranks):
             message = process.channel.receive()
             if message is not None and message["say"] in ("raised", "left"):
@@ -86,7 +86,7 @@ def settle(crew, ranks, sight, raised):
         before, passed = states, time.monotonic() - begin
         had_time = passed > SETTLE and all(pulses[rank].own_seconds() > SETTLE for rank in restless)
         if had_time or passed > AT_MOST * SETTLE:
-            crew.poll(0.02)  # one may have come to rest just now
+            group.poll(0.02)  # one may have come to rest just now
             return sight.stuck(sight.states())
 
 

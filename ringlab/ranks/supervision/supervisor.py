@@ -13,7 +13,8 @@ from ...verdicts.given import Limits
 from ...verdicts.waits import hopeless
 from ...wires.record import CALL, CURRENT, EVENTS, LENDING, LINE, MOVED, RECEIVING, THREADED
 from ...wires.virtual.rounds import clocks_of
-from ..crew import load_libraries
+from ..interfaces import FailurePolicy
+from ..launching.forked import load_libraries
 from ..launching.process import here
 from ..output import show_prints
 from ..progress import Progress
@@ -41,24 +42,24 @@ class Supervisor:
     process plays, when it plays all of them.  bar: show one when the call takes long.
     """
 
-    def __init__(self, world, ranks, limits, story=None, quiet=False, virtual=0, bar=True):
+    def __init__(self, world: FailurePolicy, ranks, limits, story=None, quiet=False, virtual=0, bar=True):
         self.world = world
         self._limits = limits if isinstance(limits, Limits) else Limits.of(limits)
         self.timeout, self.deadline = self._limits.silence, self._limits.whole
         self.story, self.quiet, self.virtual = story or reports.Story(None), quiet, virtual
         self.members = range(ranks)
-        self.replies = {}
-        self.raised = {}
+        self.replies: dict = {}
+        self.raised: dict = {}
         self.events: list = []  # per rank (events, how many more were not kept), once the call is over
         self.begin = time.monotonic()
         self._last_states = None
         self._bar, self._shows_bar = None, bar and not quiet
-        self._were_doing = []  # in a sentence, when the call was interrupted
+        self._were_doing: list = []  # in a sentence, when the call was interrupted
 
     def call(self, commands, collect=None):
         """The answers of all ranks to `commands`, in rank order. Raises the one verdict that fits, else.
 
-        commands: one per rank, or a function that makes them for the crew when its ranks are up. collect(crew,
+        commands: one per rank, or a function that makes them for the group when its ranks are up. collect(group,
         answers) is called while the ranks still stand.
         """
         try:
@@ -75,17 +76,17 @@ class Supervisor:
 
     def _call(self, commands, collect):
         world = self.world
-        self.crew = crew = _ready(world, len(self.members))
-        self.ranks = crew.ranks[: len(self.members)]
-        self.blocks = [crew.record.blocks[rank] for rank in self.members]
+        self.group = group = _ready(world, len(self.members))
+        self.ranks = group.ranks[: len(self.members)]
+        self.blocks = group.blocks[: len(self.members)]
         self.sight = Sight(self.blocks)
         world.calls += 1
         if callable(commands):
-            commands = commands(crew)
+            commands = commands(group)
         parcels = [part for command in commands for part in command.values() if isinstance(part, Parcel)]
         code = max((parcel.code for parcel in parcels), default=OURS)
-        more = {"call": world.calls, "code": code, **({"here": here()} if code == ANY else {})}
-        started, crew.busy = False, True
+        more = {"call": world.calls, "group": group.id, "code": code, **({"here": here()} if code == ANY else {})}
+        started, group.busy = False, True
         self.begin, self._watch = time.monotonic(), Watch()
         self._silence = Silence(self.ranks, self._watch)
         try:
@@ -102,8 +103,8 @@ class Supervisor:
             self.events = [block.copy_events() for block in self.blocks]
             unread = self.sight.unread()
             if collect is not None:
-                collect(crew, [self.replies[rank] for rank in self.members])
-            crew.busy = False
+                collect(group, [self.replies[rank] for rank in self.members])
+            group.busy = False
             self._keep_clean(unread, code)
             return [self.replies[rank] for rank in self.members], unread
         except BaseException as error:
@@ -113,7 +114,7 @@ class Supervisor:
                 if started:
                     self.events = [block.copy_events() for block in self.blocks]
             finally:
-                world.replace()
+                world.invalidate()
             raise
 
     def _await(self, word, limit, longest):
@@ -121,11 +122,11 @@ class Supervisor:
         pending = set(self.members)
         next_look = time.monotonic() + TICK
         while pending:
-            self.crew.poll(TICK)
+            self.group.poll(TICK)
             self._watch.look()
             for rank in sorted(pending):
                 message = self.ranks[rank].channel.receive()
-                if message is None:
+                if message is None or message["say"] == "ack":  # a slow rank confirms its links only now
                     continue
                 pending.discard(rank)
                 if message["say"] == word:
@@ -177,13 +178,13 @@ class Supervisor:
 
     def _report_deadlock(self):
         """These waits cannot end; let the others come to rest, so that the words are the same in every run."""
-        settle(self.crew, self.ranks, self.sight, self.raised)
+        settle(self.group, self.ranks, self.sight, self.raised)
         if self.raised or any(not rank.alive for rank in self.ranks):
             self._give_up()  # these come first
         before, end = self.sight.states(), time.monotonic() + SETTLE
         stuck, done = {}, set()
         while not hopeless(stuck, done) and time.monotonic() < end:
-            self.crew.poll(TICK / 4)
+            self.group.poll(TICK / 4)
             done = self._finished()  # first, as in `_look`
             stuck = self.sight.unmoved(before, self.sight.states())
         programs = [block.copy_events()[0] for block in self.blocks]
@@ -280,7 +281,7 @@ class Supervisor:
         )
         if died_idle and self._may_repeat:
             raise _DiedIdle
-        stuck = settle(self.crew, self.ranks, self.sight, self.raised)
+        stuck = settle(self.group, self.ranks, self.sight, self.raised)
         dead = {rank: self.ranks[rank].process.exitcode for rank in self.members if not self.ranks[rank].alive}
         if not dead and not self.raised:  # the line closed before the system knew of the death
             self.ranks[0].process.join(1)
@@ -289,7 +290,7 @@ class Supervisor:
                     self.ranks[rank].process.join(1)
                     dead[rank] = self.ranks[rank].process.exitcode
         self._show_prints()
-        if (fate := self.crew.fate()) is not None:
+        if (fate := self.group.fate()) is not None:
             raise fate
         waiting = [wait for wait in self._waiting(stuck) if wait[0] not in dead and wait[0] not in self.raised]
         facts = {"waiting": waiting, "seconds": self.seconds, "ranks": self.virtual or len(self.members)}
@@ -312,12 +313,12 @@ class Supervisor:
         """
         replies = self.replies.values()
         if unread or any(reply.get("dirty") for reply in replies):
-            self.world.replace()
+            self.world.invalidate()
             return
-        if self.crew.how == "forkserver" and code == ANY:
+        if self.group.disposable and code == ANY:
             self.world.retire_used()
         for reply in replies:
-            self.crew.modules.update(reply.get("modules", {}))
+            self.group.modules.update(reply.get("modules", {}))
             load_libraries(reply.get("libraries", ()))
 
     def _show_prints(self):
@@ -326,7 +327,7 @@ class Supervisor:
 
 
 def _ready(world, ranks):
-    """The crew of `world`, when it is up; an interrupt gives up the wait, and they go on starting."""
+    """The group of `world`, when it is up; an interrupt gives up the wait, and they go on starting."""
     try:
         return world.ready(ranks)
     except KeyboardInterrupt:

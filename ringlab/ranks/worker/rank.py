@@ -17,11 +17,9 @@ import time
 import traceback
 
 from ...trace import source
-from ...verdicts import NoResource, machine
 from ...wires import codec
 from ...wires.pipe import PipeWire
 from ...wires.record import DONE, PHASE, Record
-from ...wires.shm.arena import Arena
 from ...wires.shm.segment import Segment
 from ...wires.shm.wire import ShmWire
 from .. import remarks
@@ -29,33 +27,26 @@ from ..channel import receive_message, send_message
 from ..launching import libraries
 from ..output import Printer
 from ..serialization.shipping import OURS
-from . import joining, pristine, traces_left
+from . import pristine, traces_left
 from .failures import describe_exception, describe_exit
 from .handlers import PLAYS
+from .membership import Membership, Revoked
 
 LONGEST = 200  # letters of what is told of a thread
 LINES_CLOSED = 97  # exit code of a rank whose lines to the kernel were closed, by code that closes all files
 serving: list = []  # the rank that this process is, if it is one
 
 
-def begin(about, lines):
-    """Be a rank that the fork server has just forked; see `crew.Crew` for what it gets."""
+def forked(about, control, life, record):
+    """Be a worker that the fork server has just forked, with these three descriptors."""
     if "numpy.random" in sys.modules:  # all ranks are copies of one process: its random numbers would be the same
         sys.modules["numpy.random"].seed()
-    lines = iter(lines)
-    rank, ranks = about["rank"], about["ranks"]
-    control, life = (_socket(next(lines)) for _ in range(2))
+    control, life = socket.socket(fileno=control), socket.socket(fileno=life)
     with _telling(control):
-        record = Segment.adopt(next(lines), about["record"])
-    others = [peer for peer in range(ranks) if peer != rank and about["linked"]]
-    links = {peer: _socket(next(lines)) for peer in others}
-    shared = None
-    if about["arena"]:
-        memory = functools.partial(Segment.adopt, next(lines), about["arena"])
-        shared = memory, next(lines), {peer: next(lines) for peer in others}
+        segment = Segment.adopt(record, about["record"])
     with contextlib.suppress(OSError):
         os.setpgid(0, 0)  # what this rank forks is in its group, and ends with it
-    main(rank, ranks, record, control, life, links, shared, about["memory"], lasting=False)
+    main(about["slot"], about["slots"], segment, control, life, about["memory"], lasting=False)
 
 
 def _go(here):
@@ -68,51 +59,37 @@ def _go(here):
     sys.path[:], sys.argv[:] = here["path"], here["argv"]
 
 
-def _socket(fd):
-    return socket.socket(socket.AF_UNIX, socket.SOCK_STREAM, 0, fd)
-
-
-def spawned(rank, ranks, segment, control, life, death, links, shared=None):
-    """Be a rank in a process of its own, fresh from its start."""
+def spawned(slot, slots, segment, memory, lifeline, sockets):
+    """Be a worker in a fresh Python. On Windows its two sockets arrive through the pipe `lifeline`."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     if hasattr(signal, "pthread_sigmask"):
         signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGINT})  # it was blocked until now, see `process`
-    if hasattr(socket, "fromshare") and not isinstance(control, socket.socket):  # Windows: handed over by a pipe
-        control, life, *others = (socket.fromshare(control.recv_bytes()) for _ in range(ranks + 1))
-        links = dict(zip([peer for peer in range(ranks) if peer != rank], others, strict=True))
-    if death is not None:
-        _die_when_closed(death.fileno())
-    doors = shared  # the pipes close when nobody refers to them any more
-    if doors is not None:
-        arena, door, bells = doors
-        shared = lambda: arena, door.fileno(), {peer: bell.fileno() for peer, bell in bells.items()}
-    main(rank, ranks, segment, control, life, links, shared, machine.free_memory())
+    if sys.platform == "win32":
+        sockets = [socket.fromshare(lifeline.recv_bytes()) for _ in range(2)]
+    _die_when_closed(lifeline.fileno())
+    control, life = sockets
+    main(slot, slots, segment, control, life, memory)
 
 
-def main(rank, ranks, segment, control, life, links, shared, memory, lasting=True, wire=None, seat=None):
-    """Serve calls until the kernel says stop or disappears.
+def main(slot, slots, segment, control, life, memory, lasting=True, wire=None, seat=None):
+    """Serve orders and calls until the kernel says stop or disappears.
 
-    shared: None, or a function that gives the memory of all ranks, this one's doorbell, and those of the others.
     memory: bytes that the machine has left, None when unknown.
     lasting: whether this process may serve again after it ran learner code, if that left no trace.
-    wire: instead of pipes over `links`.  seat: (which of the ranks on this machine it is, how many they are), where
+    wire: if MPI has connected the ranks.  seat: (which of the ranks on this machine it is, how many they are), where
     they have no parent in common.
     """
-    serving.append(rank)
+    serving.append(slot)
     control.setblocking(True)
     with _telling(control):
         _limit_memory(memory)
-        _keep_to_a_core(*(seat or (rank + os.getppid(), ranks)))
-        blocks = Record(ranks, segment).blocks
-        block = blocks[rank]
-        segments = [segment]  # of shared memory, as they are mapped
+        _keep_to_a_core(*(seat or (slot + os.getppid(), slots)))
+        blocks = Record(slots, segment).blocks
+        block, groups = blocks[slot], {0: Membership(slot, blocks, wire)} if wire else {}
         if hasattr(os, "register_at_fork"):
-            lines = [line.fileno() for line in (control, life, *links.values())]
-            lines += [shared[1], *shared[2].values()] if shared is not None else []
-            os.register_at_fork(after_in_child=functools.partial(_be_no_rank, lines, segments))
+            lines = [control.fileno(), life.fileno()]
+            os.register_at_fork(after_in_child=functools.partial(_be_no_rank, lines, segment, groups.values()))
         watch_the_kernel(life, threading.main_thread().ident)
-        pipes, joined = _given(wire or PipeWire(rank, links)), None
-        memory_wire = functools.cache(lambda: _memory_wire(rank, ranks, shared, segments))
         threading.excepthook = _tell_of_thread
         if lasting:  # else the fork server has done so
             pristine.remember()
@@ -120,15 +97,20 @@ def main(rank, ranks, segment, control, life, links, shared, memory, lasting=Tru
         traces = traces_left.Traces() if lasting else None
         import cloudpickle  # noqa: F401  (now, so that no call pays for it)
     modules = len(sys.modules)
-    send_message(control, {"say": "up"})
+    send_message(control, {"say": "ack"})
     while True:
         try:
             call = receive_message(control)
         except (EOFError, OSError) as error:
             os._exit(LINES_CLOSED if getattr(error, "errno", None) == errno.EBADF else 0)
-        if call["do"] in joining.ORDERS:  # this rank is in a team, which gives it a new place in a new ring
-            rank, joined = joining.obey(call, control, rank, joined, blocks)
-            pipes = memory_wire = _given(joined)
+        if call["do"] in ("join", "revoke"):
+            if call["do"] == "join":
+                with _telling(control):
+                    if call["group"] in groups:
+                        groups[call["group"]].close()
+                    groups[call["group"]] = Membership.join(call, control, slot, blocks)
+            send_message(control, {"say": "ack", "number": call["number"], "heard": Revoked.heard})
+            Revoked.heard = 0
             continue
         if "here" in call:
             _go(call["here"])
@@ -136,7 +118,7 @@ def main(rank, ranks, segment, control, life, links, shared, memory, lasting=Tru
                 traces.begin()
         sys.stdout = sys.stderr = Printer(block)
         vars(sys).update(__stdout__=sys.stdout, __stderr__=sys.stderr)
-        answer = _answer(rank, call, memory_wire if call.get("wire") == "shm" else pipes, block, control)
+        answer = _answer(groups[call["group"]], call, block, control)
         if answer["say"] == "done" and traces is not None:
             answer |= traces.found() if call["code"] != OURS else {}  # ours may load a library that leaves some
         elif answer["say"] == "done" and len(sys.modules) > modules:
@@ -159,10 +141,6 @@ def _tell_of_thread(ended, shown=threading.excepthook):
         remarks.tell(f"a thread has ended: {what}"[:LONGEST], remarks.ThreadEnded)
 
 
-def _given(wire):
-    return lambda: wire
-
-
 @contextlib.contextmanager
 def _telling(control):
     """What keeps this rank from coming up reaches the kernel in a sentence."""
@@ -171,15 +149,6 @@ def _telling(control):
     except (OSError, MemoryError, RuntimeError) as error:
         send_message(control, {"say": "failed", "text": str(error) or type(error).__name__})
         os._exit(1)
-
-
-def _memory_wire(rank, ranks, shared, segments):
-    memory, door, bells = shared
-    try:
-        segments.append(memory())
-        return ShmWire(rank, door, bells, Arena(ranks, segments[-1]))
-    except (OSError, ValueError) as error:
-        raise NoResource(f"shared memory cannot be mapped ({error})", "use wire='pipe'") from None
 
 
 def watch_the_kernel(life, thread):
@@ -257,14 +226,14 @@ def _keep_to_a_core(number, ranks):
             os.sched_setaffinity(0, {cores[number % len(cores)]})
 
 
-def _answer(rank, call, wire_of_call, block, control):
+def _answer(group, call, block, control):
     """Play one call; plain data about how it ended."""
     process = os.getpid()
     block.clear(call["call"])
     try:
-        wire = wire_of_call()
+        wire, block.others = group.wire(call.get("wire")), group.blocks
         wire.begin(call["call"], call.get("ranks", 1))
-        play = PLAYS[call["do"]](rank, call, wire, block)
+        play = PLAYS[call["do"]](group.rank, call, wire, block)
         send_message(control, {"say": "ready"})
         if receive_message(control) != "go":
             return {"say": "dropped"}
@@ -287,11 +256,13 @@ def _refuse(*_):
     raise RuntimeError("comm belongs to the rank's own process: a process that it has started cannot send or receive")
 
 
-def _be_no_rank(lines, segments):
+def _be_no_rank(lines, record, groups):
     """In a process that learner code has forked: whatever it does, nobody must take it for a second rank.
 
     Its messages go nowhere, and what it writes into memory that was shared it alone sees.
     """
+    segments = [record, *(group.shm.arena.segment for group in groups if group.shm)]
+    lines = {*lines, *(fd for group in groups for fd in group.descriptors)} - {segment.fd for segment in segments}
     try:
         _limit_memory(None)
         for segment in segments:

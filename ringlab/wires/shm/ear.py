@@ -75,8 +75,8 @@ class Ear:
         """Take what is in the pipe, and sleep until there is something."""
         self._listen(self.inbox)
         data = os.read(self.inbox, AT_ONCE)
-        if not data:
-            wait_for_the_kernel()
+        if not data:  # every peer is dead
+            self.hear_nothing()
         data = self._rest + data
         at = 0
         while len(data) - at >= BELL.size:

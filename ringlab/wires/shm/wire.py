@@ -14,6 +14,8 @@ A rank that waits looks for a moment, and then sleeps in a read of its one inbou
 for it rings. Messages that find no free slot come through that pipe as well: a descriptor, in a doorbell.
 """
 
+import contextlib
+import os
 import struct
 import weakref
 from collections import deque
@@ -247,6 +249,17 @@ class ShmWire:
     def flush(self, seconds=None):
         """Wait until the operating system has all doorbells, at most for `seconds` per peer."""
         self._bells.flush(seconds)
+
+    def close(self):
+        """Close the doorbells and unmap the arena, whose memory goes with its last user."""
+        os.close(self._ear.inbox)  # now nobody waits for room in it
+        self.flush(1.0)
+        self._bells.close()
+        self.lanes, self._known, self._ready = {}, {}, {}  # they hold arrays there, as these do
+        self._views.clear()
+        self.arrays.clear()
+        with contextlib.suppress(BufferError):
+            self.arena.close()
 
     def _header(self, array):
         """As of codec.describe; looked up for an array whose like was sent before."""

@@ -1,6 +1,6 @@
-"""The kernel's side of an MPI job: a crew whose ranks a launcher has started, here or on other machines.
+"""The kernel's side of an MPI job: a group whose ranks a launcher has started, here or on other machines.
 
-It looks like any other crew to the calls that it serves. Its lines are files (`slates.py`), its record is a copy, and a
+To a supervisor it looks like any other `Group`. Its lines are files (`slates.py`), its record is a copy, and a
 look at it is a round of question and answer: what it shows of all ranks was true at one moment between two looks.
 """
 
@@ -18,7 +18,9 @@ from ...verdicts import RankKilled, StartupFailed
 from ...verdicts.interrupts import held_back
 from ...verdicts.wording import plural
 from ...wires.record import Record
-from .. import crew, mpiexec
+from .. import mpiexec
+from ..interfaces import Group
+from ..launching.launcher import reporting_os_errors
 from ..launching.process import RANK_ENVIRONMENT, folder
 from ..supervision import reports
 from .far import PAUSE, FarRank
@@ -30,18 +32,25 @@ SILENT_SECONDS = 30.0  # after which a host that shows nothing is lost
 END_SECONDS = 3.0  # for each way to end a job
 
 
-class MpiCrew(crew.Crew):
+class MpiGroup(Group):
     """`size` ranks of one MPI job. hosts: of `mpiexec.hosts_of`."""
 
     def __init__(self, size, hosts=()):
-        super().__init__(size, "spawn")
+        super().__init__(size)
         self._hosts, self._job, self._folder = hosts, None, None
-        self._look = 0
+        self._look, self._record = 0, None
         self._stop, self._kills = False, []
+
+    def start(self):
+        """Start the job and wait until its ranks are up."""
+        with held_back(), reporting_os_errors():
+            self._start_all()
+        self._wait_until_up()
 
     def _start_all(self):
         launcher = mpiexec.chosen()
-        self.record = Record(self.size)
+        self._record = Record(self.size)
+        self.blocks = self._record.blocks
         self._folder = tempfile.mkdtemp(prefix="ringlab-mpi-", dir=_place(launcher, self._hosts))
         self._orders = Slate(os.path.join(self._folder, "orders"))
         self.ranks = [FarRank(rank, self.size, self._folder, self._order, self.kill_rank) for rank in range(self.size)]
@@ -70,7 +79,7 @@ class MpiCrew(crew.Crew):
                 one.look()
                 one.fetch()
                 message = one.channel.receive()
-                if message is not None and message["say"] != "up":
+                if message is not None and message["say"] != "ack":
                     raise StartupFailed(f"rank {rank} cannot start: {message['text'][:200]}", rank=rank)
                 if message is not None:
                     waiting.discard(rank)
@@ -113,11 +122,10 @@ class MpiCrew(crew.Crew):
         return RankKilled(head, *telling[:1], reports.UNCHANGED, details=lines)
 
     def poll(self, seconds):
-        """Hear from all ranks, at least once; True when somebody said something."""
+        """Hear from all ranks, at least once."""
         end = time.monotonic() + seconds
         while not self._see() and time.monotonic() < end:
             time.sleep(PAUSE)
-        return any(rank.channel.waiting for rank in self.ranks)
 
     def _see(self):
         """One look at all ranks: what they show now is younger than this call."""
@@ -133,7 +141,7 @@ class MpiCrew(crew.Crew):
             time.sleep(PAUSE)
         self.clock_error = max(rank.about["clock"][1] if rank.offset else 0 for rank in self.ranks) / 1e9
         for rank in self.ranks:
-            rank.copy(self.record.blocks[rank.number])
+            rank.copy(self.blocks[rank.number])
         found = [rank.fetch() for rank in self.ranks]
         return any(found)
 
@@ -175,7 +183,9 @@ class MpiCrew(crew.Crew):
             if self._folder is not None:
                 shutil.rmtree(self._folder, ignore_errors=True)
                 self._folder = None
-            self._let_go()
+            if self.blocks:
+                self.blocks = []
+                self._record.close()
 
     def _end_job(self):
         """The ranks end when they are told so, and the launcher after them; else by force."""
@@ -196,7 +206,7 @@ class MpiCrew(crew.Crew):
             self._job.stdin.close()
             self._job.returncode = 0  # or it would be waited for
         self._folder, self._job, self.ranks = None, None, []
-        self._let_go()
+        self.end()
 
 
 def command(launcher, ranks, hosts=(), place="FOLDER"):
