@@ -8,6 +8,8 @@ What arrives is the same on every wire: numbers that Python has itself (numpy's 
 are Python's, all others keep their dtype; what is made of a list, a dict or a number comes as that, a named tuple as a
 tuple.
 
+A PyTorch tensor travels as its values and arrives as a tensor without gradient history.
+
 `encode` gives a short header and the raw buffers behind it; `decode` makes arrays that share the payload's memory.
 """
 
@@ -20,6 +22,7 @@ import numpy as np
 
 from ..algorithms.chunks import Chunks, Row
 from .dtypes import dtype_of, name_of
+from .tensors import is_tensor, to_numpy, to_tensor
 
 WHAT_IS = "None, numbers, text, bytes, arrays, and lists, tuples, dicts of these"
 ARRAYS = {np.ndarray}
@@ -117,6 +120,8 @@ def numbers_in(value, depth=0):
         return int(value is not None)
     if isinstance(value, int):
         return max(8, (value.bit_length() + 7) // 8)
+    if is_tensor(value):
+        return value.numel() * value.element_size()
     return 16 if isinstance(value, (complex, Fraction)) else 8
 
 
@@ -230,6 +235,12 @@ def _to_json(value, buffers, depth):
         return {"c": [value.real, value.imag]}
     if isinstance(value, Fraction):
         return {"f": [_to_json(part, buffers, depth) for part in (value.numerator, value.denominator)]}
+    if is_tensor(value):
+        return {"T": _to_json(to_numpy(value), buffers, depth)}
+    if hasattr(kind, "state_dict"):
+        raise NotPlain(_a(kind.__name__), "use its state_dict()")
+    if hasattr(kind, "to_numpy"):
+        raise NotPlain(_a(kind.__name__), "use its to_numpy() or to_dict()")
     if isinstance(value, Chunks):
         raise NotPlain("a Chunks", "chunks[:] sends all of them, chunks[4:8] some, chunks[i] one")
     if isinstance(value, Coroutine):
@@ -288,6 +299,8 @@ def _from_json(node, reader):
         return {_from_json(k, reader): _from_json(v, reader) for k, v in body}
     if kind == "a":
         return reader.array(body[0], tuple(body[1]))
+    if kind == "T":
+        return to_tensor(_from_json(body, reader))
     if kind == "n":
         return reader.array(body, ())[()]
     if kind == "b":
