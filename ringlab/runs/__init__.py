@@ -1,9 +1,10 @@
 """`rl.run` and `rl.launch`: from inputs to results.
 
     run.py, launch.py, warm.py      one all-reduce, any program, and the ranks kept warm for both
-    arguments.py                    what callers ask for, checked before anything starts
+    arguments.py, spec.py           what callers ask for, checked before anything starts
     simulate.py, sandbox.py         the same on virtual ranks, and where that may happen
-    probe.py, recording.py, post_mortem.py    whose numbers a message holds; the trace of a run, also of one that failed
+    marks.py, tracer.py, probe.py   the dry run, which finds whose numbers each message holds
+    recording.py, post_mortem.py              the trace of a run, also of one that failed
     reference.py, postconditions.py           is it right?
 
 How ranks live is the business of `ranks`; what a run looks like, that of `views`.

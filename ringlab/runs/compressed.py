@@ -10,8 +10,8 @@ from ..verdicts import BadInput, RinglabError, WrongResult, given
 from ..wires.compression.compressor import chunk_of
 from ..wires.dtypes import format_of
 from ..wires.network import ROUNDS
-from .foretold import pieces_of
 from .postconditions import all_complete
+from .probe import pieces_of
 from .sandbox import run_virtual
 
 

@@ -10,12 +10,12 @@ from ..ranks.mpi.slates import value_of
 from ..ranks.output import show_prints
 from ..ranks.supervision import reports
 from ..ranks.supervision.monitor import Sight
+from ..trace.provenance import Provenance
 from ..verdicts import BadInput, Interrupted
 from ..verdicts.waits import hopeless
 from ..wires.record import EVENTS, Record
-from .foretold import probe_of
 from .real import command_of, to_program
-from .wraps import check_rounds
+from .spec import Outcome, RunSpec
 
 LOOK = 0.02  # seconds between two looks at what has come back
 REST = 5.0  # seconds that engines may take to stop
@@ -25,7 +25,7 @@ def check_engines(engines):
     """The views of single engines, in the order of their ranks; BadInput when they cannot be ranks."""
     client = getattr(engines, "client", engines)
     if not hasattr(client, "ids") or not hasattr(client, "send_signal"):
-        raise BadInput("engines= is no client of ipyparallel", "see ringlab/wires/mpi.md")
+        raise BadInput("engines= is no client of ipyparallel", "see docs/clusters.md")
     views = [client[number] for number in client.ids]
     places = [view.apply_sync(engine.place) for view in views]
     if sorted(places) != [(rank, len(views)) for rank in range(len(views))]:
@@ -33,20 +33,17 @@ def check_engines(engines):
     return [view for _, view in sorted(zip(places, views, strict=True), key=lambda pair: pair[0])]
 
 
-def run_on(views, function, buffers, op, wire, limits, wraps, wire_dtype, adopt, world, network, eager):
-    """What `real.run_real` gives, from engines."""
-    ranks = len(buffers)
-    probe = probe_of(function, ranks, None, limits)
-    check_rounds(wraps, probe)
-    command, _ = command_of(function, ranks, op, wire, wraps, wire_dtype, adopt, network, eager)
+def run_on(spec: RunSpec, probe: Provenance | None) -> Outcome:
+    """Execute a run on ipyparallel engines."""
+    command, limits = command_of(spec), spec.limits
     command["code"] = command["function"].code
     orders = [
-        {**command, "buffer": buffer, "starts": probe["starts"][rank] if probe else None}
-        for rank, buffer in enumerate(buffers)
+        {**command, "buffer": buffer, "starts": probe.starts[rank] if probe else None}
+        for rank, buffer in enumerate(spec.buffers)
     ]
     begin = time.monotonic()
-    told = _ask(views, [b"".join(frame(order)) for order in orders], limits)
-    record = Record(ranks)
+    told = _ask(spec.engines, [b"".join(frame(order)) for order in orders], limits)
+    record = Record(spec.ranks)
     try:
         answers = [answer for answer, *_ in told]
         for block, (*_, whole) in zip(record.blocks, told, strict=True):
@@ -56,12 +53,12 @@ def run_on(views, function, buffers, op, wire, limits, wraps, wire_dtype, adopt,
         events = [in_our_time(block.copy_events()[0], by) for block, by in zip(record.blocks, offsets, strict=True)]
         more = tuple(block.copy_events()[1] for block in record.blocks)
         if any(answer["say"] != "done" for answer in answers):
-            raise _verdict(answers, record.blocks, reports.Story(probe, function=function), limits, begin)
+            raise _verdict(answers, record.blocks, reports.Story(probe, function=spec.function), limits, begin)
     finally:
         record.close()
     first = min(answer["start"] + by for answer, by in zip(answers, offsets, strict=True))
     seconds = max(answer["end"] - answer["start"] for answer in answers) / 1e9
-    return [answer["value"] for answer in answers], [to_program(mine, first) for mine in events], probe, seconds, more
+    return Outcome([answer["value"] for answer in answers], [to_program(mine, first) for mine in events], seconds, more)
 
 
 def _ask(views, orders, limits):

@@ -3,14 +3,11 @@
 import functools
 
 from ..ranks.serialization.shipping import ship
-from ..ranks.supervision.supervisor import Supervisor
-from ..ranks.worker.handlers import alone
+from ..ranks.supervision.reports import Story
 from ..trace import source
 from ..verdicts import RinglabError
-from ..wires.virtual.rounds import rounds_of
 from . import recording
-from .observe import play_observed
-from .warm import single_world
+from .probe import probe_in_worker
 
 
 def keep(error, function, ranks, **about):
@@ -49,11 +46,7 @@ def _as_far_as_it_comes(function, ranks):
     """The probe of code that fails on marks too, up to there; None when its process does not come back."""
     if getattr(function, "pieces", 1) != 1:
         return None
-    command = alone(play_observed, ship(function), ranks=ranks)
     try:
-        (reply,), _ = Supervisor(single_world(), 1, 1.0, quiet=True, virtual=ranks).call([command])
+        return probe_in_worker(ship(function), ranks, 1.0, Story(None), diagnose=True)
     except RinglabError:
         return None
-    seen = reply["value"]
-    starts, rounds = rounds_of(seen["kinds"], seen["peers"])
-    return {**seen, "chunks": ranks, "starts": starts, "rounds": rounds}

@@ -138,7 +138,7 @@ def _words(buffers, flat, probe, wrong=False):
 
 def _counts(probe, ranks):
     """How often every rank is in each chunk of each rank at the end, None for unequally; None when nobody knows."""
-    final = probe["final"] if probe else None
+    final = probe.final if probe else None
     if final is None or any(row is None or len(row) != ranks for row in final):
         return None
     return [_times(row[chunk], chunk, ranks) for row in final for chunk in range(ranks)]
@@ -163,7 +163,7 @@ def _judge_part(promise, probe, op):
     words = PROMISES[promise].format(op=op)
     if probe is None:
         return "not judged above 64 ranks", None
-    final, ranks = probe["final"], probe["ranks"]
+    final, ranks = [row or [None] * probe.chunks for row in probe.final], probe.ranks
     if promise == "reduce_scatter":
         owners = [
             [rank for rank in range(ranks) if _times(final[rank][chunk], chunk, ranks) == 1] for chunk in range(ranks)

@@ -4,27 +4,27 @@ from ..ranks.serialization.shipping import ship
 from ..ranks.supervision import reports
 from ..ranks.supervision.supervisor import Supervisor
 from ..trace import source
+from ..trace.provenance import Provenance
 from ..verdicts import BadInput, RinglabError
 from ..wires.network import of
-from .foretold import probe_of
+from .spec import Outcome, RunSpec
 from .warm import shared_world
-from .wraps import check_rounds
 
 
-def run_real(function, buffers, op, wire, limits, wraps, wire_dtype, adopt, world, network, eager):
-    ranks = len(buffers)
-    world = world or shared_world(ranks)
-    probe = probe_of(function, ranks, world, limits)
-    check_rounds(wraps, probe)
-    check_clocks(world, network)
-    command, emulated = command_of(function, ranks, op, wire, wraps, wire_dtype, adopt, network, eager)
+def run_real(spec: RunSpec, probe: Provenance | None) -> Outcome:
+    """Execute a run on the processes of a world."""
+    function, buffers, ranks, wire = spec.function, spec.buffers, spec.ranks, spec.wire
+    world = spec.world or shared_world(ranks, wire)
+    check_clocks(world, spec.network)
+    command = command_of(spec)
     if wire == "shm":
-        command["lends"] = not wraps and wire_dtype is None and not any(emulated.values()) and source.lends(function)
+        altered = any(command[key] for key in ("wraps", "wire_dtype", "network", "eager"))
+        command["lends"] = not altered and source.lends(function)
 
     def commands(world):
         lying = world.arena.lay_out(buffers) if wire == "shm" else [{"buffer": buffer} for buffer in buffers]
         return [
-            {**command, **where, "starts": probe["starts"][rank] if probe else None} for rank, where in enumerate(lying)
+            {**command, **where, "starts": probe.starts[rank] if probe else None} for rank, where in enumerate(lying)
         ]
 
     def collect(world, replies):
@@ -32,7 +32,7 @@ def run_real(function, buffers, op, wire, limits, wraps, wire_dtype, adopt, worl
             if isinstance(reply["value"], str):  # the buffer of its region
                 reply["value"] = world.arena.pick_up(rank, buffers[rank])
 
-    supervisor = Supervisor(world, ranks, limits, reports.Story(probe, function=function))
+    supervisor = Supervisor(world, ranks, spec.limits, reports.Story(probe, function=function))
     try:
         replies, _ = supervisor.call(commands, collect)
     except RinglabError as error:
@@ -44,23 +44,21 @@ def run_real(function, buffers, op, wire, limits, wraps, wire_dtype, adopt, worl
     begin = min(reply["start"] for reply in replies)
     programs = [to_program(events, begin) for events, _ in recorded]
     seconds = max(reply["end"] - reply["start"] for reply in replies) / 1e9
-    return [r["value"] for r in replies], programs, probe, seconds, tuple(more for _, more in recorded)
+    return Outcome([r["value"] for r in replies], programs, seconds, tuple(more for _, more in recorded))
 
 
-def command_of(function, ranks, op, wire, wraps, wire_dtype, adopt, network, eager):
-    """(what all ranks are told to do, its part about the network)."""
-    emulated = emulation(network, eager, ranks)
-    command = {
+def command_of(spec: RunSpec) -> dict:
+    """The part of the command that is the same for all ranks."""
+    return emulation(spec.network, spec.eager, spec.ranks) | {
         "do": "run",
-        "function": ship(function),
-        "wraps": ship(tuple(wraps), ("wrapper",)) if wraps else None,
-        "ranks": ranks,
-        "op": op,
-        "wire_dtype": wire_dtype,
-        "adopt": adopt,
-        "wire": wire,
+        "function": ship(spec.function),
+        "wraps": ship(tuple(spec.wraps), ("wrapper",)) if spec.wraps else None,
+        "ranks": spec.ranks,
+        "op": spec.op,
+        "wire_dtype": spec.dtypes.cast,
+        "adopt": spec.adopt,
+        "wire": spec.wire,
     }
-    return command | emulated, emulated
 
 
 def check_clocks(world, network):

@@ -5,9 +5,8 @@ import numpy as np
 from ..trace.events import Event
 from ..trace.trace import Trace
 from ..wires.record import RECV, SEND, More
-from ..wires.virtual.rounds import connected
+from ..wires.virtual.rounds import connected, rounds_of
 from .in_step import Steps
-from .probe import rounds_of
 
 KINDS = {SEND: "send", RECV: "recv"}
 SEEN = 1e-3  # a share of a number that shows where it is written with four digits
@@ -43,7 +42,7 @@ def build(probe, programs, more=(), ended=None, **about):
     ranks = len(programs)
     foretold = made_the_calls_of(probe, kinds, peers)
     if foretold:
-        starts, rounds = probe["starts"], probe["rounds"]
+        starts, rounds = probe.starts, probe.rounds
     else:
         starts, rounds = rounds_of(kinds, peers)
     built = []
@@ -52,14 +51,14 @@ def build(probe, programs, more=(), ended=None, **about):
         for i, (kind, peer, line, nbytes, start, end) in enumerate(program):
             chunks, terms, changes = (), None, ()
             if foretold:
-                chunks, terms = _flat(probe["messages"][rank][i])
-                changes = _own(probe["changes"][rank][i + 1])
+                chunks, terms = _flat(probe.messages[rank][i])
+                changes = _own(probe.changes[rank][i + 1])
             event = Event(rank, KINDS[kind], peer, chunks, terms, nbytes, starts[rank][i], line, start, end)
             rows.append((event, changes))
         built.append(rows)
     if missing:
         rounds = 1 + max((event.round for program in built for event, _ in program), default=-1)
-    trace = Trace(built, ranks, rounds, **about, nchunks=probe.get("chunks") if foretold else None, missing=missing)
+    trace = Trace(built, ranks, rounds, **about, nchunks=probe.chunks if foretold else None, missing=missing)
     if ended and trace.provenance and not missing and not _lead_to(trace, ended):
         trace.values = None
     return trace
@@ -85,7 +84,7 @@ def made_the_calls_of(probe, kinds, peers):
     """Whether programs, or their beginnings, made the calls that the probe foretold."""
     return probe is not None and all(
         foretold[rank][: len(mine)] == mine
-        for foretold, programs in ((probe["kinds"], kinds), (probe["peers"], peers))
+        for foretold, programs in ((probe.kinds, kinds), (probe.peers, peers))
         for rank, mine in enumerate(programs)
     )
 

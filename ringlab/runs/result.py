@@ -4,7 +4,6 @@ import functools
 
 from ..verdicts.wording import plural
 from . import recording
-from .probe import followed
 
 
 class Run:
@@ -41,9 +40,9 @@ class Run:
         counts = [len(mine) + beyond.events for mine, beyond in zip(self._programs, self._more, strict=True)]
         kinds, peers = ([[event[i] for event in program] for program in self._programs] for i in range(2))
         foretold = recording.made_the_calls_of(self._probe, kinds, peers)
-        if not foretold or counts != [len(mine) for mine in self._probe["kinds"]]:
+        if not foretold or counts != [len(mine) for mine in self._probe.kinds]:
             self.trace.need_whole()
-        return self._probe["rounds"]
+        return self._probe.rounds
 
     def __repr__(self):
         ranks = plural(self.ranks, "rank")
@@ -53,7 +52,7 @@ class Run:
         if self.sent and any(self.messages) and not self._foretold():
             why = (
                 "communicates differently for different data"
-                if followed(self._probe)
+                if self._probe.followed
                 else "sends something other than whole chunks"
             )
             return f"{text}, {self.words} (contributions not traced: it {why})"

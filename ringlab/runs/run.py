@@ -1,11 +1,10 @@
 """`rl.run`: one all-reduce, from inputs to a `Run`."""
 
-import functools
-
 from ..algorithms.chunks import bounds
 from ..ranks.communicator import number_warnings
 from ..ranks.communicator.reduction import Dtypes, accumulate_dtype, buffer_of, check_fit, check_op, result_of
 from ..trace import source
+from ..trace.provenance import Provenance
 from ..verdicts import RinglabError, WrongResult, given
 from ..verdicts.door import door
 from ..wires.choice import AUTO, REAL, choose
@@ -14,12 +13,12 @@ from . import post_mortem
 from .arguments import asked_or_of, check_call, check_inputs, check_options, check_size, check_world, resolve
 from .compressed import check_compressed, judge_compressed
 from .engines import check_engines, run_on
-from .foretold import pieces_of, probe_of
 from .postconditions import check_promise, judge_outputs, promises_mean
-from .probe import MAX_RANKS, followed
+from .probe import MAX_RANKS, pieces_of, probe_of
 from .real import run_real
 from .result import Run
 from .sandbox import run_virtual
+from .spec import Outcome, RunSpec
 from .warm import shared_world
 from .wraps import check_rounds, check_wraps, never_struck
 
@@ -46,33 +45,57 @@ def run(
     hosts=None,
     engines=None,
 ):
-    """Run one all-reduce between `ranks` processes (or virtual ranks) and return a `Run`.
+    """Run one all-reduce and return a `Run` with its outputs and trace.
 
-    algorithm: a name from `rl.ALGORITHMS` or any function `f(chunks, rank, send, recv)`, also from a notebook cell;
-    "auto" takes what should be quickest for the size, by `network` where one is given: `run.choice` says why.
-    inputs: one array of numbers per rank, all of one shape and dtype; they are never changed. Without them rank r
-    holds 10**r in `size` elements (8), on 4 `ranks`.  wire: "pipe" (the default), "shm" (shared memory: built-in
-    algorithms lend instead of copying), "pipe-blocking" (sends that wait while the pipe is full), "virtual", "mpi"
-    (ranks started by MPI's launcher).  hosts: for "mpi", where they run: a file with a line per host, or a list.
-    engines: instead, an ipyparallel client whose engines MPI has started; they are the ranks.
-    world: a `rl.World` whose ranks do it; its number of ranks and its wire are then the defaults.
-    op: "sum", "mean", "max", "min".  network: a Network: simulated on the virtual wire, on real ones its delays are
-    emulated.  eager: sends above this many bytes wait for their receiver (0: all, also empty ones; None: none).
-    timeout: longest time in seconds that a rank which others wait for may show no event.  deadline: longest time for
-    the whole run, however busy it is (by default 3 times `timeout`, and an hour from a timeout of 60 s on, and only for
-    code that makes more messages than its probe foretold).
-    wraps: faults and other wrappers of `(send, recv)`.  accumulate: dtype in which sums are formed (by default float32
-    for 16- and 8-bit floats, else the inputs' own).  wire_dtype: dtype in which messages travel (by default that of the
-    sums).  adopt: when that is narrower, a sender keeps what its receivers see; without it replicas differ.
+    A wrong sum does not raise; see `run.verdict`. A run that cannot finish raises a `RinglabError`, whose `trace` shows
+    what happened until then.
 
-    Raises a `ringlab.verdicts.RinglabError` when the call cannot finish; its `trace` is what happened until then. A
-    wrong sum does not raise: see `run.verdict`.
+    Parameters
+    ----------
+    algorithm
+        A function `f(chunks, rank, send, recv)`, a name from `rl.ALGORITHMS`, or "auto" to choose by the cost model.
+    inputs
+        One array or tensor per rank, all of one shape and dtype. They are not modified. By default rank r holds 10**r.
+    ranks, size
+        The number of ranks (4) and of elements per rank (8), if there are no `inputs`.
+    wire
+        The transport: "pipe" (default), "shm", "pipe-blocking", "virtual" (simulated time) or "mpi".
+    op
+        "sum", "mean", "max" or "min".
+    network
+        A `Network`. It is simulated on the virtual wire; on the others its delays are emulated.
+    eager
+        Sends of more than this many bytes block until they are received. With 0, all sends block.
+    timeout
+        Seconds that a rank may go without sending or receiving while others wait for it.
+    wraps
+        Injected faults, compressors and other wrappers of `(send, recv)`.
+    wire_dtype
+        The dtype of the messages. By default, that of the sums.
+    accumulate
+        The dtype of the sums. By default float32 for 16- and 8-bit floats, otherwise that of the inputs.
+    adopt
+        With a narrower `wire_dtype`, a sender keeps the rounded values it sent, so that the replicas stay equal.
+    world
+        A `World` whose processes do the run. Its size and wire become the defaults.
+    deadline
+        Seconds for the whole run. The default, 3 * `timeout` (an hour if `timeout` is 60 or more), applies only to code
+        that sends more messages than it did in the dry run.
+    hosts
+        For wire="mpi", a hostfile or a list of hosts.
+    engines
+        An ipyparallel client whose engines were started by MPI, to use as the ranks.
+
+    Examples
+    --------
+    >>> run("ring", [[1, 2], [10, 20]], wire="virtual").outputs[0]
+    array([11, 22])
     """
     auto = isinstance(algorithm, str) and algorithm == AUTO
     function = resolve("ring" if auto else algorithm)
     check_call(function, 4, "(chunks, rank, send, recv)")
-    if engines is not None:
-        views = check_engines(engines)
+    views = () if engines is None else check_engines(engines)
+    if views:
         ranks, wire = len(views) if inputs is None else ranks, "mpi"
     wanted, wire = asked_or_of(world, ranks, wire)
     limits = given.limits(check_options(wire, timeout), deadline)
@@ -94,44 +117,54 @@ def run(
     choice = _choice(ranks, arrays[0].size * dtypes.wire.itemsize, wire, network) if auto else None
     function = resolve(choice.name) if choice else function
     buffers = [buffer_of(array, dtypes.sum) for array in arrays]
-    compressed = check_compressed(function, wraps, buffers, op, dtypes.cast and dtypes.wire.name)
-    values = _first_values(buffers, ranks, pieces_of(function))
-    clock = "virtual" if wire == "virtual" else "real"
-    play = _virtual if wire == "virtual" else run_real if engines is None else functools.partial(run_on, views)
-    try:
-        returned, programs, probe, seconds, more = play(
-            function,
-            buffers,
-            op,
-            wire,
-            limits,
-            wraps=wraps,
-            wire_dtype=dtypes.cast,
-            adopt=adopt,
-            world=world,
-            network=network,
-            eager=eager,
-        )
-    except RinglabError as error:
-        post_mortem.keep(error, function, ranks, op=op, values=values, clock=clock)
-        raise
-    if promises_mean(function) and not followed(probe):
-        probe = None  # shares of numbers, which marks cannot follow
-    flat = [_flat_result(value, rank, buffers[rank].size) for rank, value in enumerate(returned)]
-    outputs = [result_of(value, arrays[0].shape, dtypes.result, op, ranks) for value in flat]
-    words, verdict = judge_outputs(function, arrays, buffers, flat, op, probe, dtypes.wire)
-    if compressed:
-        words, verdict = judge_compressed(words, verdict, function, buffers, outputs, op, probe)
-    lost = number_warnings.on_numbers(arrays, outputs, flat, op, dtypes.sum, dtypes.wire) + never_struck(
-        wraps, probe, programs, clock == "virtual"
+    lossy = check_compressed(function, wraps, buffers, op, dtypes.cast and dtypes.wire.name)
+    spec = RunSpec(
+        function, arrays, buffers, dtypes, wire, limits, op, wraps, adopt, network, eager, world, views, choice, lossy
     )
+    probe = probe_of(function, ranks, limits)
+    return report(spec, probe, execute(spec, probe))
+
+
+def execute(spec: RunSpec, probe: Provenance | None) -> Outcome:
+    """Carry out a run on its wire. `probe` is its dry run, which tells in which round each event belongs."""
+    check_rounds(spec.wraps, probe)
+    executor = _virtual if spec.wire == "virtual" else run_on if spec.engines else run_real
+    try:
+        outcome = executor(spec, probe)
+    except RinglabError as error:
+        post_mortem.keep(error, spec.function, spec.ranks, **_about(spec))
+        raise
+    for rank, value in enumerate(outcome.returned):
+        if isinstance(value, dict):
+            advice = "an all-reduce returns `chunks`: end the function with `return chunks`"
+            raise WrongResult(f"rank {rank} returned {value['returned']}, not its chunks", advice, rank=rank)
+    return outcome
+
+
+def report(spec: RunSpec, probe: Provenance | None, outcome: Outcome) -> Run:
+    """Compare an outcome with what the algorithm promises, and present it as a `Run`."""
+    function, op, dtypes, flat = spec.function, spec.op, spec.dtypes, outcome.returned
+    if promises_mean(function) and probe and not probe.followed:
+        probe = None  # shares of numbers, which marks cannot follow
+    outputs = [result_of(value, spec.inputs[0].shape, dtypes.result, op, spec.ranks) for value in flat]
+    words, verdict = judge_outputs(function, spec.inputs, spec.buffers, flat, op, probe, dtypes.wire)
+    if spec.compressed:
+        words, verdict = judge_compressed(words, verdict, function, spec.buffers, outputs, op, probe)
+    lost = number_warnings.on_numbers(spec.inputs, outputs, flat, op, dtypes.sum, dtypes.wire)
+    lost += never_struck(spec.wraps, probe, outcome.programs, spec.wire == "virtual")
     judged = (f"{words} ({'; '.join(lost)})" if lost else words), verdict
-    ended = _first_values(flat, ranks, pieces_of(function)) if values else None
-    about = {"op": op, "values": values, "ended": ended, "source": source.source_of(function), "clock": clock}
-    if wire == "mpi" and engines is None:
-        about["clock_error"] = world.clock_error
+    about = _about(spec) | {"source": source.source_of(function)}
+    about["ended"] = _first_values(flat, spec.ranks, pieces_of(function)) if about["values"] else None
+    if spec.wire == "mpi" and spec.world is not None:
+        about["clock_error"] = spec.world.clock_error
+    settings = {"wire": spec.wire, "network": spec.network, "dtypes": dtypes, "choice": spec.choice, "about": about}
     name = source.name_of(function)
-    return Run(name, outputs, programs, probe, judged, seconds, wire, about, more, network, dtypes, choice)
+    return Run(name, outputs, outcome.programs, probe, judged, outcome.seconds, more=outcome.more, **settings)
+
+
+def _about(spec: RunSpec) -> dict:
+    values = _first_values(spec.buffers, spec.ranks, pieces_of(spec.function))
+    return {"op": spec.op, "values": values, "clock": "virtual" if spec.wire == "virtual" else "real"}
 
 
 def _choice(ranks, nbytes, wire, network):
@@ -140,24 +173,10 @@ def _choice(ranks, nbytes, wire, network):
     return choose(ranks, nbytes, of(network) if modelled else REAL["shm" if wire == "shm" else "pipe"])
 
 
-def _virtual(function, buffers, op, wire, limits, wraps, wire_dtype, adopt, world, network, eager):
-    network = of(network, eager).check(len(buffers))
-    probe = probe_of(function, len(buffers), world, limits)
-    check_rounds(wraps, probe)
-    options = {"op": op, "wire_dtype": wire_dtype, "adopt": adopt}
-    ran = run_virtual(function, buffers, network, probe, limits, wraps, world, **options)
-    returned, programs, seconds = ran
-    return returned, programs, probe, seconds, ()
-
-
-def _flat_result(value, rank, size):
-    if isinstance(value, dict):
-        raise WrongResult(
-            f"rank {rank} returned {value['returned']}, not its chunks",
-            "an all-reduce returns `chunks`: end the function with `return chunks`",
-            rank=rank,
-        )
-    return value
+def _virtual(spec: RunSpec, probe: Provenance | None) -> Outcome:
+    network = of(spec.network, spec.eager).check(spec.ranks)
+    options = {"op": spec.op, "wire_dtype": spec.dtypes.cast, "adopt": spec.adopt, "world": spec.world}
+    return Outcome(*run_virtual(spec.function, spec.buffers, network, probe, spec.limits, spec.wraps, **options))
 
 
 def _first_values(buffers, ranks, pieces):

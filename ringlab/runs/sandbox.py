@@ -31,7 +31,7 @@ def run_virtual(function, buffers, network, probe, limits, wraps=(), world=None,
     if (source.is_builtin(function) or serving) and not wraps:
         return _run_here(function, [buffer.copy() for buffer in buffers], network, story, options)
     shipped = ship((function, network, tuple(wraps)), ("the function", "the network", "wrapper"))
-    command = alone(play_virtual, shipped, buffers=buffers, starts=probe and probe["starts"], **options)
+    command = alone(play_virtual, shipped, buffers=buffers, starts=probe and probe.starts, **options)
     supervisor = Supervisor(world or single_world(), 1, limits, story, virtual=len(buffers))
     return _there(supervisor, command)
 

@@ -40,8 +40,8 @@ def check_wraps(wraps, ranks):
 
 def check_rounds(wraps, probe):
     """BadInput for a fault that waits for what its rank will never do, where a probe foretells that."""
-    for one in _idle(wraps, probe["kinds"], probe["starts"]) if probe else ():
-        last = max(probe["starts"][one.rank], default=None)
+    for one in _idle(wraps, probe.kinds, probe.starts) if probe else ():
+        last = max(probe.starts[one.rank], default=None)
         acts = "sends and receives nothing" if last is None else f"acts in rounds 0 to {last}"
         raise BadInput(f"{one} would never strike", f"in this run rank {one.rank} {acts}")
 

@@ -12,7 +12,7 @@ import numpy as np
 from ..faults.recovery.policy import POLICIES, Again, Elastic
 from ..ranks.team import WIRES as TEAM_WIRES
 from ..runs.arguments import resolve
-from ..runs.foretold import probe_of
+from ..runs.probe import probe_of
 from ..runs.wraps import check_rounds, check_wraps
 from ..verdicts import BadInput, given
 from ..wires import WIRES
@@ -174,7 +174,7 @@ class Course:
                 due.append(fault)
             except BadInput as error:
                 self.elastic.note(f"{error.lines[0]}: {error.lines[1]}")
-        return due, probe and probe["starts"]
+        return due, probe and probe.starts
 
     def _tell_faults_left(self):
         """Note faults that were ordered for a step that never came."""

@@ -13,14 +13,14 @@ from ringlab.classroom.judge.diagnosis import diagnose
 from ringlab.classroom.judge.lending import hazard
 from ringlab.classroom.judge.seen import Seen
 from ringlab.ranks.launching.process import Worker
-from ringlab.runs.observe import observe
+from ringlab.runs.tracer import trace_provenance
 from ringlab.verdicts import BadInput
 
 FEW = (1, 2, 3, 4)
 
 
 def seen_at(function, ranks):
-    return Seen(observe(function, ranks))
+    return Seen(trace_provenance(function, ranks, diagnose=True))
 
 
 def my_ring(chunks, rank, send, recv):

@@ -13,7 +13,7 @@ from ringlab.classroom.judge import data
 from ringlab.classroom.judge.diagnosis import diagnose
 from ringlab.classroom.judge.seen import Seen
 from ringlab.classroom.judge.words import FAMILIES
-from ringlab.runs.observe import observe
+from ringlab.runs.tracer import trace_provenance
 
 NOT_HERE = {"leaves_hard", "kills_itself", "never_ends", "eats_memory", "three_things"}  # no harm to the test process
 NUMBERS = {"only_here", "rounded", "bits", "floor", "over"}  # families that marks cannot tell
@@ -35,7 +35,7 @@ MARKS = cases(lambda name, family: name not in NOT_HERE and family not in NUMBER
 
 
 def seen_at(function, ranks):
-    return Seen(observe(function, ranks))
+    return Seen(trace_provenance(function, ranks, diagnose=True))
 
 
 # ---- what the marks tell ---------------------------------------------------------------------------------------------

@@ -9,7 +9,7 @@ import ringlab as rl
 from ringlab.classroom.judge.diagnosis import diagnose
 from ringlab.classroom.judge.seen import Seen
 from ringlab.classroom.judge.verdict import hints
-from ringlab.runs.observe import observe
+from ringlab.runs.tracer import trace_provenance
 
 RANKS = (1, 2, 3, 4, 5, 8)
 QUICK = (3, 4)
@@ -26,7 +26,7 @@ VERDICTS = {
 def judged(function, ranks):
     """Compare what the marks tell of a mutant with what it does."""
     kind, wrong = mutants.truth(function, ranks)
-    found = diagnose(Seen(observe(function, ranks)))
+    found = diagnose(Seen(trace_provenance(function, ranks, diagnose=True)))
     if kind == "right":
         assert found is None, (ranks, found)
         return

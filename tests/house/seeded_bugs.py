@@ -288,9 +288,9 @@ BUGS = [
     ),
     Bug(
         "a hint quotes a helper's line from the learner's file",
-        "runs/observe.py",
-        "if frame.f_code.co_filename == file:",
-        "if False:",
+        "runs/tracer.py",
+        " and frame.f_code.co_filename != self._file:",
+        ":",
         "classroom/test_judge.py::test_a_hint_quotes_the_learners_file_and_not_the_same_line_of_a_helpers",
     ),
     # collectives
@@ -1247,9 +1247,9 @@ BUGS = [
     ),
     Bug(
         "a ring that calls ours passes without a word",
-        "runs/observe.py",
-        "                borrowed.update(ours)\n                return frame.f_lineno",
-        "                return frame.f_lineno",
+        "runs/tracer.py",
+        "        self.borrowed |= builtin\n",
+        "",
         "classroom/test_judge.py::test_the_work_of_ours_is_named",
     ),
     Bug(

@@ -324,12 +324,13 @@ def test_importing_ringlab_loads_numpy_and_nothing_heavy():
 
 @pytest.mark.parametrize("ranks", [3, pytest.param(17, marks=pytest.mark.slow)])
 def test_small_marks_tell_the_same_as_large_ones(ranks):
-    from ringlab.runs import probe
+    from ringlab.runs import tracer
 
-    for function in probe.ONCE:
+    for function in tracer.COUNT_ONCE:
         again = functools.partial(function)  # the same code, whose marks are floats
         vars(again).update(vars(function))
-        assert probe.run_probe(function, ranks) == probe.run_probe(again, ranks), function
+        compact, wide = (vars(tracer.trace_provenance(f, ranks)) | {"nbytes": None} for f in (function, again))
+        assert compact == wide, function
 
 
 @pytest.mark.parametrize("wire", ["pipe", "shm", "virtual"])

@@ -5,6 +5,7 @@ it is less than float16 holds), side by side in one gradient. The all-reduces th
 travel in float16.
 """
 
+import dataclasses
 import functools
 import warnings
 
@@ -65,17 +66,14 @@ def _watched(function, ranks, values):
     """
     seen, grads = [], gradients(ranks, values)
 
-    class Noted(run.Run):
-        """A run that leaves a note of the dtype in which its messages travelled."""
+    def noted(spec, probe, execute=run.execute):
+        seen.append(spec.dtypes.wire.name)
+        return execute(dataclasses.replace(spec, wire="virtual"), probe)
 
-        def __init__(self, *args, **options):
-            super().__init__(*args, **options)
-            seen.append(self.wire_dtype.name)
-
-    before = {"Run": run.Run, "run_real": run.run_real, "probe_of": run.probe_of}
+    before = {"execute": run.execute, "probe_of": run.probe_of}
     # In this rank only: it can start no ranks, so all runs are virtual ones. A probe takes seconds for 64 ranks, and
     # nobody asks whose terms are where.
-    vars(run).update(Run=Noted, run_real=run._virtual, probe_of=lambda *_: None)
+    vars(run).update(execute=noted, probe_of=lambda *_: None)
     patience, progress.PATIENCE = progress.PATIENCE, float("inf")
     try:
         with warnings.catch_warnings():

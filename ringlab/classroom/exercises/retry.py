@@ -10,8 +10,8 @@ from ...algorithms import ring_allreduce
 from ...faults.orders import crash
 from ...ranks.communicator.reduction import numbers
 from ...ranks.team import Team
-from ...runs.foretold import probe_of
 from ...runs.launch import launch
+from ...runs.probe import probe_of
 from ...verdicts import RankKilled, RinglabError
 from .outcome import Outcome, judged, not_written
 from .playing import takes
@@ -41,7 +41,7 @@ def _again(comm, retry):
 
 
 def _break(team, round, factor):
-    starts = probe_of(ring_allreduce, RANKS)["starts"]
+    starts = probe_of(ring_allreduce, RANKS).starts
     try:
         launch(_broken, world=team, args=(round, factor, starts), progress=False)
     except RankKilled:

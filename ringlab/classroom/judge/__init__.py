@@ -1,6 +1,6 @@
 """The judge: `rl.check` says whether your all-reduce is right, and if not, where it goes wrong first.
 
-    observe.py    runs the learner's code on marks, in a rank process: who sent whose gradient to whom, until when
+    runs.tracer   runs the learner's code on marks, in a rank process: who sent whose gradient to whom, until when
     seen.py       that observation as steps: what each message carried, what each chunk held before and after
     faults.py     what is wrong at the end, and the first step that made it so
     ringlike.py   the same in the words of the ring, when the code sends round a ring

@@ -1,16 +1,16 @@
 """`rl.check`: a learner's all-reduce, judged on marks and then on real processes."""
 
+import functools
 import inspect
 import re
 import time
 
 from ...ranks.serialization.shipping import ship
 from ...ranks.supervision.reports import Story
-from ...ranks.supervision.supervisor import Supervisor
-from ...ranks.worker.handlers import alone
 from ...ranks.worker.traces_left import LIBRARIES
 from ...runs.arguments import check_options, resolve
-from ...runs.observe import observe, play_observed
+from ...runs.probe import probe_in_worker
+from ...runs.tracer import trace_provenance
 from ...runs.warm import single_world
 from ...trace import source
 from ...verdicts import BadInput, RankExited, RankKilled, RinglabError, given
@@ -205,18 +205,19 @@ class Check:
     def _grade(self, wire, timeout):
         self.grades = {ranks: grades.grade(self.seen[ranks], self.what) for ranks in sorted(self.sizes)}
         for ranks in self.sizes if self.at_most is not None else ():
-            model = None
-            if isinstance(self.at_most, str):
-                model = grades.grade(Seen(observe(resolve(self.at_most), ranks)))
+            model = _grade_of(resolve(self.at_most), ranks) if isinstance(self.at_most, str) else None
             self.findings[ranks] = grades.over(self.grades[ranks], self.at_most, self.what, model)
+
+
+@functools.cache
+def _grade_of(algorithm, ranks):
+    return grades.grade(Seen(trace_provenance(algorithm, ranks, diagnose=True)))
 
 
 def observe_on_a_rank(shipped, ranks, timeout):
     """The Seen of a function at `ranks` ranks, or the Finding when its process did not come back."""
-    command = alone(play_observed, shipped, ranks=ranks)
     try:
-        judge = Supervisor(single_world(), 1, timeout, _Rounds(), quiet=True, virtual=ranks)
-        replies, _ = judge.call([command])
+        return Seen(probe_in_worker(shipped, ranks, timeout, _Rounds(), diagnose=True))
     except (RankKilled, RankExited) as error:
         family = "killed" if isinstance(error, RankKilled) else "exited"
         return _lost(error, family, error.lines[0])
@@ -227,7 +228,6 @@ def observe_on_a_rank(shipped, ranks, timeout):
         if error.rank is None:  # all are at it
             text = "it never stops sending or receiving"
         return _lost(error, "stalled", text, line=_line_of_stall(error))
-    return Seen(replies[0]["value"])
 
 
 def _lost(error, family, text, line=0):

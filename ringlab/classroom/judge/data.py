@@ -14,10 +14,12 @@ from typing import NamedTuple
 import numpy as np
 
 from ...algorithms.chunks import bounds
-from ...runs.foretold import knowing
-from ...runs.run import run
+from ...ranks.communicator.reduction import Dtypes
+from ...runs.recording import counted
+from ...runs.run import execute, report
+from ...runs.spec import RunSpec
 from ...runs.warm import shared_world, single_world
-from ...verdicts import NoResource, RinglabError, StartupFailed, WrongResult
+from ...verdicts import NoResource, RinglabError, StartupFailed, WrongResult, given
 from ...verdicts.wording import listed, plural, ranks_of
 from . import faults
 from .endings import line_in_own_file, mend, own_frames
@@ -65,18 +67,18 @@ def cases(ranks, seed=None):
 def judge(function, seen, what, shift=0, wire="pipe", timeout=5.0, seed=None):
     """The Finding of the first run with numbers that goes wrong at `seen.ranks` ranks, or None."""
     world = single_world() if wire == "virtual" else shared_world(seen.ranks, wire)
-    with world.keeping():
+    # what the ranks print, and numpy's warnings, are for rl.run
+    with world.keeping(), contextlib.redirect_stdout(io.StringIO()), warnings.catch_warnings(action="ignore"):
         return _judge(function, seen, what, shift, wire, timeout, seed)
 
 
 def _judge(function, seen, what, shift, wire, timeout, seed):
     owner = faults.ownership(seen) if what == "reduce_scatter" else None
     for case in cases(seen.ranks, seed):
-        known = knowing(function, seen.probe)
+        dtypes = Dtypes.of(case.buffers[0].dtype)
+        spec = RunSpec(function, case.buffers, case.buffers, dtypes, wire, given.limits(timeout, None))
         try:
-            # what the ranks print, and numpy's warnings, are for rl.run
-            with contextlib.redirect_stdout(io.StringIO()), warnings.catch_warnings(action="ignore"), known:
-                done = run(function, case.buffers, wire=wire, timeout=timeout)
+            done = execute(spec, seen.data)
         except (NoResource, StartupFailed):
             raise  # nobody's mistake
         except WrongResult as error:
@@ -84,10 +86,12 @@ def _judge(function, seen, what, shift, wire, timeout, seed):
         except RinglabError as error:
             found = _from_error(error, case)
         else:
-            found = judge_case(case, done.outputs, what, shift, owner)
+            found = judge_case(
+                case, [flat.astype(dtypes.result, copy=False) for flat in done.returned], what, shift, owner
+            )
             if found is None or found.family == "bits":  # which need not be a mistake
                 found = _unread(done, case) or found
-            found = found and found._replace(run=done)
+            found = found and found._replace(run=report(spec, seen.data, done))
         if found is not None:
             return found
     return None
@@ -102,11 +106,13 @@ def judge_case(case, returned, what, shift=0, owner=None):
             return _wrong(case, "returned", text, rank, fill={"returned": f"{flat.size} elements"})
     right, tolerance = reference(case, what, shift)
     for rank, flat in enumerate(returned):
-        where = np.arange(case.elements)
+        where = slice(0, None)
         if what == "reduce_scatter":
-            where = where[offsets[owner[rank]] : offsets[owner[rank] + 1]]
+            where = slice(offsets[owner[rank]], offsets[owner[rank] + 1])
+        elif rank and np.array_equal(flat, returned[0]):
+            continue
         with np.errstate(invalid="ignore", over="ignore"):
-            bad = where[~(np.abs(flat[where].astype(float) - right[where]) <= tolerance[where])]
+            bad = where.start + np.flatnonzero(~(np.abs(flat[where] - right[where]) <= tolerance[where]))
         if len(bad):
             index = int(bad[0])
             chunk = next(c for c in range(ranks) if offsets[c] <= index < offsets[c + 1])
@@ -201,9 +207,10 @@ def _wrong(case, family, text, rank=None, chunk=None, fill=None):
 
 
 def _unread(done, case):
-    if sum(done.sent) == sum(done.received):
+    sent, received, _ = map(sum, counted(done.programs, done.more))
+    if sent == received:
         return None
-    text = f"{sum(done.sent)} bytes were sent and {sum(done.received)} received"
+    text = f"{sent} bytes were sent and {received} received"
     where = f"Look at who sends to whom, with {case.in_words()}."
     return Finding("UNREAD", "unread", text, where=where, size=case.in_words())
 

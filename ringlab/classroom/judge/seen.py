@@ -1,16 +1,16 @@
 """An observation as steps: who did what in which round, what each chunk held before and after."""
 
+from dataclasses import replace
 from functools import cached_property
 from typing import NamedTuple
 
 from ...runs import recording
-from ...runs.probe import rounds_of
 
 ELEMENTS = 2  # per chunk in the traces that the judge shows, as in the lessons: 4 ranks, 8 elements
 
 
 class Change(NamedTuple):
-    """Chunk `slot` of a rank held `before`, then `after`: contents as in `probe.contents`, None for no sum of marks."""
+    """Chunk `slot` of a rank held `before`, then `after`: contents as in `marks.contents`, None for no sum of marks."""
 
     slot: int
     before: tuple | None
@@ -48,20 +48,20 @@ def foreign(held, chunk):
 
 
 class Seen:
-    """What `observe` saw with `ranks` ranks.
+    """A `Provenance`, `data`, arranged for diagnosis.
 
     programs[r]: the Steps of rank r in program order.  steps: all of them by (round, rank).  rounds: the run's length
     in rounds.  opening[r]: the Changes of rank r before its first call.  held[r]: what its chunks hold at the end.
-    The rest as `observe` gives it.
+    The rest is as in `data`.
     """
 
     def __init__(self, data):
         self.data = data
-        self.ranks = data["ranks"]
-        self.returned, self.final, self.weights = data["returned"], data["final"], data["weights"]
-        self.pending, self.finished, self.ended = data["pending"], set(data["finished"]), data["ended"]
-        self.starts, rounds = rounds_of(data["kinds"], data["peers"])
-        self.rounds = max([rounds, *(start + 1 for mine in self.starts for start in mine)])
+        self.ranks = data.ranks
+        self.returned, self.final, self.weights = data.returned, data.final, data.weights
+        self.pending, self.finished, self.ended = data.pending, set(data.finished), data.ended
+        self.starts = data.starts
+        self.rounds = max([data.rounds, *(start + 1 for mine in self.starts for start in mine)])
         self.opening, self.programs, self.held = [], [], []
         for rank in range(self.ranks):
             self._replay(rank)
@@ -72,7 +72,7 @@ class Seen:
 
         def changes(index):
             found = []
-            for slot, after in data["changes"][rank][index]:
+            for slot, after in data.changes[rank][index]:
                 after = None if after is None else tuple((number, tuple(whose)) for number, whose in after)
                 found.append(Change(slot, held[slot], after))
                 held[slot] = after
@@ -84,16 +84,16 @@ class Seen:
                 rank,
                 i,
                 recording.KINDS[kind],
-                data["peers"][rank][i],
+                data.peers[rank][i],
                 self.starts[rank][i],
-                data["lines"][rank][i],
-                data["nbytes"][rank][i],
-                tuple(data["messages"][rank][i]),
+                data.lines[rank][i],
+                data.nbytes[rank][i],
+                tuple(data.messages[rank][i]),
                 changes(i + 1),
-                tuple(data["lent"][rank][i]),
-                data["rewritten"][rank][i],
+                tuple(data.lent[rank][i]),
+                data.rewritten[rank][i],
             )
-            for i, kind in enumerate(data["kinds"][rank])
+            for i, kind in enumerate(data.kinds[rank])
         ]
         self.programs.append(mine)
         self.held.append(held)
@@ -156,12 +156,6 @@ class Seen:
                     fullest[slot] = max(fullest[slot], len(now))
         return sum(fullest) - self.ranks, copied
 
-    @property
-    def probe(self):
-        """This observation in the form of `probe.run_probe`."""
-        more = {"chunks": self.ranks, "starts": self.starts, "rounds": self.rounds, "unread": list(self.unread)}
-        return {**self.data, **more}
-
     def trace(self, about, until=None, failure=None):
         """The Trace of this run, for the player: up to and with round `until`, marked with `failure`.
 
@@ -172,10 +166,10 @@ class Seen:
             [
                 (kind, peer, line, round(nbytes * scale), float(start), float(start + 1))
                 for kind, peer, line, nbytes, start in zip(
-                    self.data["kinds"][rank],
-                    self.data["peers"][rank],
-                    self.data["lines"][rank],
-                    self.data["nbytes"][rank],
+                    self.data.kinds[rank],
+                    self.data.peers[rank],
+                    self.data.lines[rank],
+                    self.data.nbytes[rank],
                     self.starts[rank],
                 )
                 if until is None or start <= until
@@ -183,6 +177,6 @@ class Seen:
             for rank in range(self.ranks)
         ]
         rounds = self.rounds if until is None else min(self.rounds, until + 1)
-        probe = {**self.probe, "rounds": rounds}
+        probe = replace(self.data, rounds=rounds)
         values = [[10.0**rank] * self.ranks for rank in range(self.ranks)]
         return recording.build(probe, programs, values=values, failure=failure, **about)

@@ -150,7 +150,7 @@ def _borrowed(judged):
     """Names of our own algorithms that sent for the learner's function, at any number of ranks."""
     if source.is_builtin(judged.function):
         return ()
-    return sorted({name for seen in judged.seen.values() for name in seen.data["borrowed"]})
+    return sorted({name for seen in judged.seen.values() for name in seen.data.borrowed})
 
 
 def _trace(judged, ranks, finding):

@@ -9,8 +9,8 @@ import numpy as np
 
 from ...algorithms import ALGORITHMS
 from ...ranks.team import Team
-from ...runs.foretold import probe_of
 from ...runs.launch import launch
+from ...runs.probe import probe_of
 from ...runs.wraps import check_rounds, check_wraps
 from ...verdicts import BadInput, RinglabError, given
 from ...verdicts.units import time_text
@@ -79,7 +79,7 @@ def witness(*faults, ranks=4, algorithm="ring", timeout=1.0):
             raise BadInput(f"{given.shown(fault)} strikes nobody here", "use rl.faults, as in rl.faults.crash(2, 1)")
     check_rounds(check_wraps(faults, ranks), probe)
     with Team(ranks, spares=min(len(faults), given.MAX_RANKS - ranks), limit=5.0) as team:
-        return Witness([_seen(team, fault, algorithm, probe["starts"], timeout) for fault in faults])
+        return Witness([_seen(team, fault, algorithm, probe.starts, timeout) for fault in faults])
 
 
 def _seen(team, fault, algorithm, starts, timeout):

@@ -34,7 +34,7 @@ SET_DEATH_SIGNAL, SET_SUBREAPER = 1, 36  # for prctl
 # only, since most of it stands above this room: without it a rank works, and imports what its call brings along.
 ALSO = (
     *("cloudpickle", "greenlet", "multiprocess.popen_fork", "numpy.random", "resource"),
-    *(f"ringlab.runs.{name}" for name in ("sandbox", "probe", "simulate", "observe")),
+    *(f"ringlab.runs.{name}" for name in ("sandbox", "probe", "simulate", "tracer")),
     *("ringlab.classroom.exercises", "ringlab.training.loop"),
 )
 

@@ -35,7 +35,7 @@ class Story:
 
     def __init__(self, probe, function=None):
         self.probe, self.function = probe, function
-        self.rounds = probe["rounds"] if probe else None
+        self.rounds = probe.rounds if probe else None
         self.name = source.name_of(function) if function is not None else ""
         self.place = os.path.basename(source.file_of(function) or "") if source.is_builtin(function) else self.name
 
@@ -44,12 +44,12 @@ class Story:
         """How many messages the run will send in all; None when unknown."""
         if self.probe is None:
             return None
-        return sum(kind != RECV for mine in self.probe["kinds"] for kind in mine)
+        return sum(kind != RECV for mine in self.probe.kinds for kind in mine)
 
     @property
     def events(self):
         """How many sends and receives there will be in all; None when unknown."""
-        return None if self.probe is None else sum(map(len, self.probe["kinds"]))
+        return None if self.probe is None else sum(map(len, self.probe.kinds))
 
     def code(self, line):
         """The text of a source line of the function; "" when it is not to be had."""
@@ -63,20 +63,15 @@ class Story:
         """The round of the rank's next event, after `events` of them; None when unknown or past the end."""
         if self.probe is None:
             return None
-        starts = self.probe["starts"][rank]
+        starts = self.probe.starts[rank]
         return starts[events] if events < len(starts) else None
 
     def chunk(self, rank, events, kinds=(RECV,)):
         """The one chunk that the rank's next event, of one of these `kinds`, moves; None when unknown or several."""
-        if self.probe is None or events >= len(self.probe["kinds"][rank]):
+        if self.probe is None or events >= len(self.probe.kinds[rank]):
             return None
-        message = self.probe["messages"][rank][events]
-        if (
-            self.probe["kinds"][rank][events] not in kinds
-            or len(message) != 1
-            or not message[0]
-            or len(message[0]) != 1
-        ):
+        message = self.probe.messages[rank][events]
+        if self.probe.kinds[rank][events] not in kinds or len(message) != 1 or not message[0] or len(message[0]) != 1:
             return None
         return message[0][0][0]
 

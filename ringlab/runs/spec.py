@@ -1,0 +1,49 @@
+"""What an executor is given, and what it returns."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from numpy.typing import NDArray
+
+from ..ranks.communicator.reduction import Dtypes
+from ..verdicts.given import Limits
+from ..wires.choice import Choice
+from ..wires.network import Network
+from ..wires.record import More
+
+
+@dataclass(frozen=True)
+class RunSpec:
+    """The validated arguments of `rl.run`."""
+
+    function: Callable[..., Any]
+    inputs: list[NDArray[Any]]
+    buffers: list[NDArray[Any]]  # the inputs, flat and in the dtype of the sum; executors do not change them
+    dtypes: Dtypes
+    wire: str
+    limits: Limits
+    op: str = "sum"
+    wraps: Sequence[Any] = ()
+    adopt: bool = True
+    network: Network | None = None
+    eager: int | None = None
+    world: Any = None
+    engines: Sequence[Any] = ()  # ipyparallel views, in rank order
+    choice: Choice | None = None  # made by algorithm="auto"
+    compressed: bool = False
+
+    @property
+    def ranks(self) -> int:
+        """The number of ranks."""
+        return len(self.inputs)
+
+
+@dataclass(frozen=True)
+class Outcome:
+    """What the ranks did, before it is checked."""
+
+    returned: list[Any]  # per rank, a flat array
+    programs: Sequence[Any]  # per rank, its events as (kind, peer, line, nbytes, start, end)
+    seconds: float  # of the slowest rank
+    more: Sequence[More] = ()  # per rank, totals of the events that did not fit its record

@@ -1,0 +1,251 @@
+"""The provenance tracer: run an algorithm on marks, with all ranks in this process, and record what it does.
+
+It uses the virtual wire with one time unit per message, so it also finds the round of every message. Code that raises,
+deadlocks or returns early leaves a record of how far it got.
+"""
+
+import inspect
+import sys
+from collections.abc import Callable
+from types import FrameType
+from typing import Any
+
+import numpy as np
+from greenlet import GreenletExit
+from numpy.typing import NDArray
+
+from ..algorithms import ALGORITHMS, all_gather, reduce_scatter
+from ..algorithms.chunks import Chunks
+from ..ranks.worker.failures import describe_exception, describe_exit
+from ..ranks.worker.handlers import load, noting, silence
+from ..ranks.worker.pristine import guarded
+from ..trace.provenance import Contents, Provenance
+from ..trace.source import calling_line, is_algorithm
+from ..verdicts import Deadlock
+from ..wires.network import ROUNDS
+from ..wires.record import EVENTS, LINE, MOVED
+from ..wires.virtual.failure import RankFailed
+from ..wires.virtual.rounds import message_starts, rounds_of
+from ..wires.virtual.wire import VirtualWire
+from .marks import contents, marks
+
+Function = Callable[..., Any]
+
+COUNT_ONCE = (*ALGORITHMS.values(), reduce_scatter, all_gather)  # these never scale or recount, so int8 marks will do
+WATCH_ALL = 16  # with more ranks, only chunks that were accessed are compared, and sent memory is not watched
+MAX_WATCHED_SENDS = 128  # per rank, at one time
+
+
+class Endless(Exception):
+    """A rank makes more calls of send and recv than any all-reduce needs."""
+
+
+def most_events(ranks: int) -> int:
+    """The number of calls after which a rank counts as endless. A star that sends chunk by chunk stays below it."""
+    return 1000 + 4 * ranks * ranks
+
+
+def trace_provenance(function: Function, ranks: int, diagnose: bool = False, block: Any = None) -> Provenance:
+    """Trace `function` at `ranks` ranks.
+
+    `diagnose` adds what the checker needs, and follows whole chunks because the checker reasons in those. `block` is
+    the shared record of this worker, from which a supervisor can locate a stall or a crash.
+    """
+    wire = VirtualWire(ranks, ROUNDS, on_switch=block and noting(block), plain=True, lines=False)
+    tracers = [_RankTracer(function, rank, wire, diagnose, block) for rank in range(ranks)]
+    returned, ended = [None] * ranks, None
+    try:
+        returned = wire.run([tracer.play for tracer in tracers])
+    except RankFailed as error:
+        ended = _describe(error.__cause__, error.rank)
+    except Deadlock as error:
+        ended = {"kind": "deadlock", "cycle": [tuple(pair) for pair in error.cycle]}
+    if errors := [tracer.error for tracer in tracers if tracer.error]:
+        _, rank, earliest = min(errors)
+        ended = _describe(earliest, rank)
+    for tracer, value in zip(tracers, returned):
+        tracer.finish(value)
+    events = [mine[: len(tracer.messages)] for mine, tracer in zip(wire.events, tracers)]
+    kinds, peers, nbytes = ([[event[i] for event in mine] for mine in events] for i in (0, 1, 3))
+    starts, rounds = rounds_of(kinds, peers) if ended else (message_starts(events), max(wire.now))
+    per_rank = ("messages", "changes", "final", "lines", "lent", "rewritten", "pending", "returned", "weights")
+    return Provenance(
+        *(ranks, len(tracers[0].rows), rounds, kinds, peers, nbytes, starts),
+        finished=[tracer.rank for tracer in tracers if tracer.finished],
+        ended=ended,
+        borrowed=sorted({name for tracer in tracers for name in tracer.borrowed}),
+        **{name: [getattr(tracer, name) for tracer in tracers] for name in per_rank},
+    )
+
+
+def trace_on_worker(call: dict[str, Any], block: Any) -> Callable[[], dict[str, Any]]:
+    """The same for `handlers.alone`. The record travels back as a dict of its fields."""
+    function = guarded(load(call["function"]))
+
+    def play() -> dict[str, Any]:
+        with silence(block):
+            return vars(trace_provenance(function, call["ranks"], call["diagnose"], block))
+
+    return play
+
+
+def _describe(error: BaseException | None, rank: int) -> dict[str, Any]:
+    kind = "exit" if isinstance(error, SystemExit) else "endless" if isinstance(error, Endless) else "exception"
+    told = describe_exception(error)
+    code = describe_exit(error)["code"] if kind == "exit" else 1
+    return {"kind": kind, "rank": rank, "code": code, **{key: told[key] for key in ("type", "text", "traceback")}}
+
+
+class _AccessedChunks(Chunks):
+    """Chunks that remember which of them were read or written."""
+
+    def __init__(self, buffer: NDArray[Any], p: int) -> None:
+        super().__init__(buffer, p)
+        self.accessed = np.zeros(p, bool)
+
+    def __getitem__(self, index: Any) -> Any:
+        part = super().__getitem__(index)
+        self.accessed[index] = True
+        return part
+
+    def __setitem__(self, index: Any, value: Any) -> None:
+        super().__setitem__(index, value)
+        self.accessed[index] = True
+
+
+class _RankTracer:
+    """One rank's share of a `Provenance`, under the same field names."""
+
+    def __init__(self, function: Function, rank: int, wire: VirtualWire, diagnose: bool, block: Any) -> None:
+        self.function, self.rank, self.wire, self.diagnose, self.block = function, rank, wire, diagnose, block
+        self.ranks, self.pieces = wire.ranks, 1 if diagnose else getattr(function, "pieces", 1)
+        compact = not diagnose and any(function is builtin for builtin in COUNT_ONCE)
+        self.rows = marks(rank, self.ranks, self.pieces, np.int8 if compact else np.float64)
+        self.chunks = (Chunks if self.ranks <= WATCH_ALL else _AccessedChunks)(self.rows.ravel(), self.ranks)
+        self._before, self.finished = self.rows.copy(), False
+        plain = inspect.unwrap(function)
+        self._file = getattr(plain, "path", None) or getattr(getattr(plain, "__code__", None), "co_filename", None)
+        self.messages: list[list[Contents]] = []
+        self.changes: list[list[tuple[int, Contents]]] = [[]]
+        self.lines: list[int] = []
+        self.lent: list[list[int]] = []
+        self.rewritten: list[int | None] = []
+        self.pending: tuple[int, int] | None = None
+        self.error: tuple[int, int, BaseException] | None = None  # round, rank, exception
+        self.borrowed: set[str] = set()
+        self._sent: dict[int, list[tuple[NDArray[Any], bytes]]] = {}  # by event: each array, and what it held then
+
+    def play(self, send: Function, recv: Function) -> Any:
+        def watched_send(x: Any, dst: int) -> None:
+            line = self._before_call()
+            send(x, dst)
+            self._after_call(line, x, sent=True)
+
+        def watched_recv(src: int) -> Any:
+            line = self._before_call()
+            self.pending = (src, line)
+            x = recv(src)
+            self.pending = None
+            self._report_progress()
+            self._after_call(line, x, sent=False)
+            return x
+
+        try:
+            returned = self.function(self.chunks, self.rank, watched_send, watched_recv)
+        except BaseException as error:
+            if not self.diagnose or isinstance(error, (GreenletExit, Endless)):
+                raise
+            self.error = (
+                self.wire.now[self.rank],
+                self.rank,
+                error,
+            )  # the others go on: one may fail in an earlier round
+            return None
+        self.finished = True
+        return returned
+
+    def finish(self, value: Any) -> None:
+        """Record the last changes, and the value that the rank returned."""
+        self._find_changes(everywhere=True)
+        self._report_progress()
+        rows = self._as_rows(value)
+        self.final = rows and [contents(row, self.ranks, self.pieces) for row in rows]
+        self.weights = None
+        if rows and self.diagnose:
+            own = (row.reshape(self.ranks, -1)[chunk].tolist() for chunk, row in enumerate(rows))
+            self.weights = [[int(x) if x.is_integer() else x for x in row] for row in own]
+        self.returned = "an array" if isinstance(value, np.ndarray) else f"a {type(value).__name__}"
+        if value is None or value is self.chunks:
+            self.returned = "None" if value is None else "chunks"
+        elif isinstance(value, (list, tuple)) and len(value) != self.ranks:
+            self.returned += f" of {len(value)}"
+        elif inspect.iscoroutine(value):
+            value.close()  # or Python warns that nobody awaited it
+
+    def _as_rows(self, value: Any) -> list[NDArray[Any]] | None:
+        if isinstance(value, np.ndarray) and value.size == self.rows.size:
+            value = list(value.reshape(self.ranks, -1))
+        if not isinstance(value, (Chunks, list, tuple)) or len(value) != self.ranks:
+            return None
+        try:
+            shape = self.pieces, self.rows.shape[1]
+            return [row for part in value for row in np.asarray(part, self.rows.dtype).reshape(shape)]
+        except (TypeError, ValueError):
+            return None
+
+    def _before_call(self) -> int:
+        """Note what changed since the last call, and return the caller's line in the function's own file."""
+        self._find_changes()
+        if not self.diagnose:
+            return 0
+        if len(self.messages) >= most_events(self.ranks):
+            raise Endless
+        self._report_progress()
+        frame: FrameType | None = sys._getframe(2)
+        builtin: set[str] = set()
+        while frame is not None and frame.f_code.co_filename != self._file:
+            if is_algorithm(frame.f_code.co_filename):
+                builtin = {frame.f_code.co_name}  # the outermost is the one that was called
+            frame = frame.f_back
+        self.borrowed |= builtin
+        return frame.f_lineno if frame else int(calling_line())
+
+    def _after_call(self, line: int, message: Any, sent: bool) -> None:
+        parts = message if isinstance(message, (list, tuple)) else [message]
+        if self.diagnose:
+            arrays = [part for part in parts if isinstance(part, np.ndarray)] if sent else []
+            if arrays and self.ranks <= WATCH_ALL and len(self._sent) < MAX_WATCHED_SENDS:
+                self._sent[len(self.messages)] = [(array, array.tobytes()) for array in arrays]
+            self.lines.append(line)
+            self.lent.append(sorted({chunk for array in arrays for chunk in self._chunks_under(array)}))
+            self.rewritten.append(None)
+        self.messages.append([contents(part, self.ranks, self.pieces) for part in parts])
+        self.changes.append([])
+
+    def _chunks_under(self, array: NDArray[Any]) -> range:
+        if not array.size or not np.may_share_memory(array, self.rows):
+            return range(0)
+        low, high = np.lib.array_utils.byte_bounds(array)
+        begin, size = self.rows.__array_interface__["data"][0], self.rows[0].nbytes
+        return range((low - begin) // size, -((begin - high) // size))
+
+    def _find_changes(self, everywhere: bool = False) -> None:
+        if isinstance(self.chunks, _AccessedChunks) and not everywhere:
+            (candidates,) = self.chunks.accessed.repeat(self.pieces).nonzero()
+            self.chunks.accessed[:] = False
+            changed = candidates[(self.rows[candidates] != self._before[candidates]).any(axis=1)]
+        else:
+            (changed,) = (self.rows != self._before).any(axis=1).nonzero()
+        for chunk in changed.tolist():
+            self.changes[-1].append((chunk, contents(self.rows[chunk], self.ranks, self.pieces)))
+            self._before[chunk] = self.rows[chunk]
+        for event, arrays in list(self._sent.items()):
+            if (self.changes[-1] or not self.lent[event]) and any(array.tobytes() != held for array, held in arrays):
+                self.rewritten[event] = len(self.messages) - 1
+                del self._sent[event]
+
+    def _report_progress(self) -> None:
+        if self.diagnose and self.block is not None:
+            state = self.block.state
+            state[EVENTS], state[LINE] = int(self.wire.now[self.rank]), self.lines[-1] if self.lines else 0
+            state[MOVED] += 1
