@@ -2,10 +2,11 @@
 
 import json
 import os
-import shutil
 from pathlib import Path
 
 from ..verdicts import BadInput
+from ..verdicts.atomic_write import save_file
+from ..verdicts.stored_files import MAX_NOTEBOOK_BYTES, read_bytes, read_json
 from . import ledger, progress
 from .grading import asked
 from .lab import copies
@@ -26,7 +27,7 @@ def reset(what=None):
     while mine.exists():
         number += 1
         mine = path.with_name(f"{path.stem}-mine-{number}.ipynb")
-    shutil.copyfile(path, mine)
+    save_file(mine, read_bytes(path, "notebook", max_bytes=MAX_NOTEBOOK_BYTES))
     about = next(
         (one for one in progress.lessons(retired=True) if one.lesson == master.stem), progress.asked_in(master)
     )
@@ -62,7 +63,7 @@ def _meant(what):
 
 def _put_back(path, exercise):
     """Give the exercise's cell its first text; a cell that was deleted comes back at the end."""
-    notebook = json.loads(path.read_text(encoding="utf-8"))
+    notebook = read_json(path, "notebook", max_bytes=MAX_NOTEBOOK_BYTES)
     starts = [f"def {name}(" for name in exercise.answers]
     cells = [cell for cell in notebook["cells"] if cell["cell_type"] == "code"]
     cell = next((cell for cell in cells if cell.get("id") == exercise.id), None)
@@ -71,4 +72,4 @@ def _put_back(path, exercise):
         cell = {"cell_type": "code", "id": exercise.id, "metadata": {}}
         notebook["cells"].append(cell)
     cell |= {"source": exercise.stub, "outputs": [], "execution_count": None}
-    path.write_text(json.dumps(notebook, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+    save_file(path, json.dumps(notebook, indent=1, ensure_ascii=False) + "\n")

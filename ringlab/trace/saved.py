@@ -1,47 +1,51 @@
 """A trace in a file: JSON, never pickle, and checked field by field when it is read: anybody may have written it."""
 
 import json
+import re
 from fractions import Fraction
 from numbers import Real
 
 from ..verdicts import BadInput, given
+from ..verdicts.atomic_write import save_file
+from ..verdicts.stored_files import MIB, check_version, read_json, refuse_newer
 from .events import Event
 
 VERSION = 1
 KINDS = ("send", "recv")
+MAX_BYTES = 512 * MIB
+MAX_RANKS = given.VIRTUAL_RANKS
+MAX_CHUNKS = 2**16
+MAX_EMPTY_ROUNDS = 2 * MAX_RANKS  # beyond one round per event, as in the trace of a run that failed
+MAX_COUNT = 2**63  # of bytes, lines and missing events
+MAX_SECONDS = given.LARGEST
+EXACT_TIME = re.compile(r"-?[0-9]{1,1000}([/.][0-9]{1,1000})?")  # no exponent: Fraction("1e999999999") takes hours
 
 
 def write(path, data):
     """Write plain data as JSON; Fractions as text such as "1/3", so that exact times stay exact."""
-    text = json.dumps(data, default=str)
-    try:
-        with open(given.place(path), "w", encoding="utf-8") as file:
-            file.write(text)
-    except OSError as error:
-        raise BadInput(f"{path} cannot be written: {error.strerror or type(error).__name__}") from None
+    refuse_newer(path, "trace", VERSION)
+    save_file(path, json.dumps({"version": VERSION, **data}, default=str))
 
 
 def read(path):
     """The plain data of a file; BadInput when it holds none."""
-    text = given.text_of(path)
-    try:
-        return json.loads(text)
-    except (ValueError, RecursionError) as error:
-        raise BadInput(f"{path} is no saved trace: {error}") from None
+    return read_json(path, "trace", version=VERSION, max_bytes=MAX_BYTES)
 
 
 def fields(data):
     """What a Trace is made of, from the plain data of `Trace.to_dict`; BadInput names the first part that cannot be."""
     _need(isinstance(data, dict), f"it holds a {type(data).__name__}")
     _need("version" in data, "it has no version")
-    if data["version"] != VERSION:
-        text = f"this trace has version {given.shown(data['version'])}, this ringlab reads version {VERSION}"
-        raise BadInput(text)
-    ranks, rounds = _whole(data, "ranks", 1), _whole(data, "rounds", 0)
-    nchunks = ranks if data.get("nchunks") is None else _whole(data, "nchunks", 1)
+    check_version(data, "this", "trace", VERSION)
+    ranks = _whole(data, "ranks", 1, MAX_RANKS)
+    nchunks = ranks if data.get("nchunks") is None else _whole(data, "nchunks", 1, MAX_CHUNKS)
     programs = data.get("programs")
     _need(_is_list(programs, ranks), f"it needs the events of {ranks} ranks")
     programs = [[_row(row, rank, ranks, nchunks) for row in _list(rows)] for rank, rows in enumerate(programs)]
+    most_rounds = sum(map(len, programs)) + MAX_EMPTY_ROUNDS
+    rounds = _whole(data, "rounds", 0, most_rounds)
+    _below(max((event.round for program in programs for event, _ in program), default=0), most_rounds, "round")
+    _need(data.get("clock") in (None, "real", "virtual"), f"its clock is {given.shown(data.get('clock'))}")
     if data.get("failure") is None:  # else a rank may have ended before it could note its last message
         _need_senders(programs)
     return {
@@ -65,7 +69,8 @@ def _row(row, rank, ranks, nchunks):
     _need(_is_list(row, 2) and _is_list(row[0], len(Event._fields)), f"rank {rank} has {given.shown(row)} for an event")
     event, changes = row
     who, kind, peer, chunks, terms, nbytes, round, line, start, end = event
-    _need(who == rank and kind in KINDS and peer in range(ranks), f"rank {rank} has the event {given.shown(event)}")
+    if not (who == rank and kind in KINDS and type(peer) is int and 0 <= peer < ranks):
+        _refuse(f"rank {rank} has the event {given.shown(event)}")
     chunks = tuple(_below(chunk, nchunks, "chunk") for chunk in _list(chunks))
     known = None if terms is None else tuple(_terms(part, ranks) for part in _list(terms))
     _need(known is None or len(known) == len(chunks), f"a message of {len(chunks)} chunks has terms for {terms}")
@@ -97,13 +102,17 @@ def _terms(part, ranks):
 
 def _time(value):
     """A time in seconds; one that was a Fraction is one again."""
-    if isinstance(value, str):
-        try:
-            return Fraction(value)
-        except (ValueError, ZeroDivisionError):
-            pass
-    _need(given.as_number(value) is not None, f"{given.shown(value)} is not a valid time")
-    return value
+    seconds = _exact_time(value) if isinstance(value, str) else given.as_number(value)
+    if seconds is None or abs(seconds) > MAX_SECONDS:
+        _refuse(f"{given.shown(value)} is not a valid time")
+    return seconds
+
+
+def _exact_time(value):
+    try:
+        return Fraction(value) if EXACT_TIME.fullmatch(value) else None
+    except ZeroDivisionError:
+        return None
 
 
 def _values(values, ranks, nchunks):
@@ -115,7 +124,7 @@ def _values(values, ranks, nchunks):
 def _source(source):
     for pair in _list(source or []):
         _need(_is_list(pair, 2) and isinstance(pair[0], int) and isinstance(pair[1], str), "its source has no lines")
-    return source and [tuple(pair) for pair in source]
+    return None if source is None else [tuple(pair) for pair in source or ()]
 
 
 def _failure(failure, ranks):
@@ -125,25 +134,35 @@ def _failure(failure, ranks):
     _need(failure.get("rank") in (None, *range(ranks)), f"its failure names rank {given.shown(failure.get('rank'))}")
     for wait in _list(failure.get("waiting") or []):
         _need(isinstance(wait, (list, tuple)) and len(wait) >= 2, f"{given.shown(wait)} is no wait")
-    return failure
+        _below(wait[0], ranks, "rank")
+        _need(wait[1] is None or (type(wait[1]) is int and -1 <= wait[1] < ranks), f"{given.shown(wait)} has no peer")
+        if len(wait) > 2 and wait[2] is not None:
+            _below(wait[2], MAX_CHUNKS, "chunk")
+    for name in ("rank", "round"):
+        if failure.get(name) is not None:
+            _below(failure[name], None, name)
+    for name in ("verdict", "text"):
+        _need(isinstance(failure.get(name), str), f"its failure has no {name}")
+    return {"rank": None, "round": None, **failure, "waiting": failure.get("waiting") or []}
 
 
-def _whole(data, name, least):
+def _whole(data, name, least, most):
     value = given.as_whole(data.get(name))
     _need(value is not None and value >= least, f"its {name} are {given.shown(data.get(name))}")
+    _need(value <= most, f"its {name} are {given.shown(value)}, and the limit is {most:,}")
     return value
 
 
 def _below(value, end, what):
     number = given.as_whole(value)
-    _need(
-        number is not None and number >= 0 and (end is None or number < end), f"it has no {what} {given.shown(value)}"
-    )
+    if number is None or not 0 <= number < (MAX_COUNT if end is None else end):
+        _refuse(f"it has no {what} {given.shown(value)}")
     return number
 
 
 def _list(value):
-    _need(isinstance(value, (list, tuple)), f"{given.shown(value)} is not a list")
+    if not isinstance(value, (list, tuple)):
+        _refuse(f"{given.shown(value)} is not a list")
     return value
 
 
@@ -153,4 +172,8 @@ def _is_list(value, length):
 
 def _need(true, else_say):
     if not true:
-        raise BadInput(f"this is no saved trace: {else_say}")
+        _refuse(else_say)
+
+
+def _refuse(reason):
+    raise BadInput(f"this is not a valid trace: {reason}")

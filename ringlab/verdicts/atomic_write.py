@@ -10,6 +10,7 @@ import os
 import stat
 import sys
 import time
+from collections.abc import Callable
 
 from . import BadInput, given
 
@@ -18,9 +19,12 @@ StrPath = str | os.PathLike[str]
 # On Windows a virus scanner, a sync client or a reader can hold the target open for a moment.
 RETRY_DELAYS = (0.05, 0.1, 0.2, 0.4) if sys.platform == "win32" else ()
 STREAMS = ("/dev/stdout", "/dev/stderr", "/dev/fd/")
+TEMPORARY_NAME = r"\.ringlab-(\d+)-[0-9a-f]{8}\.tmp"  # what a killed process leaves behind; the group is its id
 
 
-def atomic_write(path: StrPath, data: str | bytes, *, mode: int | None = None) -> None:
+def atomic_write(
+    path: StrPath, data: str | bytes, *, mode: int | None = None, before_replace: Callable[[], None] | None = None
+) -> None:
     """Replace the contents of a file, or leave it untouched on failure.
 
     Parameters
@@ -31,6 +35,8 @@ def atomic_write(path: StrPath, data: str | bytes, *, mode: int | None = None) -
         Bytes, or text to encode as UTF-8. Line endings are not translated.
     mode
         Permission bits. By default an existing file keeps its own, and a new file follows the umask.
+    before_replace
+        Called once the new data is safely on disk and the old file still has its name, to keep a backup.
 
     Raises
     ------
@@ -51,7 +57,7 @@ def atomic_write(path: StrPath, data: str | bytes, *, mode: int | None = None) -
             raise PermissionError(errno.EACCES, os.strerror(errno.EACCES), os.fspath(path))
         mode = stat.S_IMODE(existing) if mode is None else mode
     try:
-        _write_and_rename(os.path.realpath(path), content, mode)
+        _write_and_rename(os.path.realpath(path), content, mode, before_replace)
     except OSError as error:  # name the user's file, not the temporary one
         raise type(error)(error.errno, error.strerror or str(error), os.fspath(path)) from None
 
@@ -64,7 +70,7 @@ def save_file(path: StrPath, data: str | bytes, *, mode: int | None = None) -> N
         raise BadInput(f"{path} cannot be written: {error.strerror}") from None
 
 
-def _write_and_rename(target: str, content: bytes, mode: int | None) -> None:
+def _write_and_rename(target: str, content: bytes, mode: int | None, before_replace: Callable[[], None] | None) -> None:
     folder = os.path.dirname(target)
     temporary = os.path.join(folder, f".ringlab-{os.getpid()}-{os.urandom(4).hex()}.tmp")
     initial_mode = 0o666 if mode is None else 0o600
@@ -76,6 +82,8 @@ def _write_and_rename(target: str, content: bytes, mode: int | None) -> None:
         if mode is not None:
             with contextlib.suppress(OSError):  # FAT and some network drives have no permissions
                 os.chmod(temporary, mode)
+        if before_replace:
+            before_replace()
         _replace(temporary, target)
     except BaseException:
         with contextlib.suppress(OSError):

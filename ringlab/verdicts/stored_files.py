@@ -1,13 +1,16 @@
 """Read stored files within stated limits, and keep track of their format versions.
 
-A JSON format stores its version under the top-level key ``"version"``. A file without that key has version 1.
+A JSON format stores its version under the top-level key ``"version"``. A list of rows stores it in each row.
+A file without that key has version 1.
 """
 
 import codecs
+import contextlib
 import json
 import os
+import re
 import stat
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from . import BadInput, given
@@ -15,6 +18,7 @@ from .atomic_write import StrPath, save_file
 
 MIB = 2**20
 MAX_BYTES = 16 * MIB
+MAX_NOTEBOOK_BYTES = 256 * MIB  # saved outputs can be large
 MAX_DEPTH = 64
 MAX_DIGITS = 100  # of an integer, so that it always converts to a float
 
@@ -66,6 +70,8 @@ def parse_json(text: str, source: object, what: str = "JSON file", *, max_depth:
         data = json.loads(text, parse_int=_parse_int)
     except RecursionError:
         reason = too_deep
+    except MemoryError:
+        raise FileTooLarge(f"{source} is too large to read with the memory that is free") from None
     except ValueError as error:
         reason = str(error) if text.strip() else "it is empty"
     else:
@@ -102,6 +108,7 @@ def read_json(path: StrPath, what: str, *, version: int | None = None, max_bytes
 
 def check_version(data: object, source: object, what: str, version: int) -> int:
     """Return the format version of parsed JSON. Raises `NewerVersion` above `version`, `BadInput` if it is invalid."""
+    data = data[0] if isinstance(data, list) and data else data
     found = data.get("version", 1) if isinstance(data, dict) else 1
     if type(found) is not int or found < 1:
         raise BadInput(f"{source} is not a valid {what}: its version is {given.shown(found)}")
@@ -120,8 +127,10 @@ def refuse_newer(path: StrPath, what: str, version: int, *, max_bytes: int = MAX
             read_json(path, what, version=version, max_bytes=max_bytes)
         except NewerVersion:
             raise
-        except BadInput:
-            pass  # some other file, which the user has chosen to replace
+        except BadInput:  # very large, JSON Lines, or not ours at all; in ours the version comes first
+            with contextlib.suppress(OSError), open(path, "rb") as file:
+                if first := re.match(rb'[\s\[]*{\s*"version":\s*([1-9]\d*)\b', file.read(100)):
+                    check_version({"version": int(first[1])}, path, what, version)
 
 
 def save_json(path: StrPath, data: Mapping[str, Any], what: str, *, version: int, **options: Any) -> None:
@@ -129,6 +138,12 @@ def save_json(path: StrPath, data: Mapping[str, Any], what: str, *, version: int
     refuse_newer(path, what, version)
     options.setdefault("indent", 1)
     save_file(path, json.dumps({"version": version, **data}, **options) + "\n")
+
+
+def save_rows(path: StrPath, rows: Iterable[Mapping[str, Any]], what: str, *, version: int) -> None:
+    """Like `save_json`, for a format that is a list of objects."""
+    refuse_newer(path, what, version)
+    save_file(path, json.dumps([{"version": version, **row} for row in rows], indent=1) + "\n")
 
 
 def _parse_int(digits: str) -> int:

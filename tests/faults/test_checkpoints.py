@@ -77,7 +77,7 @@ def test_a_save_that_fails_anywhere_leaves_the_last_one(tmp_path, monkeypatch, c
 
     with monkeypatch.context() as patch:
         if call == "write":
-            patch.setattr(os, "fdopen", full)
+            patch.setattr(os, "open", full)
         else:
             patch.setattr(os, call, full)
         if call == "link":  # a disk without second names: the new one is saved all the same
@@ -158,6 +158,14 @@ def test_a_checkpoint_of_another_model_is_refused(tmp_path, like, says):
     checkpoints.save(tmp_path, state(1))
     with pytest.raises(BadCheckpoint, match=says):
         checkpoints.load(tmp_path, like=like)
+
+
+def test_a_checkpoint_from_a_newer_release_is_not_overwritten(tmp_path):
+    newer = checkpoints.MAGIC + struct.pack("<I", 2) + b"any layout"
+    (tmp_path / "checkpoint").write_bytes(newer)
+    with pytest.raises(BadCheckpoint, match="written by a newer ringlab"):
+        checkpoints.save(tmp_path, state(1))
+    assert (tmp_path / "checkpoint").read_bytes() == newer
 
 
 def test_what_is_not_there_and_what_cannot_be_saved_is_said(tmp_path):

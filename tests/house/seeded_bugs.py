@@ -1100,8 +1100,8 @@ BUGS = [
     Bug(
         "a save writes over the last checkpoint",
         "faults/recovery/checkpoints.py",
-        'part = folder / f"checkpoint.{os.getpid()}.part"',
-        "part = folder / NAME",
+        "_refuse_newer(folder / NAME)",
+        '(folder / NAME).write_bytes(b"")',
         "faults/test_checkpoints.py::test_a_save_that_fails_anywhere_leaves_the_last_one",
     ),
     Bug(

@@ -27,6 +27,7 @@ RING = """def my_ring(chunks, rank, send, recv):
     for k in range(p - 1):
         send(chunks[(rank - k + 1) % p], (rank + 1) % p)
         chunks[(rank - k) % p] = recv((rank - 1) % p)
+    return chunks
 """
 
 
@@ -85,7 +86,7 @@ def lab():
 
             assert b"jupyter-config-data" in request("lab")
             assert json.loads(request("api/contents/00_start_here.ipynb"))["content"]["cells"]
-            assert json.loads(request("api/kernels", b"{}"))["name"] == "python3"
+            assert "python3" in json.loads(request("api/kernelspecs"))["kernelspecs"]
             request("api/shutdown", b"")
             server.communicate()
             assert server.returncode == 0

@@ -182,7 +182,7 @@ def test_a_trace_says_which_numbers_it_has():
 )
 def test_a_foreign_trace_names_what_is_wrong_with_it(field, value, says):
     data = rl.run("ring", ranks=2, wire="virtual").trace.to_dict()
-    with pytest.raises(BadInput, match=f"^this is no saved trace: {says}"):
+    with pytest.raises(BadInput, match=f"^this is not a valid trace: {says}"):
         type(rl.run("ring", ranks=2, wire="virtual").trace).from_dict({**data, field: value})
 
 
@@ -197,7 +197,7 @@ def test_a_trace_whose_ranks_received_what_nobody_sent_is_none(tmp_path):
         (lost, "rank 1 received 4 messages from rank 0, of 3"),
         (other, "rank 1 received other messages"),
     ):
-        with pytest.raises(BadInput, match=f"^this is no saved trace: {says}"):
+        with pytest.raises(BadInput, match=f"^this is not a valid trace: {says}"):
             type(trace).from_dict(data)
 
 
@@ -218,12 +218,12 @@ def test_files_that_cannot_be_read_or_written_say_why(tmp_path):
     trace = rl.run("ring", ranks=2, wire="virtual").trace
     with pytest.raises(BadInput, match="cannot be written: No such file or directory"):
         trace.save(tmp_path / "nowhere" / "ring.json")
-    with pytest.raises(BadInput, match="cannot be read: Is a directory"):
+    with pytest.raises(BadInput, match=r"cannot be read: (Is a directory|Permission denied)"):
         rl.load(tmp_path)
     with pytest.raises(BadInput, match=r"^path=0 is not a file path"):
         rl.load(0)
     (tmp_path / "picture").write_bytes(b"\x89PNG\xff\xfe")
-    with pytest.raises(BadInput, match="picture is no text"):
+    with pytest.raises(BadInput, match="picture is not a valid trace"):
         rl.load(tmp_path / "picture")
 
 

@@ -447,7 +447,7 @@ def test_growth_with_size():
     assert former.growth(both)[2] == "  2 ranks shm private auto: 1.00 to 10 B"
 
 
-@pytest.mark.parametrize("text", ["", "{}", "[1]", '[{"who": "shm"}]'])
+@pytest.mark.parametrize("text", ["[]", "{}", "[1]", '[{"who": "shm"}]'])
 def test_a_file_without_rows(tmp_path, text):
     (tmp_path / "none.json").write_text(text)
     with pytest.raises(verdicts.BadInput, match=r"none.json has no rows of a bench\nsave some: ringlab bench --json"):

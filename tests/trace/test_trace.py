@@ -129,11 +129,11 @@ def test_a_trace_survives_saving(ring, tmp_path):
 @pytest.mark.parametrize(
     ("text", "says"),
     [
-        ("{", "is no saved trace"),
+        ("{", "is not a valid trace"),
         ("[1]", "it holds a list"),
-        ("{}", "this is no saved trace"),
-        ('{"version": 99}', "has version 99"),
-        (json.dumps({"version": 1, "programs": [[["x"]]]}), "this is no saved trace"),
+        ("{}", "this is not a valid trace"),
+        ('{"version": 99}', "format version 99"),
+        (json.dumps({"version": 1, "programs": [[["x"]]]}), "this is not a valid trace"),
     ],
 )
 def test_a_file_that_is_no_trace_is_refused(tmp_path, text, says):

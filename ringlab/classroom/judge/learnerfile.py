@@ -1,14 +1,15 @@
 """A function in a learner's file, which runs on the ranks only: here its text is read and looked at, never executed."""
 
 import ast
+import importlib.util
 import inspect
 import os
 import sys
-import tokenize
 import types
 
 from ...runs.arguments import check_plain
-from ...verdicts import BadInput, given
+from ...verdicts import BadInput
+from ...verdicts.stored_files import read_bytes
 
 NO_FUNCTIONS = {ast.ClassDef: "a class", ast.Import: "a module"}
 
@@ -81,8 +82,7 @@ class LearnerFunction:
 def _text_of(path):
     """The text of a Python file in the encoding that it declares, without a byte order mark."""
     try:
-        with tokenize.open(given.place(path)) as file:
-            return file.read()
+        return importlib.util.decode_source(read_bytes(path, "Python file"))
     except OSError as error:
         raise BadInput(f"{path} cannot be read: {error.strerror or type(error).__name__}") from None
     except (SyntaxError, UnicodeDecodeError):  # an encoding that there is not, or bytes that are not in it

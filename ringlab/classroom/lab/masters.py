@@ -14,6 +14,7 @@ from pathlib import Path
 
 from ringlab.classroom.audit import page
 from ringlab.classroom.lab import copies
+from ringlab.verdicts.atomic_write import atomic_write
 
 LARGEST = 300_000  # bytes of a master: what a reader of a diff, and a page, can bear
 SECONDS = 60  # for one cell; our subject deadlocks
@@ -144,7 +145,7 @@ def refresh(path):
     after = nbformat.writes(stamped(cleaned(notebook), path.stem)) + "\n"
     if after == before:
         return False
-    path.write_text(after, encoding="utf-8")
+    atomic_write(path, after)
     return True
 
 

@@ -17,6 +17,7 @@ import threading
 from pathlib import Path
 
 from ringlab.classroom.lab import copies
+from ringlab.verdicts.atomic_write import atomic_write
 
 PORT = 8888
 
@@ -139,7 +140,7 @@ def ipython_folder(folder):
     place = folder / ".jupyter" / "ipython"
     config = place / "profile_default" / "ipython_kernel_config.json"
     config.parent.mkdir(parents=True, exist_ok=True)
-    config.write_text('{"IPKernelApp": {"log_level": "ERROR"}}\n', encoding="utf-8")
+    atomic_write(config, '{"IPKernelApp": {"log_level": "ERROR"}}\n')
     return place
 
 
@@ -149,7 +150,7 @@ def page_css(folder):
     rules = ours.read_text(encoding="utf-8")
     if not place.exists() or place.read_text(encoding="utf-8").startswith(rules.split("\n")[0]):
         place.parent.mkdir(parents=True, exist_ok=True)
-        place.write_text(rules, encoding="utf-8")
+        atomic_write(place, rules)
 
 
 def look_over(folder):

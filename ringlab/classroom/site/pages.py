@@ -18,6 +18,8 @@ from markupsafe import Markup
 
 from ...runs.run import run
 from ...verdicts import BadInput
+from ...verdicts.atomic_write import atomic_write
+from ...verdicts.stored_files import MAX_NOTEBOOK_BYTES, read_text
 from ...views.built import script
 from ...views.player.player import show
 from ..lab import copies
@@ -51,15 +53,13 @@ class Page(NamedTuple):
 def read(path):
     """The notebook in a file, or a text in Markdown as a notebook of one cell."""
     path = Path(path)
+    text = read_text(path, "notebook", max_bytes=MAX_NOTEBOOK_BYTES)
     try:
-        text = path.read_text(encoding="utf-8")
         if path.suffix == ".md":
             return nbformat.v4.new_notebook(cells=[nbformat.v4.new_markdown_cell(text, id="text")])
         notebook = nbformat.reads(text, as_version=4)
         nbformat.validate(notebook)
         return notebook
-    except OSError as error:
-        raise BadInput(f"{path} cannot be read: {error.strerror}") from None
     except Exception as error:  # nbformat's own kinds, and what a broken file makes of its reader
         said = str(error).partition("\n")[0][:100]
         raise BadInput(f"{path.name} is no notebook: {said}", "open it in JupyterLab, save it, and try again") from None
@@ -117,7 +117,7 @@ def alone(path, stranger=False):
 
 def write(path, text):
     """Put a text into a file; characters that are none (halves of a pair) become question marks."""
-    path.write_text(text, encoding="utf-8", errors="replace", newline="\n")
+    atomic_write(path, text.encode("utf-8", "replace"))
 
 
 # -- the site ----------------------------------------------------------------------------------------------------------

@@ -21,13 +21,14 @@ from pathlib import Path
 import numpy as np
 
 from ...verdicts import BadCheckpoint, BadInput, given
+from ...verdicts.atomic_write import TEMPORARY_NAME, atomic_write
 from ...wires import codec
 
 MAGIC = b"ringlab checkpoint\n"
 VERSION = 1
 HEAD = struct.Struct(f"<{len(MAGIC)}sIQQ32s")
 NAME, BEFORE = "checkpoint", "checkpoint.before"
-PART = re.compile(r"checkpoint\.(\d+)\.(part|link)")
+LEFTOVER = re.compile(rf"checkpoint\.(\d+)\.(?:part|link)|{TEMPORARY_NAME}")
 
 
 def save(folder, state):
@@ -45,22 +46,10 @@ def save(folder, state):
         raise BadInput(f"a checkpoint cannot hold {error.what}", error.way) from None
     data = b"".join(buffers)
     head = HEAD.pack(MAGIC, VERSION, len(header), len(data), _digest(header, data))
-    part = folder / f"checkpoint.{os.getpid()}.part"
     with _told_if_not_saved(folder, "the last one, if there was one, is as it was"):
-        try:
-            folder.mkdir(parents=True, exist_ok=True)
-            with os.fdopen(os.open(part, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as file:
-                for piece in (head, header, data):
-                    file.write(piece)
-                file.flush()
-                os.fsync(file.fileno())
-            _keep_the_last(folder)
-            os.replace(part, folder / NAME)
-        except BaseException:  # half a file on a full disk would keep it full
-            with contextlib.suppress(OSError):
-                part.unlink()
-            raise
-        _confirm(folder)
+        folder.mkdir(parents=True, exist_ok=True)
+        _refuse_newer(folder / NAME)
+        atomic_write(folder / NAME, head + header + data, mode=0o600, before_replace=lambda: _keep_the_last(folder))
     _tidy(folder)
     return folder / NAME
 
@@ -69,6 +58,7 @@ def check_folder(folder):
     """Make `folder` if need be, and try to write there; BadCheckpoint says now what `save` would say later."""
     with _told_if_not_saved(folder, "name a folder that you may write in, on a disk with room"):
         os.makedirs(folder, exist_ok=True)
+        _refuse_newer(Path(folder, NAME))
         with tempfile.TemporaryFile(dir=folder) as file:
             file.write(b"?")
 
@@ -93,12 +83,12 @@ def load(folder, like=None, before=False):
     if like is not None and not isinstance(like, dict):
         raise BadInput(f"like={given.shown(like)} is no state", "give a dict with the parts that must be there")
     try:
-        if not stat.S_ISREG(os.stat(path).st_mode):  # a pipe would keep us waiting for ever
-            raise BadCheckpoint(f"{path} is no file", "name the folder that a checkpoint was saved in")
-        raw = path.read_bytes()
+        with _open(path) as file:
+            state = _read(file, path)
     except OSError as error:
         raise _unreadable(path, error) from None
-    state = _read(raw, path)
+    except MemoryError:
+        raise BadCheckpoint(f"{path} is too large for the memory that this process may use") from None
     if like is not None:
         _check_fit(state, like, path)
     return state
@@ -122,25 +112,53 @@ def _unreadable(path, error):
     )
 
 
-def _read(raw, path):
+def _open(path):
+    if not stat.S_ISREG(os.stat(path).st_mode):  # a pipe would keep us waiting for ever
+        raise BadCheckpoint(f"{path} is no file", "name the folder that a checkpoint was saved in")
+    return open(path, "rb")
+
+
+def _refuse_newer(path):
+    """A checkpoint from a newer ringlab is never overwritten."""
+    with contextlib.suppress(FileNotFoundError), _open(path) as file:
+        if file.read(len(MAGIC)) == MAGIC and (version := int.from_bytes(file.read(4), "little")) > VERSION:
+            raise BadCheckpoint(
+                f"{path} was written by a newer ringlab: it has format {version}, and this release writes {VERSION}",
+                "upgrade ringlab or use another folder; the file has not been changed",
+            )
+
+
+def _read(file, path):
+    """The state in an open file. Its first bytes are checked before any memory is taken for the rest."""
+    raw, length = file.read(HEAD.size), os.fstat(file.fileno()).st_size
     other = f"there may be an older one: rename {BEFORE} to {NAME}"
     if raw[: len(MAGIC)] != MAGIC[: len(raw)] or not raw:
         raise BadCheckpoint(f"{path} is no checkpoint of the lab", "its first bytes are others; nothing of it was read")
     if len(raw) < HEAD.size:
         raise BadCheckpoint(f"{path} is cut short: {len(raw)} bytes", other)
-    _, version, header_size, size, digest = HEAD.unpack(raw[: HEAD.size])
+    _, version, header_size, size, digest = HEAD.unpack(raw)
     if version != VERSION:
         raise BadCheckpoint(
             f"{path} has format {version}, and this release reads {VERSION}", "load it with the release that saved it"
         )
     whole = HEAD.size + header_size + size
-    if len(raw) != whole:
-        what = "cut short" if len(raw) < whole else "too long"
-        raise BadCheckpoint(f"{path} is {what}: {len(raw)} bytes of {whole}", other)
-    header, data = raw[HEAD.size : HEAD.size + header_size], bytearray(raw[HEAD.size + header_size :])
+    if length != whole:
+        what = "cut short" if length < whole else "too long"
+        raise BadCheckpoint(f"{path} is {what}: {length} bytes of {whole}", other)
+    given.room(whole, f"the contents of {path}")
+    header, data = file.read(header_size), bytearray(size)
+    file.readinto(data)
     if _digest(header, data) != digest:
         raise BadCheckpoint(f"{path} is damaged: its checksum is another", other)
-    return codec.decode(header, data)
+    try:
+        state = codec.decode(header, data)
+    except ImportError as error:  # tensors, without PyTorch
+        raise BadCheckpoint(f"{path} needs the package {error.name}", "install it to load this checkpoint") from None
+    except Exception as error:  # the codec trusts its input, and another program may have written this header
+        raise BadCheckpoint(f"{path} has an invalid header: {given.shown(error)}", other) from None
+    if not isinstance(state, dict):
+        raise BadCheckpoint(f"{path} has an invalid header: it does not describe a dict", other)
+    return state
 
 
 def _check_fit(state, like, path):
@@ -158,7 +176,9 @@ def _check_fit(state, like, path):
 
 
 def _digest(header, data):
-    return hashlib.sha256(header + bytes(data)).digest()
+    digest = hashlib.sha256(header)
+    digest.update(data)
+    return digest.digest()
 
 
 def _keep_the_last(folder):
@@ -172,32 +192,16 @@ def _keep_the_last(folder):
             link.unlink()  # it is still there when both were names of one file already
 
 
-def _confirm(folder):
-    """Have the disk confirm the new name, where folders can be asked."""
-    with contextlib.suppress(OSError):
-        line = os.open(folder, os.O_RDONLY)
-        try:
-            os.fsync(line)
-        finally:
-            os.close(line)
-
-
 def _tidy(folder):
     """Remove what saves have left that were killed."""
-    for path in folder.glob("checkpoint.*.*"):
-        found = PART.fullmatch(path.name)
-        if found and not _runs(int(found[1])):
+    for path in folder.glob("*.*.*"):
+        found = LEFTOVER.fullmatch(path.name)
+        if found and not _runs(int(found[1] or found[2])):
             with contextlib.suppress(OSError):
                 path.unlink()
 
 
 def _runs(pid):
-    if os.name == "nt":  # there `os.kill` would end it
-        return True
-    try:
-        os.kill(pid, 0)
-    except ProcessLookupError:
-        return False
-    except OSError:
-        return True
-    return True
+    import psutil
+
+    return pid < 2**31 and psutil.pid_exists(pid)

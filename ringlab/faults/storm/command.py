@@ -6,11 +6,14 @@ import sys
 from ...ranks.launching.process import STARTS
 from ...ranks.pool import START
 from ...verdicts import given
+from ...verdicts.atomic_write import save_file
+from ...verdicts.stored_files import refuse_newer
 from .figures import figures, sentences
 from .history import violations
 from .plan import plan
 from .watch import storm
 
+VERSION = 1  # of the file that --json writes
 WIRES = ("pipe", "shm")
 
 
@@ -28,12 +31,13 @@ def command(options):
     """Play, report, and give exit code 1 when any rule was broken, 130 when the storm was interrupted."""
     count, jobs = given.whole("--count", options.count), given.whole("--jobs", options.jobs)
     wires = tuple(given.choice("--wires", wire.strip(), WIRES) for wire in options.wires.split(","))
+    if options.json:
+        refuse_newer(options.json, "fault history", VERSION)
     history = storm(plan(count, options.seed, wires), options.start, progress=sys.stderr.isatty(), jobs=jobs)
     broken = violations(history)
     found = {"what": "figures", "seed": options.seed, **figures(history), "violations": len(broken)}
     if options.json:
-        with open(options.json, "w", encoding="utf-8") as file:
-            file.writelines(json.dumps(line) + "\n" for line in [*history, found])
+        save_file(options.json, "".join(json.dumps({"version": VERSION, **line}) + "\n" for line in [*history, found]))
     print("\n".join(sentences(found)))
     print("\n".join(broken[:20]) if broken else "0 violations")
     if any(line["what"] == "given up" for line in history):

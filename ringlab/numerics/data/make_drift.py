@@ -10,6 +10,7 @@ import json
 import sys
 
 from ringlab.numerics.drift import SAVED, Drift, measure_drift
+from ringlab.verdicts.atomic_write import atomic_write
 
 ALGORITHMS = ("ring", "star", "tree", "doubling", "halving", "direct")
 DTYPES = ("float32", "float16", "bfloat16", "float8_e4m3fn", "float8_e5m2")
@@ -30,7 +31,7 @@ def main():
     text_rows = ",\n".join(json.dumps(row) for row in whole.to_dict().pop("rows"))
     head = {key: value for key, value in whole.to_dict().items() if key != "rows"}
     text = json.dumps({**head, "rows": "ROWS"}).replace('"ROWS"', f"[\n{text_rows}\n]")
-    SAVED.write_text(text + "\n", encoding="utf-8")
+    atomic_write(SAVED, text + "\n")
 
 
 if __name__ == "__main__":

@@ -5,27 +5,37 @@ measured beside it, then and now: that ratio is what a change of ours moves.
 """
 
 import itertools
-import json
 import math
 
-from ...verdicts import BadInput, given
+from ...verdicts import BadInput
+from ...verdicts.stored_files import read_json
 from ...verdicts.units import size_text, time_text
 from ...verdicts.wording import plural
 from .rows import Row
+from .table import VERSION
 
 KEY = ("ranks", "nbytes", "who", "buffers", "algorithm")
+MIN_SECONDS, MAX_SECONDS = 1e-15, 1e9
 
 
 def read(path):
     """The rows that `ringlab bench --json` saved, by their key; BadInput when the file has none."""
-    try:
-        rows = json.loads(given.text_of(path, "--compare"))
-        found = {tuple(row[name] for name in KEY): Row(**row) for row in rows if row["seconds"] > 0}
-    except (json.JSONDecodeError, TypeError, KeyError):
-        found = {}
+    saved = read_json(path, "benchmark file", version=VERSION)
+    rows = [_row(fields) for fields in saved] if isinstance(saved, list) else []
+    found = {tuple(getattr(row, name) for name in KEY): row for row in rows if row}
     if not found:
         raise BadInput(f"{path} has no rows of a bench", "save some: ringlab bench --json FILE")
     return found
+
+
+def _row(fields):
+    """The Row of a saved object, or None if it is not a usable measurement."""
+    try:
+        row = Row(**{name: fields[name] for name in Row._fields if name in fields})
+        timed = all(MIN_SECONDS <= seconds <= MAX_SECONDS for seconds in (row.seconds, *row.turns))
+    except TypeError:
+        return None
+    return row if timed and all(isinstance(getattr(row, name), (int, str)) for name in KEY) else None
 
 
 def changes(rows, former):

@@ -1,6 +1,5 @@
 """`ringlab bench interaction`: the waits that a learner feels."""
 
-import json
 import os
 import statistics
 import subprocess
@@ -11,7 +10,7 @@ from typing import NamedTuple
 import numpy as np
 
 from ...verdicts.units import time_text
-from .table import Status
+from .table import Status, save
 
 IMPORT = "import numpy, time; t = time.perf_counter(); import ringlab; print(time.perf_counter() - t)"
 FIRST = """
@@ -186,8 +185,6 @@ def command(options):
     print("\n".join(text(rows)))
     print("\nmedians, and from the lower to the upper quartile")
     if options.json:
-        with open(options.json, "w", encoding="utf-8") as file:
-            json.dump([row._asdict() for row in rows], file, indent=1)
-            file.write("\n")
+        save(rows, options.json)
         print(f"figures saved in {options.json}")
     return 0

@@ -1,12 +1,13 @@
 """The rows of a bench as a table in the manner of nccl-tests, as JSON, and what is said while it runs."""
 
-import json
 import sys
 
 from ...verdicts import machine
+from ...verdicts.stored_files import save_rows
 from ...verdicts.units import rate_text, size_text, time_text
 from ...verdicts.wording import plural
 
+VERSION = 1  # of the files that --json writes
 HEAD = ("size", "who", "buffers", "time", "±", "algbw", "busbw", "of limit")
 
 
@@ -61,9 +62,7 @@ def _cells(row, rows, names):
 
 def save(rows, path):
     """Write the rows as JSON: a list of objects."""
-    with open(path, "w", encoding="utf-8") as file:
-        json.dump([row._asdict() for row in rows], file, indent=1)
-        file.write("\n")
+    save_rows(path, (row._asdict() for row in rows), "benchmark file", version=VERSION)
 
 
 class Status:

@@ -4,7 +4,6 @@ A ring of P ranks sends 2P(P - 1) messages, each a real addition or copy of real
 call of `rl.run` on one element per rank and chunk. Its virtual time must be that of the formula, every time.
 """
 
-import json
 import sys
 import time
 from typing import NamedTuple
@@ -12,7 +11,7 @@ from typing import NamedTuple
 import numpy as np
 
 from ...verdicts.units import time_text
-from .table import Status
+from .table import Status, save
 
 RANKS = (4, 16, 64, 256, 1024)
 ALPHA, BETA = 1, 0  # so that the virtual time is a whole number of rounds
@@ -80,8 +79,6 @@ def command(options):
     print("\n".join(text(rows)))
     print("\nthe fastest of the turns; `processor` is less where others use the machine as well")
     if options.json:
-        with open(options.json, "w", encoding="utf-8") as file:
-            json.dump([row._asdict() for row in rows], file, indent=1)
-            file.write("\n")
+        save(rows, options.json)
         print(f"rows saved in {options.json}")
     return int(not all(row.right for row in rows))

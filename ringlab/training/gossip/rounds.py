@@ -129,7 +129,7 @@ def wave(ranks):
 
     It is the start from which a ring takes longest to agree. One rank alone has the mean already.
     """
-    ranks = given.whole("ranks", ranks)
+    ranks = given.whole("ranks", ranks, most=given.MOST_RANKS)
     return 1 + np.cos(2 * np.pi * np.arange(ranks) / ranks) if ranks > 1 else np.ones(1)
 
 

@@ -3,6 +3,7 @@
 import plotly.graph_objects as go
 from plotly.subplots import make_subplots
 
+from ...verdicts.atomic_write import save_file
 from ...verdicts.units import size_text, time_text
 from .ticks import log_ticks, tick_texts
 
@@ -59,4 +60,4 @@ def figure(rows):
 
 def save_plot(rows, path):
     """Write the figure as one HTML file that needs no network."""
-    figure(rows).write_html(path, include_plotlyjs=True, div_id="ringlab-bench")
+    save_file(path, figure(rows).to_html(include_plotlyjs=True, div_id="ringlab-bench"))

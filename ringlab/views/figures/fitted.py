@@ -1,5 +1,6 @@
 """What was measured and the straight lines through it: messages and additions, and how far off the fit is."""
 
+from ...verdicts.atomic_write import save_file
 from .figures import FIRST, INK, SECOND, Figure, layout, log
 
 LOOKS = {"message": ("messages", FIRST, "circle", "solid"), "add": ("additions", SECOND, "square", "dash")}
@@ -32,10 +33,10 @@ def save_page(figure, path):
     """Write a Figure as one HTML file that needs no network."""
     import plotly.io
 
-    plotly.io.write_html(
+    page = plotly.io.to_html(
         {"data": figure.data, "layout": figure.layout},
-        path,
         include_plotlyjs=True,
         div_id="ringlab-fit",
         validate=False,
     )
+    save_file(path, page)
