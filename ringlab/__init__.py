@@ -19,9 +19,11 @@ from .verdicts import exports  # first, because it reports a learner's file that
 # isort: split
 from . import algorithms, verdicts
 from .algorithms import bugs as bugs
+from .verdicts import compat
 
 __version__ = "0.2.0"
 
 __getattr__, __dir__, __all__ = exports.attach(__name__, __file__)  # the names are in __init__.pyi
 exports.complete_public_names(algorithms)
 exports.complete_public_names(verdicts)
+compat.MovedModules.install()

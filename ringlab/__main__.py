@@ -20,7 +20,7 @@ COMMANDS = {
     "run": ("runs.command", "run an all-reduce and print its steps as a table"),
     "doctor": ("classroom.lab.doctor", "say whether this machine is ready for the lab"),
     "check": ("classroom.judge.command", "judge an all-reduce in a file: right, or where it goes wrong first"),
-    "bench": ("timing.bench.command", "measure our all-reduce beside MPI and Gloo"),
+    "bench": ("timing.bench.cli", "measure our all-reduce beside MPI and Gloo"),
     "fit": ("timing.command", "measure what a message and a byte cost here, and fit alpha, beta and gamma"),
     "plan": ("training.planning.command", "plan a training on thousands of devices"),
     "faultstorm": ("faults.storm.command", "throw faults at the lab and check that each ends in one right verdict"),

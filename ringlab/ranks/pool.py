@@ -35,6 +35,8 @@ class Pool:
     after that raises Closed, and so does one that is under way.
     """
 
+    closed = False
+
     def __init__(self, ranks=4, wire="pipe", start=None, hosts=None):
         if rank.serving:
             raise BadInput("ranks cannot start ranks", "use comm.allreduce here, and rl.run in the notebook")
@@ -48,7 +50,6 @@ class Pool:
             raise BadInput(f"hosts= does not go with wire={wire!r}", "use wire='mpi', or leave it out")
         self._turn, self._owner = threading.Lock(), None  # the thread whose call is on
         self._keeper = None  # the thread whose calls are all about the same code
-        self.closed = False
         self._group, self._starter, self._served = None, None, None  # served: the group of the last call
         self._retired = []  # groups that have still to be ended
         self.used = time.monotonic()

@@ -2,10 +2,12 @@
 
 import functools
 
+from ..verdicts.compat import accepts_old_call, run_arguments
 from ..verdicts.wording import plural
 from . import recording
 
 
+@accepts_old_call(run_arguments)
 class Run:
     """What one all-reduce did.
 

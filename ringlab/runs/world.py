@@ -1,11 +1,12 @@
 """`rl.World`: ranks of one's own, for many calls."""
 
 from ..ranks.pool import Pool
+from ..verdicts.compat import WorldAliases
 from .launch import launch
 from .run import run
 
 
-class World(Pool):
+class World(Pool, WorldAliases):
     """`ranks` processes, ready for calls; a context manager.
 
     `run` and `launch` are as `rl.run` and `rl.launch`, on this world's ranks. One call at a time: a second thread

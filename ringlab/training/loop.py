@@ -17,6 +17,7 @@ from ..runs.launch import launch
 from ..runs.recording import counted
 from ..trace.source import name_of
 from ..verdicts import BadInput, given
+from ..verdicts.compat import accepts_old_call, training_arguments
 from ..verdicts.wording import plural
 from ..wires.network import ROUNDS, of
 from . import model as network
@@ -31,6 +32,7 @@ __all__ = ["Training", "digit_gradients", "digits_figure", "epoch", "seesaw_figu
 __all__ += ["descend", "three_slopes", "valley"]
 
 
+@accepts_old_call(training_arguments)
 @dataclass(frozen=True, eq=False)
 class Training:
     """A finished training. `losses` and `accuracies` have one number per epoch, taken at its end.

@@ -260,6 +260,33 @@ GOOD = {
     rl.faults.deadlines: call(silences=[0.1, 0.2], fixed=(0.1, 1), floor=0.1),
     rl.faults.save: call(folder="saved", state={"step": 1}),
     rl.faults.load: call(folder="saved", like={"step": 1}, before=False),
+    rl.compression.int8: call(stochastic=True, seed=0, adopt=True),
+    rl.compression.low_rank: call(rank=1, seed=0),
+    rl.compression.own: call(compress=abs, decompress=max, adopt=True),
+    rl.compression.qsgd: call(s=7, norm="l2", seed=0, adopt=True),
+    rl.compression.random_k: call(ratio=0.5, k=None, unbiased=False, seed=0, adopt=True),
+    rl.compression.sign: call(adopt=True),
+    rl.compression.ternary: call(seed=0, adopt=True),
+    rl.compression.threshold: call(least=1, adopt=True),
+    rl.compression.top_k: call(ratio=None, k=1, adopt=True),
+    rl.compression.gathered: call(method=rl.compression.sign()),
+    rl.compression.plan: call(how=rl.compression.top_k(0.5), feedback=None, correct=False, mask=False, clip=None),
+    rl.compression.warm_up: call(ratios=(0.5, 0.1), steps=2),
+    rl.compression.density: call(d=0.1, p=4),
+    rl.compression.hop_noise: call(p=4),
+    rl.compression.saving: call(d=0.1, p=4),
+    rl.compression.sum_bits: call(steps=7, p=4),
+    rl.federated.reach: call(network=NETWORK, ranks=2),
+    rl.federated.sites: call(count=2, ranks=2, inside=NETWORK, across=NETWORK),
+    rl.federated.who_can_run: call(network=NETWORK, ranks=2, names=("ring",), size=None),
+    **{graph: call(ranks=4) for graph in (rl.gossip.complete, rl.gossip.exponential, rl.gossip.ring, rl.gossip.wave)},
+    rl.gossip.graph_of: call(links=[(0, 1)], name="mine"),
+    rl.gossip.random: call(ranks=4, rings=1, seed=0),
+    rl.gossip.rounds_to: call(graph=rl.gossip.ring(4), near=0.1),
+    rl.gossip.run: call(how="neighbours", graph=rl.gossip.ring(2), rounds=1, inputs=None, network=None, loss=0, seed=0),
+    rl.gossip.spectral_gap: call(graph=rl.gossip.ring(4)),
+    rl.gossip.torus: call(rows=2, columns=2),
+    rl.reset: call(what="no such lesson"),
     # methods of what they give
     RUN.trace.table: call(round=1),
     RUN.trace.state: call(round=1),
@@ -328,6 +355,7 @@ STARTING = {
         progress=False,
         timeout=5.0,
     ),
+    rl.training.descend: call(slopes=[abs], start=[1.0], rate=0.1, steps=1, compress=None, feedback=None, wire="pipe"),
     rl.training.recoveries: call(ranks=2, step=1, every=1),
     rl.training.live: call(ranks=2, on_failure="reform", epochs=1, pause=0),
     Course: call(
@@ -354,7 +382,9 @@ STARTING = {
 }
 NAMES, STARTS = ({f"{door.__module__}.{door.__qualname__}": door for door in doors} for doors in (GOOD, STARTING))
 # What only ranks call, and the command line
-INNER = {rl.training.epoch}
+INNER = {rl.training.epoch, rl.training.valley, rl.bench.add_arguments, rl.bench.command}
+# Too costly or stateful to call hundreds of times; the tests of each one try its arguments
+ELSEWHERE = {rl.compare_routes, rl.routes, rl.federated.train, rl.join_class}
 # Of any number of runs: tests/views/test_maps.py and tests/lessons/test_lesson_12.py try them
 OF_RUNS = {rl.skyline, rl.roads, rl.cables, rl.journey, rl.sent_curve, rl.paths, rl.budget, rl.time_spent}
 
@@ -372,7 +402,7 @@ def test_every_door_is_tried():
                 ("ringlab.algo", "ringlab.algorithms.bugs")
             ):
                 continue
-            if inspect.signature(door).parameters and door not in {*GOOD, *STARTING, *INNER, *OF_RUNS}:
+            if inspect.signature(door).parameters and door not in {*GOOD, *STARTING, *INNER, *ELSEWHERE, *OF_RUNS}:
                 missing.append(f"{door.__module__}.{door.__name__}")
     assert not missing
 

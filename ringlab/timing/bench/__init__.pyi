@@ -1,3 +1,6 @@
+from .cli import add_arguments as add_arguments
+from .cli import command as command
+from .rows import Contender as Contender
 from .rows import Row as Row
 from .rows import Table as Table
 from .rows import compare as compare

@@ -114,7 +114,9 @@ def who_can_run(network, ranks, names=None, size=None):
         if name is algorithms.sites_allreduce and network.groups:  # its sites are those of the network
             name = functools.partial(name, group=min(ranks, network.groups[0]))
         try:
-            seconds = run(name, ranks=ranks, size=size or ranks, wire="virtual", network=network).seconds
+            seconds = run(
+                name, ranks=ranks, size=ranks if size is None else size, wire="virtual", network=network
+            ).seconds
             trials.append(Trial(text, seconds, ""))
         except Deadlock as error:
             why = error.shut[1] if error.shut else error.lines[0]  # the way that is shut, not who waits in the end

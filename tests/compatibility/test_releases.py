@@ -1,0 +1,182 @@
+"""What earlier releases offered still works, and the files that they wrote still open.
+
+Each folder in releases/ is named after a commit and holds files written by it. Its api.json lists the public names
+with their parameters ("name=" has a default), the importable modules and the command-line flags. Never edit them.
+"""
+
+import argparse
+import csv
+import importlib
+import inspect
+import json
+import shutil
+from pathlib import Path
+
+import numpy as np
+import pytest
+
+import ringlab as rl
+from ringlab.__main__ import COMMANDS, main
+from ringlab.classroom import claims, ledger
+from ringlab.ranks.communicator.comm import Comm
+from ringlab.timing.bench import former
+from ringlab.trace.trace import Trace
+
+RELEASES = Path(__file__).with_name("releases")
+# The two releases disagree on the order of these parameters. A signature shows one order, so the other is called below.
+TRANSLATED = {("e6c237d", "Run"), ("e6c237d", "training.Training")}
+only_the_latest = pytest.mark.parametrize("release", ["d6fdc88"], indirect=True)
+
+
+@pytest.fixture(params=sorted(path.parent.name for path in RELEASES.glob("*/api.json")))
+def release(request, tmp_path, monkeypatch):
+    """The name of a release; the test runs in a copy of its folder."""
+    monkeypatch.chdir(shutil.copytree(RELEASES / request.param, tmp_path / "release"))
+    return request.param
+
+
+def read(path):
+    return json.loads(Path(path).read_bytes())
+
+
+def resolve(dotted):
+    found = rl
+    for name in dotted.split("."):
+        if name in getattr(found, "__dataclass_fields__", ()):
+            return None
+        found = {"<comm>": Comm, "<trace>": Trace}.get(name) or getattr(found, name)
+    return found
+
+
+def check_parameters(function, recorded):
+    """The longest and the shortest call of that release both bind, with positional parameters in the same order."""
+    signature, (positional, _, rest) = inspect.signature(function), recorded.partition("*")
+    positional, keywords = positional.split(), [word for word in f"*{rest}".split() if word[0] != "*"]
+    assert list(signature.parameters)[: len(positional)] == [word.rstrip("=") for word in positional]
+    signature.bind(*positional, **{word.rstrip("="): 0 for word in keywords})
+    signature.bind(
+        *[word for word in positional if "=" not in word], **{word: 0 for word in keywords if "=" not in word}
+    )
+
+
+def test_names_and_parameters(release):
+    broken = {}
+    for name, recorded in (
+        dict.fromkeys(read("expected.json")["names in lessons"]) | read("api.json")["names"]
+    ).items():
+        try:
+            found = resolve(name)
+            if recorded is not None and (release, name) not in TRANSLATED:
+                check_parameters(found, recorded)
+        except (AssertionError, AttributeError, TypeError) as error:
+            broken[name] = str(error)
+    assert broken == {}
+
+
+def test_imports(release):
+    assert set(read("api.json")["star"]) <= set(rl.__all__)
+    for name in read("api.json")["modules"]:
+        expected = getattr(rl, name)
+        assert importlib.import_module(f"ringlab.{name}") is expected
+
+
+def test_a_submodule_of_a_moved_package_is_loaded_once():
+    from ringlab.classroom.exercises.star import check
+
+    assert importlib.import_module("ringlab.exercises.star").check is check
+    with pytest.raises(ModuleNotFoundError):
+        importlib.import_module("ringlab.exercises.no_such_exercise")
+
+
+def test_command_line_flags(release):
+    for command, flags in read("api.json")["flags"].items():
+        name, *subcommands = command.split()
+        parser = argparse.ArgumentParser()
+        importlib.import_module(f"ringlab.{COMMANDS[name][0]}").add_arguments(parser)
+        for word in subcommands:
+            parser = parser._subparsers._group_actions[0].choices[word]
+        for flag, choices in flags.items():
+            allowed = parser._option_string_actions[flag].choices
+            assert allowed is None or set(choices or ()) <= set(map(str, allowed)), (command, flag)
+
+
+def test_both_orders_of_the_training_fields():
+    first = (2, "pipe", "ring", (0.5,), (0.9,), [], 1)
+    for result in (
+        rl.training.Training(*first, (8, 8), 3, 0.25),
+        rl.training.Training(*first, (8, 8), steps=3, seconds=0.25),
+        rl.training.Training(*first, (), (8, 8), 3, 0.25),
+    ):
+        assert (result.by_rank, result.images, result.steps, result.seconds) == ((), (8, 8), 3, 0.25)
+
+
+def test_the_first_form_of_the_run_constructor():
+    programs = [[(0, 1, 7, 8, 0.0, 1.0)], [(1, 0, 7, 8, 0.0, 1.0)]]
+    first = ("mine", [np.ones(1)] * 2, programs, None, ("done", None), 1.0, "pipe", {})
+    run = rl.Run(*first)
+    assert (run.sent, run.rounds, run.wire_dtype) == ((8, 0), 1, np.float64)
+    assert rl.Run(*first, 0, None, (np.float32, np.float16)).wire_dtype == np.float16
+    assert rl.Run(*first, dropped=5).trace.missing == 5
+
+
+def test_former_members_of_world():
+    with rl.World(2) as world:
+        world.rest()
+        world.start_in_background()
+        assert len(world.record.blocks) == 2
+        assert world.poll(0) is False
+        assert world.run("ring").verdict is None
+
+
+def test_traces(release):
+    for name, counts in read("expected.json")["traces"].items():
+        trace = rl.load(name)
+        trace.save("again.json")
+        assert [len(trace.events), trace.rounds] == counts
+        assert (read(name) | {"version": 0}).items() <= (read("again.json") | {"version": 0}).items()
+
+
+def test_benchmarks_and_claims(release):
+    assert [row.seconds for row in former.read("bench.json").values()] == [row["seconds"] for row in read("bench.json")]
+    assert claims.load(Path("lessons", claims.FILE)) == read(Path("lessons", claims.FILE))
+
+
+def test_a_lesson_copy_is_reported(release):
+    assert main(["report", "lessons", "-o", "again.json"]) == 0
+    assert "chunks[(rank - k - 1) % p] += recv" in "".join(read("again.json")["lessons"]["03_the_ring_step_by_step"])
+
+
+@only_the_latest
+def test_progress_and_checkpoint(release):
+    assert ledger.read(Path("lessons", ledger.FILE)) == read(Path("lessons", ledger.FILE))
+    assert rl.faults.load("training")["steps"] == read("expected.json")["checkpoint steps"]
+
+
+@pytest.mark.slow
+@only_the_latest
+def test_a_report_gets_the_same_grade(release):
+    def grade():
+        with open("grades.csv", encoding="utf-8-sig") as file:
+            row = next(csv.DictReader(file))
+        return row["exercise"], row["points"], row["verdict"], row["seed"]
+
+    before = grade()
+    assert main(["grade", "report.json", "--lesson", "03", "--jobs", "1", "--csv", "grades.csv"]) == 0
+    assert grade() == before
+
+
+def key_paths(data, prefix=()):
+    if isinstance(data, dict):
+        for key, value in data.items():
+            yield from [(*prefix, key), *key_paths(value, (*prefix, key))]
+    elif isinstance(data, list):
+        for value in data:
+            yield from key_paths(value, prefix)
+
+
+def test_files_for_other_programs_keep_their_keys(release):
+    rl.load("trace-virtual.json").to_perfetto("new-perfetto.json")
+    assert main(["fit", str(rl.A100), "--json", "new-fit-nccl.json"]) == 0
+    assert main(["plan", "--ranks", "64", "--json", "new-plan.json"]) == 0
+    for old in filter(Path.exists, map(Path, ("perfetto.json", "fit-nccl.json", "plan.json"))):
+        assert set(key_paths(read(old))) <= set(key_paths(read(f"new-{old}"))), old
