@@ -1,5 +1,6 @@
 """What the all-reduce is for: data-parallel training, on real handwritten digits.
 
+    config.py, step.py                   the settings of a training run, and one step of SGD on a rank
     loop.py, model.py, handwritten.py    `rl.training.train`: every rank with its own images; the model; the digits
     elastic.py, course.py, members.py    the same when ranks die: `train(on_failure=...)`
     kept.py, fingerprint.py              its checkpoints, and whether one belongs to it

@@ -15,13 +15,11 @@ from ..runs.arguments import resolve
 from ..runs.probe import probe_of
 from ..runs.wraps import check_rounds, check_wraps
 from ..verdicts import BadInput, given
-from ..wires import WIRES
 from . import members
-from .handwritten import digits, split
+from .config import configure
 from .kept import At, Kept
 from .loop import _bar
 from .model import flatten
-from .recipe import recipe_of
 
 
 class Course:
@@ -46,36 +44,21 @@ class Course:
         faults=None,
         told=None,
         look=0,
-        *,
-        batch=32,
-        accumulate=1,
-        rate=0.1,
-        momentum=0.9,
-        average="images",
-        model=None,
-        params=None,
-        data=None,
-        compress=None,
-        progress=True,
-        timeout=60.0,
-        **others,
+        **settings,
     ):
-        for name in others:
+        config = self.recipe = configure(ranks, wire, epochs, seed, algorithm, **settings)
+        for name in settings.keys() & {"shares", "join", "network"}:
             raise BadInput(f"{name}= does not go together with on_failure=", "leave out one of them")
         given.choice("on_failure", on_failure, POLICIES)
-        if given.choice("wire", wire, WIRES) not in TEAM_WIRES:
+        if wire not in TEAM_WIRES:
             raise BadInput(f"wire={given.shown(wire)} cannot lose a rank", "on_failure= works with 'pipe' and 'shm'")
-        self.recipe = recipe_of(
-            model, params, data, None, batch, accumulate, average, True, momentum, algorithm, seed, compress
-        )
-        self.epochs, self.rate = given.whole("epochs", epochs), given.number("rate", rate)
         self.every, self.faults = given.whole("every", every), _orders(faults)
         if on_failure == "restart" and checkpoint is None:
             raise BadInput("on_failure='restart' begins from a checkpoint", "say where to save them: checkpoint=folder")
-        self.kept = Kept(checkpoint, self.recipe, self.epochs, self.rate)
-        self.told, self._progress, self.wire = told or (lambda course: None), given.truth("progress", progress), wire
+        self.kept = Kept(checkpoint, config)
+        self.told, self.epochs = told or (lambda course: None), config.epochs
         flat = flatten(self.recipe.params)
-        self.images = len(split(*(self.recipe.data or digits()))[0][1])
+        self.images = len(config.order(0))
         self.start = flat, np.zeros_like(flat), []
         self._first = At(0, 0, 0, np.zeros(self.images, np.int64))
         self.at, self._state, changes = self._last()
@@ -84,7 +67,7 @@ class Course:
         self.pace: list = []
         self.look, self.curve = look, []  # pairs (step, loss)
         self._behind = -1  # how many steps there were when the last rank was lost
-        self.elastic = Elastic(ranks, on_failure, min_ranks, spares, grow, timeout, wire)
+        self.elastic = Elastic(ranks, on_failure, min_ranks, spares, grow, config.timeout, wire)
         self.elastic.at = f"step {self.at.steps}"
         if self.at.steps:
             self.elastic.note(": now ".join(["went on from a checkpoint", *filter(None, [", ".join(changes)])]))
@@ -98,7 +81,7 @@ class Course:
     def run(self):
         """Train to the end; the weights of every rank."""
         shown = self.at.epoch  # of an epoch that is done again the bar has heard
-        with _bar(self.epochs, self._progress, shown) as bar:
+        with _bar(self.epochs, self.recipe.progress, shown) as bar:
             while True:
                 weights = None
                 if self.at.epoch < self.epochs:
@@ -107,7 +90,7 @@ class Course:
                     weights = self._try(lambda: self.elastic.call(members.weights_of, self.at.steps))
                 if self.at.epoch > shown:
                     shown = self.at.epoch
-                    bar(self.at.losses[-1], self.at.accuracies[-1])
+                    bar(self.at.metrics.losses[-1], self.at.metrics.accuracies[-1])
                 if weights is not None:  # else somebody died with them at the last moment
                     self._tell_faults_left()
                     return weights
@@ -151,15 +134,16 @@ class Course:
 
     def _step(self):
         at, ranks, begin = self.at, self.elastic.team.size, time.perf_counter()
-        job = at.steps, at.epoch, at.position, self.rate_in(at.epoch)
-        taken = self.elastic.call(members.step, *job, *self._orders(at.steps, ranks))
+        job = at.steps, at.epoch, at.position, self.recipe.learning_rate(at.epoch)
+        done = self.elastic.call(members.step, *job, *self._orders(at.steps, ranks))
         self.pace.append(time.perf_counter() - begin)
-        counts = at.counts.copy()
+        taken, coding = zip(*done)
+        counts, metrics = at.counts.copy(), at.metrics.add(sum(done.sent), done.seconds, coding[0])
         for mine in taken:
             np.add.at(counts, mine, 1)
         position = at.position + sum(len(mine) for mine in taken)
         schedule = (*at.schedule, (ranks, *job[1:]))
-        self.at = replace(at, steps=at.steps + 1, position=position, counts=counts, schedule=schedule)
+        self.at = replace(at, steps=at.steps + 1, position=position, counts=counts, schedule=schedule, metrics=metrics)
         self._resumed()
 
     def _orders(self, step, ranks):
@@ -184,11 +168,8 @@ class Course:
             self.elastic.note(f"what was ordered for step {step} never struck: {steps}")
 
     def _end_epoch(self):
-        loss, accuracy = self.elastic.call(members.measure, self.at.steps)[0]
-        at = self.at
-        self.at = replace(
-            at, epoch=at.epoch + 1, position=0, losses=(*at.losses, loss), accuracies=(*at.accuracies, accuracy)
-        )
+        metrics = self.at.metrics.end_epoch(*self.elastic.call(members.measure, self.at.steps)[0])
+        self.at = replace(self.at, epoch=self.at.epoch + 1, position=0, metrics=metrics)
         if self.at.epoch < self.epochs and self.elastic.join_newcomers():
             self._entered = False
 
@@ -197,10 +178,6 @@ class Course:
         each = self.recipe.batch * self.recipe.accumulate * max(1, self.elastic.team.size)
         this, later = -(-(self.images - self.at.position) // each), -(-self.images // each)
         return self.at.steps + max(0, this + (self.epochs - self.at.epoch - 1) * later)
-
-    def rate_in(self, epoch):
-        """The rate of learning, which falls in equal steps from epoch to epoch."""
-        return self.rate * (1 - epoch / self.epochs)
 
     # ---- checkpoints ---------------------------------------------------------------------------------------------
 

@@ -4,17 +4,14 @@ The mean of a step is over the images that were there, and every image counts on
 Without a fault the bits are those of a plain training.
 """
 
-import time
 from dataclasses import dataclass, field
 
 from ..faults.recovery.policy import POLICIES, Log
 from ..runs.launch import launch
-from ..trace.source import name_of
 from ..verdicts import BadInput, Interrupted
 from ..verdicts.wording import plural
 from . import loop, members
 from .course import Course
-from .model import unflatten
 
 __all__ = ["Survived", "train"]
 
@@ -71,18 +68,47 @@ def train(
     faults=None,
     **settings,
 ):
-    """A `Training`: a classifier trained data-parallel by real ranks, each on its own images; it can outlive them.
+    """Train a classifier with data-parallel SGD, optionally recovering from failed ranks.
 
-    ranks, wire, epochs, seed, algorithm, and the other settings (batch, accumulate, rate, momentum, shares, average,
-    join, model, params, data, compress, progress, timeout): `help(rl.training.loop.train)`.
+    Returns a `Training`, or with `on_failure` its subclass `Survived`. Their `images` count each rank's images in one
+    epoch and over all epochs, respectively.
 
-    on_failure: None raises the verdict. "reform": the others close the ring and go on. "spare": one that waited takes
-    the dead one's place. "restart": all begin anew from the last checkpoint.
-    min_ranks: with fewer it does not go on (1).  spares: how many ranks wait (1 for "spare").
-    grow: start a fresh rank for each that is lost; it joins with the next epoch, or when there are too few.
-    checkpoint: a folder; the state is saved there `every` so many steps. A training that finds one of its own there
-    goes on from it.  faults: {step: fault to order, or several}, for example {30: rl.faults.crash(rank=2, round=1)}.
-    Raises NoResource when too few ranks are left, BadCheckpoint for a file that is not this training's.
+    Parameters
+    ----------
+    ranks, wire, algorithm
+        As for `rl.run`. Every wire gives the same weights, bit for bit.
+    epochs, seed
+        The number of passes over the data, and the seed of the initial weights and of the shuffling.
+    on_failure
+        None raises the error. "reform" continues with the survivors, "spare" replaces the rank with a standby, and
+        "restart" restarts all ranks from the last checkpoint.
+    min_ranks, spares, grow
+        The fewest ranks to continue with (1), the number of standbys (1 for "spare"), and whether to start a new rank
+        for each lost one. It joins at the next epoch, or as soon as there are too few.
+    checkpoint, every
+        A folder in which the state is saved every so many steps. A run that finds its checkpoint there resumes.
+    faults
+        Faults to inject, by step: `{30: rl.faults.crash(rank=2, round=1)}`.
+
+    Other Parameters
+    ----------------
+    batch, accumulate
+        Images per rank in one gradient (32), and gradients accumulated before each all-reduce (1).
+    rate, momentum
+        The initial learning rate (0.1), which decays linearly over the epochs, and the momentum (0.9).
+    average
+        "images" weights each rank by its images. "ranks" averages the ranks' means, and "none" sums them.
+    shares, join
+        One weight per rank for uneven shards, and whether a rank that has run out of images contributes zeros (True).
+    model, params
+        Your functions `scores(params, images)` and `gradients(params, images, labels)`, and the initial arrays.
+        `gradients` returns the gradient of the mean loss, as one array or None per parameter.
+    data
+        (images, labels), of which a fifth is held out. By default, the handwritten digits.
+    compress
+        A compressor such as `rl.compression.top_k(0.01)`, or a `rl.compression.plan`.
+    network, timeout, progress
+        As for `rl.launch`. `network`, `shares` and `join` cannot be combined with `on_failure`.
     """
     if on_failure is None:
         asked = {"min_ranks": min_ranks, "spares": spares, "grow": grow, "checkpoint": checkpoint, "faults": faults}
@@ -117,17 +143,9 @@ def survived(course, weights):
     for ranks, *_ in at.schedule:
         runs[-1:] = [(ranks, runs[-1][1] + 1)] if runs and runs[-1][0] == ranks else [*runs[-1:], (ranks, 1)]
     return Survived(
-        ranks=elastic.wanted,
-        wire=course.wire,
-        algorithm=recipe.algorithm if isinstance(recipe.algorithm, str) else name_of(recipe.algorithm),
-        losses=at.losses,
-        accuracies=at.accuracies,
-        params=unflatten(weights[0], recipe.params),
-        replicas=len({mine.tobytes() for mine in weights}),
+        **loop.result_fields(recipe, weights, at.metrics, at.steps, course.begin),
         by_rank=(),
         images=_taken(course),
-        steps=at.steps,
-        seconds=time.perf_counter() - course.begin,
         log=Log(elastic.log),
         repairs=tuple(elastic.repairs),
         schedule=tuple(runs),

@@ -1,15 +1,15 @@
 """Where a training is, and its checkpoints: whose they are, and whether one can go on from them."""
 
 import os
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 import numpy as np
 
 from ..faults.recovery import checkpoints
-from ..trace.source import name_of
 from ..verdicts import BadCheckpoint, BadInput, given
 from ..verdicts.wording import plural
 from .fingerprint import fingerprint
+from .loop import Metrics
 
 
 @dataclass(frozen=True, eq=False)
@@ -24,12 +24,11 @@ class At:
     epoch: int
     position: int
     counts: np.ndarray
-    losses: tuple = ()
-    accuracies: tuple = ()
+    metrics: Metrics = field(default_factory=Metrics)
     schedule: tuple = ()
 
 
-NAMES = ("steps", "epoch", "position", "counts", "losses", "accuracies")  # what is saved of it as it is
+NAMES = ("steps", "epoch", "position", "counts")  # what is saved of it as it is
 
 
 class Kept:
@@ -38,13 +37,13 @@ class Kept:
     Ranks work in a folder of their own, so the path is made absolute here.
     """
 
-    def __init__(self, folder, recipe, epochs, rate):
+    def __init__(self, folder, recipe):
         self.folder = None
         if folder is not None:
             self.folder = os.path.abspath(os.path.expanduser(given.place(folder, "checkpoint")))
             checkpoints.check_folder(self.folder)
             self._training = _marks(recipe)
-        self._plan = {"epochs": epochs, "rate": rate}
+        self._plan = {"epochs": recipe.epochs, "rate": recipe.rate}
 
     @property
     def there(self):
@@ -53,7 +52,7 @@ class Kept:
 
     def about(self, at):
         """What is saved of `at`, and of the training itself."""
-        about = {name: getattr(at, name) for name in NAMES}
+        about = {name: getattr(at, name) for name in NAMES} | vars(at.metrics)
         schedule = np.array(at.schedule, float).reshape(-1, 4)
         return {**about, "schedule": schedule, "training": self._training, "plan": self._plan}
 
@@ -66,10 +65,13 @@ class Kept:
         if not self.there:
             return None
         like = dict.fromkeys((*NAMES, "schedule", "training", "plan", "weights", "velocity", "left"))
-        found = checkpoints.load(self.folder, like)
+        found = checkpoints.load(self.folder, like | {"losses": None, "accuracies": None})
         self._check_training(found["training"])
         rows = [(*map(int, row[:3]), row[3]) for row in found["schedule"].tolist()]
-        at = At(**{name: found[name] for name in NAMES}, schedule=tuple(rows))
+        zero = Metrics().spent  # version 0.1 saved no costs, so they count from here
+        costs = found.get("costs", (zero,) * found["epoch"])
+        metrics = Metrics(found["losses"], found["accuracies"], costs, found.get("spent", zero))
+        at = At(**{name: found[name] for name in NAMES}, metrics=metrics, schedule=tuple(rows))
         if (at.epoch, at.position) > (self._plan["epochs"], 0):
             more = " and a part of the next" if at.position else ""
             raise BadInput(
@@ -94,12 +96,11 @@ class Kept:
 
 def _marks(recipe):
     """What tells this training from others; how long it is and at what rate may change on the way."""
-    way = recipe.algorithm if isinstance(recipe.algorithm, str) else name_of(recipe.algorithm)
     return {
         "settings": f"seed {recipe.seed}, {recipe.batch} x {recipe.accumulate} images, momentum {recipe.momentum}, "
-        f"by {way}, average={recipe.average!r}",
+        f"by {recipe.algorithm_name}, average={recipe.average!r}",
         "data": fingerprint(recipe.data),
         "parameters to start from": fingerprint(recipe.params),
         "compression": fingerprint(recipe.compress),
-        "code": fingerprint(recipe.scores, recipe.gradients, recipe.algorithm),
+        "code": fingerprint(*recipe.model, recipe.algorithm),
     }

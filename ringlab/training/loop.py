@@ -8,25 +8,23 @@ its weights before it returns: a learner's `scores` runs where it can be stopped
 
 import contextlib
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import numpy as np
 
-from ..runs.arguments import check_options
 from ..runs.launch import launch
 from ..runs.recording import counted
-from ..trace.source import name_of
-from ..verdicts import BadInput, given
+from ..verdicts import BadInput
 from ..verdicts.compat import accepts_old_call, training_arguments
 from ..verdicts.wording import plural
 from ..wires.network import ROUNDS, of
-from . import model as network
 from .averaging import digit_gradients, digits_figure, seesaw_figure
-from .compressed import Exchange, check_replicas
+from .compressed import check_replicas
+from .config import Array, TrainConfig, configure
 from .descent import descend, three_slopes, valley
-from .handwritten import digits, permutation, share_out, split
+from .handwritten import share_out
 from .model import flatten, unflatten
-from .recipe import recipe_of
+from .step import evaluate, train_step
 
 __all__ = ["Training", "digit_gradients", "digits_figure", "epoch", "seesaw_figure", "train"]
 __all__ += ["descend", "three_slopes", "valley"]
@@ -113,152 +111,68 @@ class Training:
         )
 
 
-def train(
-    ranks=4,
-    wire="pipe",
-    epochs=20,
-    seed=0,
-    algorithm="ring",
-    *,
-    batch=32,
-    accumulate=1,
-    rate=0.1,
-    momentum=0.9,
-    shares=None,
-    average="images",
-    join=True,
-    model=None,
-    params=None,
-    data=None,
-    progress=True,
-    timeout=60.0,
-    compress=None,
-    network=None,
-):
-    """A `Training`: a classifier trained data-parallel by real ranks, each on its own images.
+@dataclass(frozen=True)
+class Metrics:
+    """Per finished epoch: loss, accuracy, and the `spent` at its end."""
 
-    wire: as for `launch`, or "virtual": one process plays all ranks in turn, with the same additions in the same
-    order, so it ends with the same bits.  algorithm: a name of `rl.ALGORITHMS` or a function; None is the ring.
-    batch: images of one rank in one gradient.  accumulate: how many such gradients a rank adds up before an
-    all-reduce.  rate: of learning, falling in equal steps towards 0 from epoch to epoch.
-    shares: one weight per rank for uneven shares of the images; without it ranks take turns.
-    average: "images" weights each rank by its number of images (right for any shares); "ranks" takes the mean of the
-    ranks' means (wrong for uneven shares); "none" forgets to divide, so that the rate counts `ranks` times.
-    join: a rank whose images are used up adds zeros until all are done. Without it it leaves, and the rest hang.
-    model: (scores, gradients), your two functions of (params, images) and (params, images, labels); `scores` gives a
-    row per image, `gradients` of the mean loss one array per parameter, or None where this batch gives none.
-    params: the arrays to start from, needed with `model`.  data: (images, labels); a fifth of them is held out.
-    progress: show a bar.  timeout: as for `launch`, per epoch.
-    compress: a way to send less, as `rl.compression.top_k(0.01)`, or a `rl.compression.plan` of them, which says what
-    becomes of the rest.  network: a Network, simulated on the virtual wire, and whose delays are emulated on real ones.
-    Raises BadInput for settings that cannot be; else what `launch` raises.
-    """
-    recipe = recipe_of(
-        model, params, data, shares, batch, accumulate, average, join, momentum, algorithm, seed, compress
-    )
-    ranks, epochs = given.ranks(ranks), given.whole("epochs", epochs)
-    rate, timeout = given.number("rate", rate), check_options(wire, timeout)
-    share_out(np.arange(0), ranks, recipe.shares)  # says what is wrong with them before a rank does
-    measured = []  # per epoch, what each rank found
-    flat = flatten(recipe.params)
-    states = [(flat, np.zeros_like(flat), None)] * ranks
-    images = len(split(*(recipe.data or digits()))[0][1])
-    losses, accuracies, steps, begin = [], [], 0, time.perf_counter()
-    sent, times, coding = [0], [0.0], [0.0]
-    with _bar(epochs, progress) as bar:
-        for number in range(epochs):
-            alike = recipe.compress is None and _different(states) == 1
-            job = (recipe, number, rate * (1 - number / epochs), states[:1] if alike else states)
-            returned, nbytes, seconds = _launch_epoch(ranks, wire, job, timeout, network)
-            states = [(weights, velocity, left) for (weights, velocity, left, *_), _ in returned]
-            (*_, spent, count), (loss, accuracy) = returned[0]
-            if recipe.compress:
-                check_replicas([unflatten(weights, recipe.params) for weights, *_ in states], recipe.algorithm)
-            steps += count
-            coding.append(coding[-1] + spent)
-            sent.append(sent[-1] + nbytes)
-            times.append(times[-1] + seconds)
-            losses.append(loss)
-            accuracies.append(accuracy)
-            bar(losses[-1], accuracies[-1])
+    losses: tuple[float, ...] = ()
+    accuracies: tuple[float, ...] = ()
+    costs: tuple[tuple[int, float, float], ...] = ()
+    spent: tuple[int, float, float] = (0, 0.0, 0.0)  # so far: bytes sent, seconds in steps, seconds compressing
+
+    def add(self, nbytes: int, seconds: float, coding: float) -> "Metrics":
+        return replace(self, spent=(self.spent[0] + nbytes, self.spent[1] + seconds, self.spent[2] + coding))
+
+    def end_epoch(self, loss: float, accuracy: float) -> "Metrics":
+        return Metrics((*self.losses, loss), (*self.accuracies, accuracy), (*self.costs, self.spent), self.spent)
+
+
+def result_fields(config: TrainConfig, weights: list[Array], metrics: Metrics, steps: int, begin: float) -> dict:
+    """The fields of a `Training` that do not depend on the driver. `weights` has one vector per rank."""
+    fields = {"ranks": config.ranks, "wire": config.wire, "algorithm": config.algorithm_name, "steps": steps}
+    fields |= {"losses": metrics.losses, "accuracies": metrics.accuracies, "seconds": time.perf_counter() - begin}
+    fields |= {"params": unflatten(weights[0], config.params), "replicas": _different(weights)}
+    return fields | dict(zip(("sent", "times", "coding"), zip(*metrics.costs)))
+
+
+def train(ranks=4, wire="pipe", epochs=20, seed=0, algorithm="ring", **settings):
+    """Train with one launch per epoch and no recovery. See `rl.training.train` for the settings."""
+    config = configure(ranks, wire, epochs, seed, algorithm, **settings)
+    weights = [flatten(config.params)] * config.ranks
+    states = [(mine, np.zeros_like(mine), None) for mine in weights]
+    metrics, measured, steps, begin = Metrics(), [], 0, time.perf_counter()
+    with _bar(config.epochs, config.progress) as bar:
+        for number in range(config.epochs):
+            alike = config.compress is None and _different(weights) == 1
+            job = (config, number, config.learning_rate(number), states[:1] if alike else states)
+            returned, nbytes, seconds = _launch_epoch(config.ranks, wire, job, config.timeout, config.network)
+            states, weights = [done[:3] for done, _ in returned], [done[0] for done, _ in returned]
+            (*_, coding, count), scores = returned[0]
+            if config.compress:
+                check_replicas([unflatten(mine, config.params) for mine in weights], config.algorithm)
+            metrics, steps = metrics.add(nbytes, seconds, coding).end_epoch(*scores), steps + count
             measured.append([found for _, found in returned])
-    return Training(
-        ranks,
-        wire,
-        recipe.algorithm if isinstance(recipe.algorithm, str) else name_of(recipe.algorithm),
-        tuple(losses),
-        tuple(accuracies),
-        unflatten(states[0][0], recipe.params),
-        _different(states),
-        _by_rank(measured) if _different(states) > 1 else (),
-        tuple(len(part) for part in share_out(np.arange(images), ranks, recipe.shares)),
-        steps,
-        time.perf_counter() - begin,
-        tuple(sent[1:]),
-        tuple(times[1:]),
-        tuple(coding[1:]),
-    )
+            bar(*scores)
+    images = tuple(map(len, share_out(config.order(0), config.ranks, config.shares)))
+    by_rank = _by_rank(measured) if _different(weights) > 1 else ()
+    return Training(**result_fields(config, weights, metrics, steps, begin), images=images, by_rank=by_rank)
 
 
 def epoch(comm, recipe, number, rate, states):
-    """One epoch on this rank: (weights, velocity, what compression left, seconds it took, how many steps).
+    """One epoch on this rank: (weights, velocity, residuals, seconds spent compressing, number of steps).
 
-    states: (weights, velocity, what compression left) of each rank, or those of one for all while they are equal.
+    recipe: a `TrainConfig`.  states: (weights, velocity, residuals) of each rank, or one for all while they are equal.
     """
-    (images, labels), _ = split(*(recipe.data or digits()))
-    order = permutation(len(images), seed=1000 * recipe.seed + number + 1)
-    mine = share_out(order, comm.size, recipe.shares)[comm.rank]
-    weights, velocity, left = states[comm.rank % len(states)]
-    weights, velocity, exchange = weights.copy(), velocity.copy(), None
-    pieces = _pieces(_pieces(mine, recipe.batch), recipe.accumulate)
-    steps = len(pieces)
+    mine, size = share_out(recipe.order(number), comm.size, recipe.shares)[comm.rank], recipe.batch * recipe.accumulate
+    state, steps, coding = states[comm.rank % len(states)], -(-len(mine) // size), 0.0
     if recipe.join:
         steps = int(comm.allreduce(np.array([steps]), op="max")[0])
-    if recipe.compress:
-        exchange = Exchange(comm, recipe.compress, recipe.momentum, recipe.algorithm, left)
-        images_of = comm.allreduce(np.array([sum(map(len, piece)) for piece in pieces] + [0] * (steps - len(pieces))))
-    for step in range(steps):
-        batches = [(images[i], labels[i]) for i in (pieces[step] if step < len(pieces) else [])]
-        if exchange:
-            velocity = compressed_way(comm, recipe, exchange, weights, velocity, batches, images_of[step])
-        else:
-            velocity = recipe.momentum * velocity + mean_gradient(comm, recipe, weights, batches)
-        weights -= rate * velocity
-    return weights, velocity, exchange and exchange.state, exchange.coding if exchange else 0.0, steps
-
-
-def mean_gradient(comm, recipe, weights, batches):
-    """The ranks' gradients averaged; `batches` are this rank's (images, labels), none when its images are used up.
-
-    One number more than the gradient travels: how many images it stands for. A rank without images sends zeros and
-    0, and so does a parameter that got no gradient, which is what it contributes to the sum.
-    """
-    total, count = gradient_sum(recipe, weights, batches)
-    summed = comm.allreduce(np.append(total, weights.dtype.type(count)), algorithm=recipe.algorithm)
-    return summed[:-1] / {"images": summed[-1], "ranks": comm.size, "none": 1}[recipe.average]
-
-
-def compressed_way(comm, recipe, exchange, weights, velocity, batches, images):
-    """The next velocity when gradients travel through an `Exchange`; `images` have all ranks in this step."""
-    part = own_part(comm, recipe, weights, batches, images)
-    return flatten(exchange.direction(unflatten(velocity, recipe.params), unflatten(part, recipe.params)))
-
-
-def own_part(comm, recipe, weights, batches, images):
-    """What this rank adds to the average, of which the parts are the sum; `images` have all ranks in this step."""
-    total, _ = gradient_sum(recipe, weights, batches)
-    return total / {"images": images, "ranks": comm.size, "none": 1}[recipe.average]
-
-
-def gradient_sum(recipe, weights, batches):
-    """(the gradient added up over this rank's images, how many they are); their mean when ranks count alike."""
-    params, total, count = unflatten(weights, recipe.params), np.zeros_like(weights), 0
-    for images, labels in batches:
-        total += len(labels) * flatten(recipe.gradients(params, images, labels), like=params)
-        count += len(labels)
-    if recipe.average != "images" and count:
-        total /= count
-    return total, count
+    pieces = [mine[step * size : (step + 1) * size] for step in range(steps)]
+    counts = np.array([len(piece) for piece in pieces])
+    for piece, images in zip(pieces, comm.allreduce(counts) if recipe.compress else counts):
+        state, seconds = train_step(comm, recipe, state, piece, images, rate)
+        coding += seconds
+    return *state, coding, steps
 
 
 def measured_epoch(comm, recipe, *job):
@@ -269,28 +183,12 @@ def measured_epoch(comm, recipe, *job):
     done = epoch(comm, recipe, *job)
     if comm.rank and not callable(recipe.algorithm):
         return done, None
-    shown, held_out = split(*(recipe.data or digits()))
-    return done, (_measure(recipe, done[0], *shown)[0], _measure(recipe, done[0], *held_out)[1])
-
-
-def _measure(recipe, weights, images, labels):
-    """(mean loss, share of right answers); a row with NaN or infinity in it is no answer.
-
-    `scores` gets copies and may work in place, as `gradients` may on its batches: the training goes on with the same.
-    """
-    with np.errstate(all="ignore"):  # a training that diverges is told when it is over
-        rows = network.rows_of(recipe.scores(unflatten(weights.copy(), recipe.params), images.copy()), labels)
-        right = (rows.argmax(axis=1) == labels) & np.isfinite(rows).all(axis=1)
-        return float(network.losses(rows, labels).mean()), float(right.mean())
+    return done, evaluate(recipe, done[0])
 
 
 def _by_rank(measured):
     """(losses, accuracies) of each rank; () when rank 0 alone has measured."""
     return () if None in measured[0] else tuple(tuple(zip(*rank)) for rank in zip(*measured))
-
-
-def _pieces(things, size):
-    return [things[i : i + size] for i in range(0, len(things), size)]
 
 
 def _launch_epoch(ranks, wire, job, timeout, network):
@@ -310,9 +208,9 @@ def _all_in_one(comm, ranks, network, *job):
     return returned, sum(counted(played.events)[0]), float(max(played.now))
 
 
-def _different(states):
+def _different(weights):
     """How many different weights the ranks have, bit for bit."""
-    return len({weights.tobytes() for weights, *_ in states})
+    return len({mine.tobytes() for mine in weights})
 
 
 @contextlib.contextmanager
@@ -322,7 +220,7 @@ def _bar(epochs, progress, done=0):
         from tqdm.auto import tqdm
     except ImportError:
         progress = False
-    if not given.truth("progress", progress):
+    if not progress:
         yield lambda loss, accuracy: None
         return
     with tqdm(total=epochs, initial=done, unit="epoch") as bar:

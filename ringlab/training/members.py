@@ -4,7 +4,7 @@ A step counts when all members have answered. Until then each keeps the state be
 is done again from there, with the same images, by whoever is left.
 """
 
-import functools
+from dataclasses import replace
 
 import numpy as np
 
@@ -12,9 +12,8 @@ from ..faults.recovery import checkpoints
 from ..ranks.worker.pristine import guarded
 from ..trace.source import is_builtin
 from ..verdicts import BadCheckpoint
-from .compressed import Exchange, inherited
-from .handwritten import digits, permutation, split
-from .loop import _measure, _pieces, compressed_way, mean_gradient
+from .compressed import inherited
+from .step import evaluate, train_step
 
 # On a rank: "recipe", and "states": how many steps are in it -> (weights, velocity, what compression has left to send)
 _mine: dict = {}
@@ -35,56 +34,35 @@ def enter(comm, recipe, version, state, source, newcomers):
     else:
         weights, velocity, lefts = state
         state = weights, velocity, inherited(lefts, comm.rank, comm.size)
-    scores, gradients = (guarded(function, is_builtin(function)) for function in (recipe.scores, recipe.gradients))
-    _mine.update(recipe=recipe._replace(scores=scores, gradients=gradients), states={version: state})
+    model = [guarded(function, is_builtin(function)) for function in recipe.model]
+    _mine.update(recipe=replace(recipe, model=model), states={version: state})
 
 
 def step(comm, version, epoch, position, rate, faults=(), starts=None):
-    """One step from the state after `version` steps; the images that this rank took.
+    """One step from the state after `version` steps: (the images that this rank took, seconds spent compressing).
 
     faults: to order, for this step.  starts: per rank the rounds of its events, where foretold.
     """
     comm.wrap(faults, starts and starts[comm.rank])
     before = _mine["states"][version]
-    taken, after = advance(comm, _mine["recipe"], before, epoch, position, rate)
+    taken, after, coding = advance(comm, _mine["recipe"], before, epoch, position, rate)
     _mine["states"] = {version: before, version + 1: after}
-    return taken
+    return taken, coding
 
 
-def advance(comm, recipe, state, epoch, position, rate):
-    """(the images that this rank took, the state after one step) from place `position` of this epoch's order.
+def advance(comm, config, state, epoch, position, rate):
+    """(the images that this rank took, the next state, seconds spent compressing), from `position` in the epoch.
 
-    The ranks take turns from there, as many images each as they take in a training without faults. `state` stays as it
-    is, whatever a learner's `gradients` does with the weights.
+    The ranks take turns from there, as many images each as they take in a training without faults.
     """
-    (images, labels), _ = split(*(recipe.data or digits()))
-    size = recipe.batch * recipe.accumulate
-    order = _order(len(images), 1000 * recipe.seed + epoch + 1)[position : position + size * comm.size]
+    order = config.order(epoch)[position : position + config.batch * config.accumulate * comm.size]
     taken = order[comm.rank :: comm.size]
-    batches = [(images[piece], labels[piece]) for piece in _pieces(taken, recipe.batch)]
-    weights, velocity, left = state
-    weights = weights.copy()
-    if recipe.compress:
-        exchange = Exchange(comm, recipe.compress, recipe.momentum, recipe.algorithm, left)
-        velocity = compressed_way(comm, recipe, exchange, weights, velocity, batches, len(order))
-        left = exchange.state
-    else:
-        velocity = recipe.momentum * velocity + mean_gradient(comm, recipe, weights, batches)
-    return taken, (weights - rate * velocity, velocity, left)
-
-
-@functools.lru_cache(4)
-def _order(count, seed):
-    return permutation(count, seed)
+    return taken, *train_step(comm, config, state, taken, len(order), rate)
 
 
 def measure(comm, version):
     """Rank 0's (loss on the images trained on, accuracy on the others); None on the other ranks."""
-    if comm.rank:
-        return None
-    recipe, (weights, *_) = _mine["recipe"], _mine["states"][version]
-    shown, held_out = split(*(recipe.data or digits()))
-    return _measure(recipe, weights, *shown)[0], _measure(recipe, weights, *held_out)[1]
+    return None if comm.rank else evaluate(_mine["recipe"], _mine["states"][version][0])
 
 
 def save(comm, version, folder, about):
@@ -111,5 +89,5 @@ def replay(comm, recipe, state, steps):
     """This rank's state after these steps, (epoch, position, rate) each, which nothing disturbs."""
     state = *state[:2], inherited(state[2], comm.rank, comm.size)
     for epoch, position, rate in steps:
-        _, state = advance(comm, recipe, state, epoch, position, rate)
+        _, state, _ = advance(comm, recipe, state, epoch, position, rate)
     return np.array(state[0]), np.array(state[1]), state[2]

@@ -253,7 +253,7 @@ BUGS = [
     ),
     Bug(
         "rows of NaN are right answers",
-        "training/loop.py",
+        "training/step.py",
         " & np.isfinite(rows).all(axis=1)",
         "",
         "training/test_training.py::test_a_training_that_diverges_says_so",
@@ -474,9 +474,9 @@ BUGS = [
     ),
     Bug(
         "a step that is done again begins with changed weights",
-        "training/members.py",
-        "    weights = weights.copy()\n",
-        "",
+        "training/step.py",
+        "weights.copy(), 0.0",
+        "weights, 0.0",
         "training/test_elastic.py::test_a_step_is_done_again_from_weights_that_gradients_have_not_touched",
     ),
     Bug(
@@ -1121,8 +1121,8 @@ BUGS = [
     Bug(
         "who has died keeps its images",
         "training/members.py",
-        "position : position + size * comm.size]",
-        "position : position + size * (comm.size + 1)]",
+        "config.accumulate * comm.size]",
+        "config.accumulate * (comm.size + 1)]",
         "training/test_elastic.py::test_without_a_fault_the_bits_are_those_of_a_plain_training",
     ),
     Bug(

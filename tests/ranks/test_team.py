@@ -20,7 +20,7 @@ from ringlab.ranks.supervision import supervisor
 from ringlab.ranks.team import Team
 from ringlab.ranks.worker.membership import Revoked
 from ringlab.training import members
-from ringlab.training.recipe import recipe_of
+from ringlab.training.config import configure
 from ringlab.wires.record import IDLE, PHASE, RECEIVING
 
 pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="links are handed over by Unix sockets")
@@ -119,7 +119,7 @@ def test_who_was_stopped_before_it_read_is_blamed_and_not_the_message(wire, tmp_
 
 def test_who_was_stopped_at_rest_costs_a_time_limit_and_no_more(wire):
     """A spare is found out by the next repair, a member by the next call, which has nothing to load."""
-    recipe = recipe_of(None, None, None, None, 32, 1, "images", True, 0.9, "ring", 0)
+    recipe = configure()
     with Team(3, spares=1, wire=wire, limit=0.5) as team:
         run = functools.partial(rl.launch, members.weights_of, world=team, args=(0,), timeout=1)
         rl.launch(members.enter, world=team, args=(recipe, 0, (7.0, 0.0, []), 0, []))

@@ -480,3 +480,20 @@ def test_debts_are_shared_out_and_none_is_lost():
     assert [left["owed"] for left in four[3:]] == [{}]
     assert {left["step"] for left in (*two, *four)} == {7}
     assert compressed.inherited([], 0, 2) is None
+
+
+def test_a_recovered_run_has_the_costs_that_the_figures_need(tmp_path):
+    settings = {"on_failure": "reform", "checkpoint": tmp_path, "batch": 400, "progress": False}
+    elastic.train(2, epochs=1, **settings)
+    run = elastic.train(2, epochs=2, **settings)
+    per_step = 2 * 8 * (run.weights.size + 1)  # two ranks send one buffer each
+    assert run.sent == (2 * per_step, 4 * per_step)
+    assert 0 < run.times[0] < run.times[1]
+    assert f"{run.sent[-1] / 1e6:.2f}" in repr(rl.budget(run))
+    assert f"{run.times[-1]:.3f}" in repr(rl.time_spent(run))
+
+
+@pytest.mark.parametrize("on_failure", [None, "reform"])
+def test_an_unknown_setting_is_named(on_failure):
+    with pytest.raises(rl.verdicts.BadInput, match="has no argument 'lr'"):
+        elastic.train(2, on_failure=on_failure, lr=0.1)

@@ -12,7 +12,7 @@ import ringlab as rl
 from ringlab.algorithms.chunks import Chunks
 from ringlab.ranks.remarks import Overflow
 from ringlab.training import handwritten, loop, model
-from ringlab.training.recipe import AVERAGES, recipe_of
+from ringlab.training.config import AVERAGES, configure
 from ringlab.verdicts import BadInput, Mismatch, RankException, Stall
 from ringlab.views.figures.digits import png
 from ringlab.wires.network import ROUNDS
@@ -23,16 +23,9 @@ def images_and_labels(n=20):
     return images[:n], labels[:n]
 
 
-def recipe(**settings):
-    """A recipe as `train` makes it."""
-    names = ("model", "params", "data", "shares", "batch", "accumulate", "average", "join", "momentum", "algorithm")
-    usual = dict(zip(names, (None, None, None, None, 32, 1, "images", True, 0.9, "ring"), strict=True))
-    return recipe_of(**(usual | settings), seed=0)
-
-
 def alone(ranks, **settings):
     """(weights of each rank after one epoch, steps) of a training with `ranks` ranks, in this process."""
-    made = recipe(**settings)
+    made = configure(ranks, **settings)
     flat = model.flatten(made.params)
     states = [(flat, np.zeros_like(flat), None)]
     returned, _, _ = loop._all_in_one(None, ranks, ROUNDS, made, 0, 0.1, states)
@@ -152,7 +145,7 @@ def test_many_ranks_do_what_one_does_with_a_batch_of_all(ranks):
 @pytest.mark.parametrize("shares", [(1, 2, 3, 4), (0, 1, 0, 5), (1, 0, 0, 0)])
 @pytest.mark.parametrize("accumulate", [1, 3])
 def test_uneven_shares_weigh_every_image_the_same(shares, accumulate):
-    made = recipe(shares=shares, accumulate=accumulate, momentum=0.0)
+    made = configure(len(shares), shares=shares, accumulate=accumulate, momentum=0.0)
     weights, steps = alone(4, shares=shares, accumulate=accumulate, momentum=0.0)
     (images, labels), _ = handwritten.split(*handwritten.digits())
     parts = handwritten.share_out(handwritten.permutation(len(images), seed=1), 4, shares)
@@ -256,7 +249,7 @@ def test_float32_parameters_stay_float32():
 )
 def test_settings_that_cannot_be_are_refused(settings, says):
     with pytest.raises(BadInput, match=re.escape(says)):
-        recipe(**settings)
+        configure(**settings)
 
 
 @pytest.mark.parametrize("settings", [{"epochs": 0}, {"epochs": True}, {"seed": -1}, {"seed": 0.5}, {"ranks": 0}])

@@ -17,9 +17,10 @@ from ...verdicts.door import door
 from ...verdicts.wording import plural
 from .. import model as network
 from ..handwritten import digits, split
-from ..model import flatten, unflatten
+from ..model import flatten
 from ..routes.comparing import LAYERS, loss_of
 from ..routes.shares import shares_of
+from ..step import local_step
 
 RATE, BATCH = 0.3, 16
 
@@ -88,13 +89,9 @@ def train(sites=3, ranks=2, rounds=4, local=8, *, data="by class", amounts=None,
 
 def one_round(comm, weights, shares, local, number, killed):
     """On a rank of a site: local steps, then the ring. Rank 0 returns the site's sum: weights * images, and images."""
-    (images, labels), _ = split(*digits())
     start, mine = network.start(LAYERS), shares[comm.rank]
     for step in range(local if len(mine) else 0):
-        first = (number * local + step) * BATCH
-        batch = np.take(mine, np.arange(first, first + BATCH), mode="wrap")
-        found = network.gradients(unflatten(weights, start), images[batch], labels[batch])
-        weights = weights - RATE * flatten(found)
+        weights = local_step(weights, start, mine, (number * local + step) * BATCH, BATCH, RATE)
     if killed and comm.rank == comm.size - 1:
         os.kill(os.getpid(), getattr(signal, "SIGKILL", signal.SIGTERM))
     total = comm.allreduce(np.append(weights * len(mine), len(mine)))

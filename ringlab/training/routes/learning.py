@@ -14,8 +14,8 @@ from ...algorithms.chunks import Chunks
 from ...algorithms.push_sum import push
 from ...algorithms.sites import call_hub, collect, hand_out
 from .. import model as network
-from ..handwritten import digits, split
-from ..model import flatten, unflatten
+from ..model import flatten
+from ..step import local_step
 
 
 class Job(NamedTuple):
@@ -53,7 +53,6 @@ def learn(rank, send, recv, spend, clock, job):
 
     nbytes: what had left through its port by then, or what had come, whichever is more.
     """
-    (images, labels), _ = split(*digits())
     start, port = network.start(job.layers), Port(send, recv)
     mine, weights, mass = job.shares[rank], flatten(start), 1.0
     looks, ends, nbytes, seen = [weights.copy()], [clock()], [0], 0
@@ -66,9 +65,7 @@ def learn(rank, send, recv, spend, clock, job):
         before = weights
         for _ in range(min(job.local, job.steps - k * job.local) if takes_part else 0):
             if len(mine):
-                batch = np.take(mine, np.arange(seen, seen + job.batch), mode="wrap")
-                found = network.gradients(unflatten(weights, start), images[batch], labels[batch])
-                weights = weights - job.rate * flatten(found)
+                weights = local_step(weights, start, mine, seen, job.batch, job.rate)
             seen += job.batch
             spend(job.compute)
         ends_here = job.gone is not None and job.gone[0] == k
