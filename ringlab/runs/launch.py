@@ -86,7 +86,7 @@ def launch(
     world = world or shared_world(ranks, wire, hosts, exact=True)
     command = {
         "do": "launch",
-        "function": ship((program, tuple(args)), ("the function", "argument")),
+        "function": ship((program, tuple(args)), ("the function", "argument"), ranks),
         "ranks": ranks,
         "wire": wire,
     }

@@ -38,7 +38,7 @@ def run_virtual(function, buffers, network, probe, limits, wraps=(), world=None,
 
 def launch_virtual(program, args, ranks, network, limits, world=None, progress=True):
     """The same for `program(comm, *args)` on every rank."""
-    shipped = ship((program, network, tuple(args)), ("the function", "the network", "argument"))
+    shipped = ship((program, network, tuple(args)), ("the function", "the network", "argument"), ranks)
     command = alone(play_virtual_launch, shipped, ranks=ranks)
     story = reports.Story(None, function=program)
     return _there(Supervisor(world or single_world(), 1, limits, story, virtual=ranks, bar=progress), command)

@@ -17,6 +17,7 @@ UNPICKLERS = {"pickle", "_pickle", "dill", "marshal", "shelve", "joblib"}
 LOADS_WHAT_THE_KERNEL_SENT = {"ranks/serialization/arrivals.py"}
 # Where learners' own files are run, on ranks: for `ringlab check FILE.py:NAME`, and, locked, for `ringlab grade`.
 RUNS_A_LEARNERS_FILE = {"classroom/judge/learnerfile.py", "classroom/grading/answer.py"}
+RUNS_A_LEARNERS_FILE |= {"ranks/serialization/user_modules.py"}  # a rank imports the rest of a shipped module
 # Where code is compiled to see which names it uses, and never run.
 LOOKS_AT_CODE = {"classroom/grading/cells.py"}
 

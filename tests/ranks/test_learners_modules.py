@@ -106,7 +106,7 @@ def test_what_cannot_travel_of_a_module_is_named_when_it_is_used(files):
     with pytest.raises(BadInput, match=r"^the function uses 'factors.lock', a lock, which cannot travel"):
         rl.launch(lambda comm: factors.lock.acquire())
     with pytest.raises(BadInput, match=r"^the function carries 17 MiB to every rank, 'factors.table' alone 17 MiB"):
-        rl.launch(lambda comm: len(factors.table))
+        rl.run(lambda chunks, rank, send, recv: len(factors.table))
 
 
 def test_a_verdict_quotes_the_line_of_the_file_that_failed_as_it_was_loaded(files):

@@ -102,7 +102,7 @@ def test_what_a_helper_uses_is_named():
 def test_a_heavy_argument_is_counted_and_a_heavy_attribute_named():
     table = np.ones(3 * 2**20)
     with pytest.raises(BadInput, match=r"^argument 1 carries 24 MiB to every rank"):
-        rl.launch(_wrapper, args=(3, table))
+        ship((_wrapper, (3, table)), ("the function", "argument"))
     student = Student()
     student.tools = table
     with pytest.raises(BadInput, match=r"^the function carries 24 MiB to every rank, 'self.tools' alone 24 MiB"):

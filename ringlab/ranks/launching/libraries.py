@@ -8,7 +8,7 @@ import importlib
 import os
 import sys
 
-from ..worker.traces_left import LIBRARIES
+from ..worker.traces_left import LIBRARIES, file_of
 
 MOST = 5000  # names that a rank tells of
 
@@ -19,8 +19,7 @@ def since(count):
 
 
 def _is_installed(module):
-    file = getattr(module, "__file__", None)
-    return isinstance(file, str) and os.path.normcase(file).startswith(LIBRARIES)
+    return os.path.normcase(file_of(module)).startswith(LIBRARIES)
 
 
 def load(names):

@@ -1,26 +1,36 @@
 """What the kernel has shipped, put together again on a rank: functions, and the learner's modules that they use.
 
-Such a module is as the kernel had it, not as its file is now, and holds what the code that came with it uses. It is not
-in `sys.modules`: a function that imports it by its name reads the file.
+Such a module is as the kernel had it, not as its file is now, and holds what the code that came with it uses.
+`user_modules` makes it importable.
 """
 
 import functools
-import types
+import itertools
+import sys
+
+from .user_modules import ShippedModule, complete_eager
 
 made: dict = {}  # id of a module's variables -> the module
+importable: dict = {}  # name -> the module, for those that the kernel has in `sys.modules`
 
 
 def load(data):
     """What the kernel has shipped."""
     import cloudpickle
 
-    return cloudpickle.loads(data)
+    before = len(made)
+    thing = cloudpickle.loads(data)
+    # A virtual rank loads copies of modules that are already installed.
+    copies = itertools.islice(reversed(made.values()), len(made) - before)
+    complete_eager(one for one in copies if isinstance(sys.modules.get(one.__name__), ShippedModule))
+    return thing
 
 
-def module(about):
-    """An empty module with its names: __name__, __package__, __file__, __path__."""
-    new = types.ModuleType(about["__name__"])
-    vars(new).update(about)
+def module(about, names=(), imported=False):
+    """An empty module with its __name__, __package__, __file__ and __path__. names: all that the kernel's one has."""
+    new = ShippedModule(about, names)
+    if imported:
+        importable.setdefault(new.__name__, new)
     made[id(vars(new))] = new
     return new
 
@@ -30,10 +40,13 @@ def whole(thing, filled):
     return thing
 
 
-def fill(modules, filled):
-    """Give modules, pairs of one and a dict, their variables."""
-    for one, variables in modules:
+def fill(modules, nested, filled):
+    """Give modules their variables: (module, dict, whether the code needs all the others too) for each."""
+    for cls, qualname in nested:  # cloudpickle keeps only the last part, by which `pickle` would not find it
+        cls.__qualname__ = qualname
+    for one, variables, eager in modules:
         vars(one).update(variables)
+        one._eager |= eager
 
 
 def cached(function, maxsize, typed):

@@ -47,7 +47,7 @@ def why_not(named, culprit, error):
     return f"{named[0][0]} uses {kind}", reason, "make it inside the function, or leave it out"
 
 
-def too_heavy(named, size, weigh):
+def too_heavy(named, size, limit, weigh):
     """The lines that say which variable makes a parcel of `size` bytes heavy.  weigh: gives the bytes of one."""
     weight, _, name, part = max((weigh(part), -i, name, part) for i, (name, part) in enumerate(named))
     path = ""
@@ -58,7 +58,7 @@ def too_heavy(named, size, weigh):
         path, part = _joined(path, heavy[0]), heavy[1]
         weight = weigh(part)
     alone = f", {path!r} alone {in_mib(weight, 0)}" if path else ""
-    way = "give large arrays as inputs, or make them inside the function"
+    way = f"the limit is {in_mib(limit, 0)}: give large arrays as inputs, or make them inside the function"
     return f"{name} carries {in_mib(size, 0)} to every rank{alone}", way
 
 

@@ -6,6 +6,7 @@ SCALE. Where a module itself is handed on, as in `getattr(settings, name)`, that
 
 import dis
 import functools
+import sys
 import types
 
 PLAIN = (bool, int, float, complex, str, bytes, type(None))
@@ -28,12 +29,34 @@ class Namespaces:
         self._travels = travels  # whether a module does
         self._modules, self._read, self._sent = {}, {}, {}  # by the id of a module; the last two are sets of names
         self._handed_on, self._words = set(), set()
+        self.nested = []  # (class, its qualified name) for classes defined inside others
+        self.main = types.ModuleType("__main__")  # the definitions of the script or notebook that travel
 
     def add(self, module):
         """A module that something refers to."""
         self._modules[id(module)] = module
         if id(module) not in self._read:  # in a list, say, or as an attribute
             self._handed_on.add(id(module))
+        package, _, name = module.__name__.rpartition(".")
+        if self._is_one(parent := sys.modules.get(package)):  # importing a module imports its package
+            self._need(parent, name if vars(parent).get(name) is module else "__name__")
+
+    def define(self, thing):
+        """Keep a function or class under its name in its module, where `pickle` looks for it."""
+        module, (name, *inner) = sys.modules[thing.__module__], thing.__qualname__.split(".")
+        if (inner and not isinstance(thing, type)) or name not in vars(module):
+            return
+        if inner:
+            self.nested.append((thing, thing.__qualname__))
+        if thing.__module__ == "__main__":
+            vars(self.main)[name] = vars(module)[name]
+            self._need(self.main, name)
+        elif self._is_one(module):
+            self._need(module, name)
+
+    def _need(self, module, name):
+        self._modules[id(module)] = module
+        self._read.setdefault(id(module), set()).add(name)
 
     def globals_of(self, module):
         """What its functions get for their variables; only those that they use, unless somebody needs more."""
@@ -45,6 +68,9 @@ class Namespaces:
         words, reads = named(function.__code__)
         self._words |= words
         known = function.__globals__
+        home = sys.modules.get(known.get("__name__"))
+        if {"globals", "eval"} & {variable for variable, _ in reads} and self._is_one(home):
+            self._need(home, "__dict__")
         closed = dict(zip(function.__code__.co_freevars, function.__closure__ or (), strict=True))
         for variable, attributes in reads:
             value = known.get(variable)
@@ -60,16 +86,20 @@ class Namespaces:
                     self._handed_on.add(id(value))
 
     def missing(self):
-        """[(module, its variables)] that have not been asked for yet."""
+        """[(module, its variables, whether it is read as a dict)] that have not been asked for yet."""
         found = []
         for key, module in self._modules.items():
+            new = key not in self._sent
             held, sent = vars(module), self._sent.setdefault(key, set(NAMES))
             names = self._read.get(key, set()) & held.keys()
             if key in self._handed_on:
                 names |= self._words & held.keys()
                 names |= {name for name, value in held.items() if type(value) in PLAIN}
-            if names - sent:
-                found.append((module, {name: held[name] for name in sorted(names - sent)}))
+            eager = "__dict__" in self._read.get(key, ()) or (key in self._handed_on and "vars" in self._words)
+            if eager:
+                names |= {"__dict__", *(name for name, value in held.items() if type(value) in PLAIN)}
+            if names - sent or new:
+                found.append((module, {name: held[name] for name in sorted(names - sent) if name in held}, eager))
                 sent |= names
         return found
 
@@ -79,7 +109,8 @@ class Namespaces:
 
 def about(module):
     """The names of a module: where its functions' relative imports begin."""
-    return {name: vars(module)[name] for name in NAMES if name in vars(module)}
+    held = vars(module)
+    return {name: list(held[name]) if name == "__path__" else held[name] for name in NAMES if name in held}
 
 
 @functools.lru_cache(4096)

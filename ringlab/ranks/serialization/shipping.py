@@ -5,6 +5,7 @@ import functools
 import importlib.machinery
 import io
 import os
+import pkgutil
 import sys
 import threading
 import types
@@ -12,12 +13,14 @@ import types
 import cloudpickle
 
 from ...trace import source
-from ...verdicts import BadInput
-from ..worker.traces_left import is_learners
+from ...verdicts import BadInput, machine
+from ..worker.traces_left import file_of, is_learners
 from . import arrivals, cargo, namespaces
 from .harmless import is_harmless, is_listed
 
-HEAVIEST = 16 * 2**20
+HEAVIEST = 16 * 2**20  # bytes of an algorithm, whose data belongs in its inputs
+MAX_PROGRAM_BYTES = 2**30  # of a program with its arguments, which may include a model
+COPIES = 4  # of a parcel per rank at the peak: sent, received, decoded and unpickled
 TRUSTED = ("ringlab", "numpy", "ml_dtypes", "fractions", "copyreg")  # copyreg: how pickle makes objects
 MAKERS = ("cloudpickle", "types", "typing", "collections", "builtins")  # what puts functions together on a rank
 CODE = (types.FunctionType, types.BuiltinFunctionType, types.ModuleType, type)
@@ -33,15 +36,23 @@ class Parcel(bytes):
     code: int
 
 
-def ship(thing, names=("the function",)):
-    """`thing` as a Parcel for a rank; BadInput names what cannot travel, or what weighs over 16 MiB.
+def ship(thing, names=("the function",), ranks=None):
+    """`thing` as a Parcel for a rank; BadInput names what cannot travel, or what is too large.
 
     names: what a message calls `thing`, or each of its parts; tuples of arguments and the like are counted.
+    ranks: for a program, how many will load it. Its limit is then what fits in memory, up to 1 GiB, and not 16 MiB.
     """
-    return _ship_by_name(thing) if source.is_builtin(thing) else _ship(thing, names)
+    return _ship_by_name(thing) if source.is_builtin(thing) else _ship(thing, names, ranks)
 
 
-def _ship(thing, names):
+def _limit(ranks):
+    if ranks is None:
+        return HEAVIEST
+    free = machine.free_memory()
+    return MAX_PROGRAM_BYTES if free is None else max(HEAVIEST, min(MAX_PROGRAM_BYTES, free // (COPIES * ranks)))
+
+
+def _ship(thing, names, ranks=None):
     with _packing() as pickler:
         try:
             pickler.pack(thing)
@@ -49,8 +60,8 @@ def _ship(thing, names):
             raise
         except Exception as error:
             raise BadInput(*cargo.why_not(cargo.parts(thing, names), pickler.last, error)) from None
-        if pickler.file.tell() > HEAVIEST:
-            raise BadInput(*cargo.too_heavy(cargo.parts(thing, names), pickler.file.tell(), _weight))
+        if pickler.file.tell() > HEAVIEST and pickler.file.tell() > (limit := _limit(ranks)):
+            raise BadInput(*cargo.too_heavy(cargo.parts(thing, names), pickler.file.tell(), limit, _weight))
         parcel = Parcel(pickler.file.getvalue())
         parcel.code = pickler.code(thing)
         return parcel
@@ -125,9 +136,11 @@ class _Pickler(cloudpickle.Pickler):
             return arrivals.whole, (thing.thing, _Filled())
         if kind is _Filled:
             missing = self._modules.missing()
-            return arrivals.fill, (missing, _Filled() if missing else None)
+            return arrivals.fill, (missing, tuple(self._modules.nested), _Filled() if missing else None)
         if kind is namespaces.Globals:
             return vars, (thing.module,)
+        if thing is self._modules.main:
+            return arrivals.module, ({"__name__": "__main__"}, (), True)
         self.last = thing
         if getattr(kind, "learners", False) is True:  # an object of ours that runs a text of the learner's
             self._foreign = self._borrowed = True
@@ -141,11 +154,17 @@ class _Pickler(cloudpickle.Pickler):
             if isinstance(thing, types.ModuleType):
                 if self._travels(thing):
                     self._modules.add(thing)
-                    return arrivals.module, (namespaces.about(thing),)
-            elif not self._found(thing) and kind is types.FunctionType:
-                cargo.check_notebook(thing)
-                self._modules.look(thing)
-                self._share_variables(thing)
+                    imported = sys.modules.get(thing.__name__) is thing
+                    return arrivals.module, (namespaces.about(thing), tuple(dir(thing)), imported)
+                if kind is not types.ModuleType:  # such as torch.backends.cudnn, which cloudpickle refuses
+                    return pkgutil.resolve_name, (thing.__name__,)
+            elif not self._found(thing):
+                if cargo.found_by_name(thing):
+                    self._modules.define(thing)
+                if kind is types.FunctionType:
+                    cargo.check_notebook(thing)
+                    self._modules.look(thing)
+                    self._share_variables(thing)
         return super().reducer_override(thing)
 
     def code(self, thing):
@@ -216,10 +235,15 @@ def _importable(module):
 
     Not when it is the learner's, whose file may have changed, and not when it was made or loaded by hand.
     """
-    name, file = module.__name__, getattr(module, "__file__", None)
+    name, file = module.__name__, file_of(module)
     top, parent = name.partition(".")[0], sys.modules.get(name.rpartition(".")[0])
     if top in TRUSTED or top in sys.stdlib_module_names:
         return True
+    if top != name and file_of(sys.modules.get(top)) and _importable(sys.modules[top]):
+        return True  # part of an installed package, however that has made it
+    folders = [] if file else list(vars(module).get("__path__", ()))
+    if folders and all(map(is_learners, folders)):  # a folder of the learner's without __init__.py
+        return False
     if file and file.endswith(".py") and is_learners(file):
         return False
     spec = _find(name, getattr(parent, "__path__", None))

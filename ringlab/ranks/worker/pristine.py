@@ -114,6 +114,7 @@ def remember():
 def tidy():
     """After a call that brought code along: let go of all that it held, and forget of what it was warned."""
     arrivals.made.clear()
+    arrivals.importable.clear()
     for pristine in _now:
         pristine.reset_warnings()
     gc.collect()  # a function that calls itself is a circle, and with it the arrays that it uses

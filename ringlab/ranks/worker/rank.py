@@ -26,7 +26,8 @@ from .. import remarks
 from ..channel import receive_message, send_message
 from ..launching import libraries
 from ..output import Printer
-from ..serialization.shipping import OURS
+from ..serialization import arrivals, user_modules
+from ..serialization.shipping import ANY, OURS
 from . import pristine, traces_left
 from .failures import describe_exception, describe_exit
 from .handlers import PLAYS
@@ -237,9 +238,10 @@ def _answer(group, call, block, control):
         send_message(control, {"say": "ready"})
         if receive_message(control) != "go":
             return {"say": "dropped"}
-        start = time.perf_counter_ns()
-        value = play()
-        end = time.perf_counter_ns()
+        with user_modules.installed(arrivals.importable.values()) if call["code"] == ANY else contextlib.nullcontext():
+            start = time.perf_counter_ns()
+            value = play()
+            end = time.perf_counter_ns()
         if os.getpid() != process:  # a process that learner code has forked came back here
             os._exit(0)
         block.state[PHASE] = DONE

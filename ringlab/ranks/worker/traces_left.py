@@ -10,6 +10,7 @@ import signal
 import sys
 import sysconfig
 import threading
+import types
 
 from ...trace.source import PACKAGE
 
@@ -29,6 +30,13 @@ def is_learners(file):
         return False
     real = os.path.normcase(os.path.realpath(file))
     return not real.startswith(LIBRARIES) and not INSTALLED.intersection(real.split(os.sep))
+
+
+def file_of(module):
+    """The file of an entry of `sys.modules`, or "". The module is not asked: a lazy one would load, or raise."""
+    is_module = issubclass(type(module), types.ModuleType)
+    file = vars(types.ModuleType)["__dict__"].__get__(module).get("__file__") if is_module else None
+    return file if type(file) is str else ""
 
 
 def state():
@@ -74,7 +82,7 @@ class Modules:
         self._seen |= new
         found = {}
         for name in new:
-            file = getattr(sys.modules.get(name), "__file__", None)
+            file = file_of(sys.modules.get(name))
             if not file or not is_learners(file):
                 continue
             try:
