@@ -20,3 +20,5 @@ from .recovery.intervals import intervals as intervals
 from .recovery.intervals import waste as waste
 from .recovery.intervals import young as young
 from .recovery.witness import witness as witness
+from .recovery.containment import resilient_allreduce as resilient_allreduce
+from .recovery.policy import Team as Team

@@ -9,7 +9,9 @@ everyone that they have left it, counts those who say nothing as lost, and hands
     spares     the others that are up: they wait, and can step in at once
 """
 
+import copy
 import functools
+import sys
 import threading
 
 from ..verdicts import BadInput, Closed, RankKilled, given
@@ -20,7 +22,7 @@ from .launching.process import check_start
 from .process_group import ProcessGroup
 from .worker import rank
 
-WIRES = ("pipe", "shm")
+WIRES = ("pipe",) if sys.platform == "win32" else ("pipe", "shm")
 JOIN_SECONDS = 1.0  # how long `form` waits for a member to take its links; a frozen one is found by the next call
 
 
@@ -28,19 +30,32 @@ def _alone(method):
     """Have the floor for it: another thread may close the team at any moment."""
 
     @functools.wraps(method)
-    def called(self, *args):
+    def called(self, *args, **options):
         with self._turn:
             self._check_open()
-            return method(self, *args)
+            return method(self, *args, **options)
 
     return called
 
 
 class Team:
-    """`ranks` members and `spares` more processes, for `runs.launch` as its `world`; a context manager.
+    """Ranks that outlive a failed call: pass it to `rl.launch` as `world`. A context manager.
 
-    A call that fails raises its verdict, and the others live on. Then `repair` says who is lost, and `form` makes the
-    ring of those who shall go on. limit: seconds that a rank may take to leave a ring that is over.
+    After a call has raised, `repair` returns the workers that were lost and `form` connects those that continue.
+    Workers keep their numbers ("places"); rank r is worker ``members[r]``.
+
+    Parameters
+    ----------
+    ranks
+        Members at the start.
+    spares
+        Further workers that wait until `form` includes them.
+    wire
+        "pipe" or "shm".
+    limit
+        Seconds that a survivor may take to abandon a failed call before it counts as lost.
+    start
+        "forkserver" (the default on Linux) or "spawn".
     """
 
     def __init__(self, ranks=4, spares=0, wire="pipe", limit=10.0, start=None):
@@ -56,6 +71,8 @@ class Team:
         self.launcher = Launcher(ranks + spares, check_start(start or pool.START))
         self.members: tuple = ()
         self._group = ProcessGroup(self.launcher, revocable=True)
+        self._subgroups: list = []
+        self._parent = None
         pool._pools.add(self)
         try:
             self.launcher.start()
@@ -89,8 +106,7 @@ class Team:
         self._check_open()
         if self._broken and not self.repair():
             self.form(self.members)
-        alive = self._alive()
-        dead = [number for number, place in enumerate(self.members) if place not in alive]
+        dead = [number for number, worker in enumerate(self._group.ranks) if not worker.reachable]
         if dead:
             raise RankKilled(f"rank {dead[0]} died between two calls", "the others are alive", rank=dead[0])
         return self._group
@@ -137,19 +153,38 @@ class Team:
         """
         if culprit is not None and 0 <= culprit < self.size:
             self.dismiss([self.members[culprit]])
-        asked = [place for place in self.launcher.workers if place not in self.launcher.starting]  # spares too
-        self.heard = self._group.revoke(asked, self._limit)
-        self.dismiss(set(asked) - (self.heard.keys() & self._alive()))
+        workers = self.launcher.workers
+        scope = self.members if self._parent else list(workers)  # spares too, but never the ranks of a sibling
+        asked = [place for place in scope if place in workers and place not in self.launcher.starting]
+        self.heard, self._group.busy = self._group.revoke(asked, self._limit), False
+        self.dismiss([place for place in asked if place not in self.heard or not workers[place].reachable])
         return [place for place in self.members if place not in self.launcher.workers]
 
     @_alone
     def form(self, places):
         """Make a ring of these places, which all are up; rank r is the r-th of them. Gives their number."""
-        members = tuple(places)
+        members = tuple(given.whole("place", place, 0) for place in given.several("places", places, "workers"))
+        if len(set(members)) < len(members) or not set(members) <= self.launcher.workers.keys():
+            raise BadInput(f"workers {list(members)} cannot form a group", f"choose from {self._alive()}, each once")
+        if self._broken and self._group.busy:  # the survivors may still be waiting in the failed call
+            self._group.revoke([place for place in self.members if place in self.launcher.workers], self._limit)
         self._group.configure(members, JOIN_SECONDS)
         self.members, self._broken = members, False
         self.rings += 1
         return len(members)
+
+    @_alone
+    def subgroup(self, places):
+        """A Team of some of these workers, with its own links: it fails and is repaired on its own.
+
+        Subgroups with no worker in common can run calls at the same time. Closing any of them closes the whole team.
+        """
+        part = copy.copy(self)
+        part._parent, part._turn, part.rings = self, threading.RLock(), 0
+        part._group = ProcessGroup(self.launcher, revocable=True)
+        self._subgroups.append(part)
+        part.form(places)
+        return part
 
     @_alone
     def invite(self):
@@ -167,9 +202,16 @@ class Team:
 
     def close(self):
         """End all processes; from any thread. A call that is under way ends with Closed."""
+        if self._parent:
+            self._parent.close()
+            return
         with held_back():  # a second Ctrl-C would leave half of it open
-            self.closed = True
+            for team in (self, *self._subgroups):
+                team.closed = True
             self.launcher.kill()
+            for part in self._subgroups:
+                with part._turn:
+                    part._group.release()
             with self._turn:
                 self._group.end()
             pool._pools.discard(self)
