@@ -6,9 +6,9 @@ sent before is on its way by then, so that a run with a fault repeats.
 
 import copy
 import os
-import signal
 import time
 
+from ..ranks.launching.portable import send_signal
 from ..verdicts import given
 
 __all__ = [
@@ -103,13 +103,13 @@ class _Lasting(Fault):
 
 
 def crash(rank, round):
-    """Rank `rank` is killed (SIGKILL, where the system has it)."""
-    return Fault("crash", rank, round, _kill, number=int(getattr(signal, "SIGKILL", signal.SIGTERM)))
+    """Rank `rank` is killed (SIGKILL; terminated on Windows)."""
+    return Fault("crash", rank, round, _kill, number=9)
 
 
 def stop(rank, round):
-    """Rank `rank` is stopped (SIGSTOP): alive, silent, and deaf to anything but SIGKILL."""
-    return Fault("stop", rank, round, _kill, number=int(getattr(signal, "SIGSTOP", 0)))
+    """Rank `rank` is stopped (SIGSTOP; suspended on Windows): alive, silent, and deaf to anything but SIGKILL."""
+    return Fault("stop", rank, round, _kill, number=19)
 
 
 def leave(rank, round, code=1):
@@ -146,7 +146,7 @@ def grip(rank, round):
 
 def segfault(rank, round):
     """Rank `rank` touches memory that is not its own (SIGSEGV)."""
-    return Fault("segfault", rank, round, _kill, number=int(signal.SIGSEGV))
+    return Fault("segfault", rank, round, _kill, number=11)
 
 
 def exhaust(rank, round):
@@ -182,7 +182,7 @@ TAMPERED = {"drop": lambda frame: [], "duplicate": lambda frame: frame + frame, 
 
 
 def _kill(clock, number):
-    os.kill(os.getpid(), number)
+    send_signal(os.getpid(), {9: "SIGKILL", 11: "SIGSEGV", 19: "SIGSTOP"}[number])  # Linux's numbers on every system
 
 
 def _pause(clock, seconds):
@@ -207,4 +207,4 @@ def _grip(clock):
 
 
 def _exhaust(clock):
-    bytearray(1 << 46)
+    bytearray(1 << 60)  # beyond any address space: macOS would grant less, and then swap

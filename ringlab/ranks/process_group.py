@@ -1,6 +1,6 @@
 """Connecting running workers as the ranks of a group.
 
-The caller creates every link, passes its ends over the workers' control sockets and keeps none. Each `configure` makes
+The caller creates every link and passes its ends over the workers' control sockets. Each `configure` makes
 new links, so a message from before a failure cannot arrive after it. No lock is shared between processes.
 """
 
@@ -30,6 +30,7 @@ class ProcessGroup(Group):
         self.id, self.disposable = next(_numbers), launcher.method == "forkserver"
         self.launcher, self._revocable = launcher, revocable
         self._arena: Arena | None = None
+        self._held = contextlib.ExitStack()
 
     def start(self) -> None:
         """Start all of the launcher's workers and make worker r rank r."""
@@ -53,6 +54,8 @@ class ProcessGroup(Group):
                 worker.channel.hand_over(order, ends, worker.process.pid)
             # Wait before closing our copies: macOS can lose a descriptor that its sender closes in transit.
             confirmed = self.launcher.replies(slots, order, seconds)
+            if os.name == "nt":  # a death would reset the TCP connection and discard what the rank had already sent
+                self._held = ours.pop_all()
         return [slot for slot in slots if slot not in confirmed]
 
     def revoke(self, slots: list[int], seconds: float) -> dict[int, int]:
@@ -90,6 +93,7 @@ class ProcessGroup(Group):
 
     def release(self) -> None:
         """Drop the current configuration and leave the workers running."""
+        self._held.close()
         arena, self._arena, self.ranks = self._arena, None, []
         if arena is not None:
             arena.close()

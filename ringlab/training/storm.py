@@ -5,9 +5,7 @@ After each training: every image must have counted once in every epoch, all rank
 must be, bit for bit, those of the same steps undisturbed.
 """
 
-import os
 import random
-import signal
 import sys
 import tempfile
 import threading
@@ -20,6 +18,7 @@ from tqdm.auto import tqdm
 
 from ..faults.recovery.policy import POLICIES
 from ..faults.storm.figures import spread
+from ..ranks.launching.portable import send_signal
 from ..ranks.team import WIRES
 from ..verdicts import given
 from .course import Course
@@ -91,7 +90,7 @@ def strike(elastic, draw):
             process, doing = draw.choice(places).process, elastic.doing
             how = "SIGSTOP" if draw.random() < STOPS else "SIGKILL"
             if process.alive:
-                os.kill(process.pid, getattr(signal, how))
+                send_signal(process.pid, how)
                 struck.append((how, doing))
     return struck
 

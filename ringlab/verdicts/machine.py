@@ -2,11 +2,12 @@
 
 Containers hide their limits from `os.cpu_count()`; they stand in cgroup files, of version 1 or 2. `root` is
 the place of `/`, so that a test can lay out a machine of its own. None means: no limit, or none that this
-system tells. Standard library only; nothing is started or changed here.
+system tells. Nothing is started or changed here.
 """
 
 import math
 import os
+import sys
 from pathlib import Path
 
 ROOT = Path("/")
@@ -72,6 +73,12 @@ def total_shm(root=ROOT):
 
 def free_memory(root=ROOT):
     """Bytes of memory that can still be had: by the system's account, or less where a cgroup limits it."""
+    if sys.platform != "linux" and root == ROOT:
+        import psutil
+
+        # These systems compress or page out idle memory on demand, so "available" understates what can be had.
+        memory = psutil.virtual_memory()
+        return max(memory.available, memory.total // 4)
     left = [
         int(line.split()[1]) * 1024
         for line in read(Path(root) / "proc/meminfo").splitlines()

@@ -9,6 +9,7 @@ import contextlib
 import select
 import socket
 import struct
+import sys
 import threading
 from collections import Counter, deque
 
@@ -23,6 +24,9 @@ MARK = 0x6C72
 LARGEST_READ = 4 * 2**20  # progress is noted this often inside a large message
 CHECK_SECONDS = 0.005  # how often a rank in a full pipe looks whether it is full still
 BLOCKED = BlockingIOError
+# Winsock grows its buffers and accepts one send of any size, so a link would never be full and a blocking send would
+# never block. Fixed buffers and sends of this size give it a bounded capacity, as a Unix socket has.
+LARGEST_WRITE = 2**16 if sys.platform == "win32" else None
 
 
 def ready(readers, writers=(), seconds=None):
@@ -91,7 +95,7 @@ class Outbox:
             view = memoryview(part)
             while len(view):
                 try:
-                    view = view[self._sock.send(view) :]
+                    view = view[self._sock.send(view[:LARGEST_WRITE]) :]
                     self._parts += 1
                 except BLOCKED:
                     return [view, *buffers[i + 1 :]]
@@ -130,6 +134,9 @@ class PipeWire:
         self._to_self = deque()
         for sock in links.values():
             sock.setblocking(False)
+            if LARGEST_WRITE:
+                for option in (socket.SO_SNDBUF, socket.SO_RCVBUF):
+                    sock.setsockopt(socket.SOL_SOCKET, option, LARGEST_WRITE)
 
     def begin(self, call, ranks=1):
         """Start call number `call`, on `ranks` ranks."""

@@ -19,7 +19,8 @@ PACKAGE = os.path.abspath(os.path.join(__file__, *[os.pardir] * 4))  # where rin
 # The server starts with Python's own paths, so that a learner's file called random.py takes no module's place; what
 # else this process can import comes after those.
 START = """
-import sys
+import gc, sys
+gc.disable()  # until everything is imported: there is little to collect yet
 sys.path += [path for path in sys.argv[4:] if path not in sys.path]
 from ringlab.ranks.launching import forkserver
 forkserver.main()

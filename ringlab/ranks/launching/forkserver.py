@@ -64,18 +64,21 @@ def serve(line, kernel):
     call_system(SET_SUBREAPER, 1)
     family = Family()
     gc.freeze()  # a collection in a rank would copy every page of what we share
+    gc.enable()
     waiter = select.poll()
     for end in (line, woken):
         waiter.register(end, select.POLLIN)
     while os.getppid() == kernel:
-        for fd, _ in waiter.poll(LOOK * 1000):
+        found = dict(waiter.poll(LOOK * 1000))
+        for fd in found:
             if fd == woken.fileno():
                 with contextlib.suppress(BlockingIOError):
                     woken.recv(4096)
             elif not _answer(line, family, (line, woken, wake)):
                 family.end()
                 return
-        family.look()
+        if list(found) != [line.fileno()]:  # between two forks, every page that we touch has to be copied
+            family.look()
     family.end()
 
 

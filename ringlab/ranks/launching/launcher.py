@@ -4,6 +4,7 @@ import contextlib
 import errno
 import os
 import socket
+import sys
 import time
 from collections.abc import Iterable, Iterator
 from typing import Any
@@ -13,7 +14,7 @@ from ...verdicts.interrupts import held_back
 from ...wires.record import Block, Record
 from ..channel import Channel, pump
 from ..worker import rank
-from . import forked, preflight
+from . import forked, portable, preflight
 from .process import Spawned, Worker, environment, pair
 
 STARTUP_SECONDS = 60
@@ -125,9 +126,12 @@ class Launcher:
         process = multiprocess.get_context("spawn").Process(target=rank.spawned, args=args, daemon=True)
         with theirs, environment():
             process.start()
-            if os.name == "nt":  # pickling a socket would make `multiprocess` open a listener
-                for end in sockets:
-                    ours.send_bytes(end.share(process.pid))  # type: ignore[attr-defined]
+            if sys.platform == "win32":
+                job = portable.Job(process.sentinel)
+                with ours:
+                    for end in sockets:  # pickling a socket would make `multiprocess` open a listener
+                        ours.send_bytes(end.share(process.pid))
+                return Spawned(process, job)
         return Spawned(process, ours)
 
     def _startup_error(self, slot: int) -> StartupFailed:

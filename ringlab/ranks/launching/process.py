@@ -10,6 +10,7 @@ from collections import deque
 
 from ...verdicts import BadInput, StartupFailed
 from ..channel import receive_message
+from .portable import exit_status
 
 STARTS = ("spawn", "forkserver")
 RANK_ENVIRONMENT = {
@@ -46,11 +47,15 @@ def pair():
     ends = socket.socketpair()
     for end in ends:
         end.setblocking(True)
+        if sys.platform == "win32":  # loopback TCP, where Nagle's algorithm would hold a payload back after its header
+            end.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     return ends
 
 
 def identity(fd):
     """What is behind a descriptor, None when it is closed: another file may have its number by now."""
+    if sys.platform == "win32":  # a socket is no file descriptor there
+        return None
     try:
         found = os.fstat(fd)
     except OSError:
@@ -89,6 +94,7 @@ def environment():
     if os.name != "nt":
         resource_tracker.ensure_running()
         mask = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})
+    vars(sys.modules["__main__"]).setdefault("__spec__", None)  # `multiprocess` reads it, and %reset deletes it
     prepared = spawn.get_preparation_data
     spawn.get_preparation_data = lambda name: {
         key: value for key, value in prepared(name).items() if not key.startswith("init_main")
@@ -118,12 +124,15 @@ class Spawned:
     @property
     def exitcode(self):
         """Its exit code, or minus the signal that ended it; None while it runs, and when nobody knows."""
-        return self._process.exitcode
+        return exit_status(self._process.exitcode)
 
     @property
     def alive(self):
         """Whether it has not ended yet."""
-        if self._process.exitcode is not None:
+        try:
+            if self._process.exitcode is not None:
+                return False
+        except ValueError:  # closed, perhaps by another thread
             return False
         if not hasattr(os, "waitid"):
             return True

@@ -5,9 +5,11 @@ only the time counts in which it could have acted.
 """
 
 import os
+import sys
 import time
 
 AT_MOST = 10  # times its limit is all that a process gets, however little of a core it had
+ACTIVE = 0.02  # share of a core above which a process of unknown state counts as wanting one
 
 
 def times_of(pid):
@@ -15,6 +17,8 @@ def times_of(pid):
 
     Every thread counts: a rank may sleep while the thread that writes its messages waits for a core.
     """
+    if sys.platform != "linux":
+        return _estimated_times(pid)
     try:
         threads = os.listdir(f"/proc/{pid}/task")
     except OSError:
@@ -30,6 +34,16 @@ def times_of(pid):
             continue  # it has ended, or the system does not tell
         found[thread] = (state, ran / 1e9, waited / 1e9)
     return found
+
+
+def _estimated_times(pid):
+    """Without Linux's scheduler statistics: state "?", the process's CPU seconds, the idle seconds of all cores."""
+    import psutil
+
+    try:
+        return {"all": ("?", sum(psutil.Process(pid).cpu_times()[:2]), psutil.cpu_times().idle)}
+    except (psutil.Error, OSError):
+        return {}
 
 
 class Pulse:
@@ -48,5 +62,9 @@ class Pulse:
         own = passed
         for thread, (state, ran, waited) in now.items():
             _, ran_before, waited_before = self._first.get(thread, ("S", 0.0, 0.0))
-            own = min(own, ran - ran_before if state == "R" else passed - (waited - waited_before))
+            ran, waited = ran - ran_before, waited - waited_before
+            if state != "?":
+                own = min(own, ran if state == "R" else passed - waited)
+            elif ran > ACTIVE * passed:  # it is computing, and could have had the idle time too
+                own = min(own, ran + waited)
         return max(0.0, own)

@@ -122,7 +122,7 @@ def death(rank, code, story, events, *, waiting, seconds, ranks, text=""):
         try:
             name = f" ({signal.Signals(-code).name})"
         except ValueError:
-            name = ""
+            name = " (SIGKILL)" if code == -9 else ""  # Windows does not define it
         hint = {
             9: "an unexpected signal 9 often means that the machine ran out of memory",
             7: "signal 7 often means that shared memory is full",

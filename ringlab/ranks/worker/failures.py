@@ -62,6 +62,9 @@ def describe_exception(error):
 
 def describe_exit(error):
     """What the kernel needs to know about a SystemExit: its code, as the system would see it, and its text."""
+    frames = [frame for frame, _ in traceback.walk_tb(_kept(error, "__traceback__"))]
+    if frames and frames[-1].f_globals.get("__name__") == "pdb":  # from Python 3.14, breakpoint() exits without input
+        return describe_exception(BdbQuit().with_traceback(_kept(error, "__traceback__")))
     code = SystemExit.__dict__["code"].__get__(error)
     if code is None or isinstance(code, int):
         return {"say": "left", "code": int.__and__(code or 0, 0xFF), "text": ""}

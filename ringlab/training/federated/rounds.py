@@ -7,7 +7,6 @@ that site's call ends with a verdict and the others do not notice.
 
 import contextlib
 import os
-import signal
 
 import numpy as np
 
@@ -93,6 +92,6 @@ def one_round(comm, weights, shares, local, number, killed):
     for step in range(local if len(mine) else 0):
         weights = local_step(weights, start, mine, (number * local + step) * BATCH, BATCH, RATE)
     if killed and comm.rank == comm.size - 1:
-        os.kill(os.getpid(), getattr(signal, "SIGKILL", signal.SIGTERM))
+        os.kill(os.getpid(), 9)  # SIGKILL, for which Windows has no name
     total = comm.allreduce(np.append(weights * len(mine), len(mine)))
     return None if comm.rank else total
