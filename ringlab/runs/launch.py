@@ -1,42 +1,46 @@
 """`rl.launch`: any program on every rank."""
 
 import functools
+import inspect
 
 from ..ranks.remarks import Heard
 from ..ranks.serialization.shipping import ship
 from ..ranks.supervision.reports import Story
 from ..ranks.supervision.supervisor import Supervisor
 from ..trace.source import name_of
-from ..verdicts import given
+from ..verdicts import Mismatch, RinglabError, given
 from ..verdicts.door import door
 from ..verdicts.wording import plural
+from ..wires.mismatches import explain_unread
 from ..wires.network import of
-from . import recording
+from . import program_trace, recording
 from .arguments import asked_or_of, check_call, check_count, check_function, check_options, check_world
-from .real import check_clocks, emulation, to_program
+from .post_mortem import failure_of
+from .program_trace import ProgramRecord
+from .real import check_clocks, emulation
 from .sandbox import launch_virtual
 from .warm import shared_world
 
 
 class Returned(list):
-    """The list of what each rank returned, with `.seconds` and `.trace` of the run.
+    """The list of what each rank returned, with `.outputs`, `.seconds` and `.trace` of the run.
 
     sent, received, messages: per rank bytes, bytes, sends; exact, also where the trace is the beginning of a long run.
     """
 
-    def __init__(self, values, seconds, name, programs, more=(), **clock):
+    def __init__(self, values, seconds, record, **about):
         super().__init__(values)
-        self.seconds, self._clock = seconds, clock
-        self._name, self._make_programs, self._more = name, programs, more
+        self.seconds, self._make_record, self._about = seconds, record, about
 
     @functools.cached_property
-    def _programs(self):
-        return self._make_programs()
+    def _record(self):
+        return self._make_record()
 
     @functools.cached_property
     def _counts(self):
-        return recording.counted(self._programs, self._more)
+        return recording.counted(self._record.programs, self._record.more)
 
+    outputs = property(list, doc="What each rank returned, as a plain list.")
     sent = property(lambda self: self._counts[0], doc="Bytes sent, per rank.")
     received = property(lambda self: self._counts[1], doc="Bytes received, per rank.")
     messages = property(lambda self: self._counts[2], doc="Sends, per rank.")
@@ -44,7 +48,7 @@ class Returned(list):
     @functools.cached_property
     def trace(self):
         """The Trace of this run; of a very long one its beginning."""
-        return recording.build(None, self._programs, self._more, algorithm=self._name, **self._clock)
+        return program_trace.build(self._record, **self._about)
 
 
 @door
@@ -61,16 +65,39 @@ def launch(
     deadline=None,
     hosts=None,
 ):
-    """Run `program(comm, *args)` on every rank; the list of what each returned, in rank order.
+    """Run `program(comm, *args)` on every rank.
 
-    ranks, wire: by default those of `world`, a `rl.World` whose ranks do it, else 4 and "pipe".
-    comm: a `Comm`, with rank, size, send, recv, allreduce, barrier, empty. A program may return None,
-    numbers, text, bytes, arrays, and lists, tuples, dicts of these. timeout: longest time in seconds that a rank which
-    others wait for may show no event. deadline: longest time for the whole call, however busy it is; by default an
-    hour, or 3 times `timeout` where that is below 60. network, eager: a network, emulated on real wires, and above how
-    many bytes a send waits for its receiver, as for `rl.run`. progress: show a bar when it takes long. hosts: for
-    wire="mpi", where the ranks run, as for `rl.run`. Raises a
-    `ringlab.verdicts.RinglabError` when a rank fails.
+    Parameters
+    ----------
+    program
+        A function whose first argument is the rank's communicator, a `Comm`. It may return None, numbers, text, bytes,
+        arrays, tensors, and lists, tuples and dicts of these.
+    ranks, wire
+        The number of ranks and the transport: by default those of `world`, or else 4 and "pipe".
+    args
+        Further arguments, the same on every rank.
+    timeout
+        Seconds for which a rank may neither send nor receive.
+    world
+        An `rl.World` whose processes run the program.
+    network, eager
+        An `rl.Network` to emulate or simulate, and the size in bytes above which a send waits for its receiver.
+    progress
+        Whether to show a progress bar during long runs.
+    deadline
+        Seconds for the whole run: by default an hour, or 3 times `timeout` where that is below 60.
+    hosts
+        With `wire="mpi"`, where the ranks run, as for `rl.run`.
+
+    Returns
+    -------
+    Returned
+        The list of return values in rank order, with `.outputs`, `.trace`, `.seconds`, `.sent` and `.received`.
+
+    Raises
+    ------
+    RinglabError
+        If a rank fails, the ranks disagree, or they deadlock. Its `.trace` holds the run up to that point.
     """
     check_function(program, "program", "give f(comm)")
     args = given.several("args", args, "arguments", 0)
@@ -79,10 +106,17 @@ def launch(
     limits = given.limits(check_options(wire, timeout), deadline)
     ranks = check_count(ranks, virtual=wire == "virtual")
     check_world(world, ranks, virtual=wire == "virtual")
+    # User algorithms that are known here can be probed, so that the player shows their chunks.
+    about = {"algorithm": name_of(program), "functions": [one for one in (*args, *_used_by(program)) if callable(one)]}
     if wire == "virtual":
-        network = of(network, eager).check(ranks)
-        returned, programs, seconds = launch_virtual(program, args, ranks, network, limits, world, progress)
-        return Returned(returned, seconds, name_of(program), lambda: programs, clock="virtual")
+        network, labels, about["clock"] = of(network, eager).check(ranks), [], "virtual"
+        try:
+            returned, programs, seconds = launch_virtual(program, args, ranks, network, limits, labels, world, progress)
+        except RinglabError as error:
+            if error.left:
+                _keep_trace(error, functools.partial(ProgramRecord.of_simulation, error.left[1], *labels), about)
+            raise
+        return Returned(returned, seconds, functools.partial(ProgramRecord.of_simulation, programs, *labels), **about)
     world = world or shared_world(ranks, wire, hosts, exact=True)
     command = {
         "do": "launch",
@@ -99,17 +133,35 @@ def launch(
             world.arena.make_room(ranks, 0)
         return [command] * ranks
 
+    def record(begin=None):
+        return functools.partial(ProgramRecord.of_processes, supervisor.events, supervisor.logs, begin)
+
     heard = Heard()
-    replies, _ = supervisor.call(commands, heard.collect)
+    try:
+        replies, unread = supervisor.call(commands, heard.collect)
+        if unread and (found := explain_unread(record()().logs, [link[:2] for link in unread])):
+            raise Mismatch(*found.text.splitlines(), rank=found.rank, peer=found.peer)
+    except RinglabError as error:
+        if supervisor.events:
+            _keep_trace(error, record(), about)
+        raise
     heard.warn()
     begin = min(reply["start"] for reply in replies)
     seconds = max(reply["end"] - reply["start"] for reply in replies) / 1e9
-    events, more = zip(*supervisor.events, strict=True)
-    return Returned(
-        [reply["value"] for reply in replies],
-        seconds,
-        name_of(program),
-        lambda: [to_program(mine, begin) for mine in events],
-        more,
-        clock_error=getattr(world, "clock_error", 0.0),
-    )
+    about["clock_error"] = getattr(world, "clock_error", 0.0)
+    return Returned([reply["value"] for reply in replies], seconds, record(begin), **about)
+
+
+def _used_by(program):
+    """The functions that a program names among its globals."""
+    if not inspect.isfunction(program):
+        return []
+    return filter(inspect.isfunction, map(program.__globals__.get, program.__code__.co_names))
+
+
+def _keep_trace(error, record, about):
+    error.recorded = functools.partial(_failed_trace, record, failure_of(error), about)
+
+
+def _failed_trace(record, failure, about):
+    return program_trace.build(record(), failure=failure, **about)

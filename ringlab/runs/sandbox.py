@@ -19,6 +19,7 @@ from ..ranks.worker.handlers import alone, load, noting
 from ..ranks.worker.rank import serving
 from ..trace import source
 from ..verdicts import Deadlock, Interrupted
+from ..wires.virtual.endpoint import Marks
 from ..wires.virtual.failure import RankFailed
 from . import in_step
 from .simulate import simulate, simulate_program
@@ -36,17 +37,19 @@ def run_virtual(function, buffers, network, probe, limits, wraps=(), world=None,
     return _there(supervisor, command)
 
 
-def launch_virtual(program, args, ranks, network, limits, world=None, progress=True):
-    """The same for `program(comm, *args)` on every rank."""
+def launch_virtual(program, args, ranks, network, limits, labels, world=None, progress=True):
+    """The same for `program(comm, *args)` on every rank; the list `labels` gets the tags and logs, even if it fails."""
     shipped = ship((program, network, tuple(args)), ("the function", "the network", "argument"), ranks)
     command = alone(play_virtual_launch, shipped, ranks=ranks)
     story = reports.Story(None, function=program)
-    return _there(Supervisor(world or single_world(), 1, limits, story, virtual=ranks, bar=progress), command)
+    return _there(Supervisor(world or single_world(), 1, limits, story, virtual=ranks, bar=progress), command, labels)
 
 
-def _there(supervisor, command):
+def _there(supervisor, command, labels=None):
     heard = Heard()
     (reply,), _ = supervisor.call([command], heard.collect)
+    if labels is not None:
+        reply["value"], *labels[:] = reply["value"]
     if isinstance(reply["value"], dict):
         verdict = reports.failed(reply["value"]["failed"], supervisor.story, supervisor.seconds)
         verdict.left = supervisor.story.probe, [unpack(program) for program in reply["value"]["programs"]]
@@ -66,7 +69,13 @@ def play_virtual(call, block):
 def play_virtual_launch(call, block):
     """For `handlers.alone`: all ranks of any program."""
     program, network, args = load(call["function"])
-    return lambda: _packed(block, simulate_program, program, args, call["ranks"], network)
+    marks = Marks(call["ranks"])
+
+    def play():
+        outcome = _packed(block, simulate_program, program, args, call["ranks"], network, marks)
+        return outcome, [np.array(tags, np.int64) for tags in marks.tags], marks.logs
+
+    return play
 
 
 def _packed(block, simulation, *args, **options):

@@ -3,16 +3,16 @@
 import numpy as np
 
 from ..algorithms.chunks import ADDERS, Chunks, returned_buffer, viewed
-from ..ranks.communicator.comm import Comm
+from ..ranks.communicator.comm import Comm, run_program
 from ..ranks.worker.pristine import guarded
 from ..trace.source import is_builtin
 from ..verdicts import Deadlock, Interrupted
+from ..wires.call_log import CallLog
 from ..wires.casting import Casting
 from ..wires.codec import encode
-from ..wires.doings import out_of_step
 from ..wires.dtypes import quiet
-from ..wires.endpoint import TagMismatch
-from ..wires.virtual.endpoint import Marks, VirtualEndpoint
+from ..wires.mismatches import TagMismatch, explain_hang, explain_unread
+from ..wires.virtual.endpoint import VirtualEndpoint
 from ..wires.virtual.failure import RankFailed
 from ..wires.virtual.wire import VirtualWire
 
@@ -70,9 +70,9 @@ def play_ours(ranks, network, play):
         raise Interrupted("the call was interrupted; your inputs are unchanged") from None
 
 
-def simulate_program(program, args, ranks, network, watch=None, **wire_options):
+def simulate_program(program, args, ranks, network, marks, watch=None, **wire_options):
     """(what each rank returned, the VirtualWire after the run) of `program(comm, *args)` on every rank."""
-    wire, marks = _wire(ranks, network, watch, wire_options), Marks(ranks)
+    wire = _wire(ranks, network, watch, wire_options)
     own = _for_each(ranks, (program, args))
 
     def play(rank):
@@ -81,23 +81,28 @@ def simulate_program(program, args, ranks, network, watch=None, **wire_options):
         def on_this_rank(send, recv):
             if watch is not None:
                 send, recv = _watched(send, recv, lambda: watch(rank, wire.completed(rank)))
-            returned = program(Comm(rank, ranks, VirtualEndpoint(wire, rank, send, recv, marks)), *args)
+            returned = run_program(program, Comm(rank, ranks, VirtualEndpoint(wire, rank, send, recv, marks)), args)
             encode(returned)  # here, where it is known whose it is, if it cannot travel
             return returned
 
         return on_this_rank
 
     try:
-        return wire.run([play(rank) for rank in range(ranks)]), wire
+        returned = wire.run([play(rank) for rank in range(ranks)])
     except Deadlock as error:
-        waits = {wait.rank: wait for wait in error.waits}
-        found = out_of_step(marks.doings, marks.counts, waits, set(error.done))
+        waits, programs = {wait.rank: wait for wait in error.waits}, error.programs
+        found = explain_hang(list(map(CallLog, marks.logs)), marks.positions, waits, set(error.done))
         if found is None:
             raise
-        rank, peer, words = found
-        failed = RankFailed(rank, waits[rank].events)
-        failed.waits, failed.programs = waits, error.programs
-        raise failed from TagMismatch(peer, words)
+    else:
+        unread = wire.unread()
+        found = explain_unread(list(map(CallLog, marks.logs)), unread) if unread else None
+        if found is None:
+            return returned, wire
+        waits, programs = {}, wire.events
+    failed = RankFailed(found.rank, len(programs[found.rank]))
+    failed.waits, failed.programs = waits, programs
+    raise failed from TagMismatch(found.peer, found.text)
 
 
 def _for_each(ranks, thing):

@@ -10,6 +10,10 @@ class Event(NamedTuple):
     repeated when counted twice; None for the whole field when the probe does not know.  nbytes: bytes of array data.
     round: the message's start when every message takes one unit of time.  line: the source line that acted.
     start, end: seconds since the call began (virtual seconds on the virtual wire).
+
+    In the trace of a program: collective, number: the name of its collective and that one's position in its group, or
+    "" and 0 for a point-to-point message.  group: the world ranks of its group.  tag: the tag given to `send`.
+    call: the index of its collective in `trace.collectives`, or None.
     """
 
     rank: int
@@ -22,6 +26,14 @@ class Event(NamedTuple):
     line: int
     start: float
     end: float
+    collective: str = ""
+    number: int = 0
+    group: tuple = ()
+    tag: int = 0
+    call: int | None = None
+
+
+UNLABELLED = Event._fields.index("collective")  # how many fields come before the labels
 
 
 def slots(terms, ranks):

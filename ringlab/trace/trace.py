@@ -4,8 +4,8 @@ import functools
 
 from ..verdicts import BadInput, given
 from ..verdicts.wording import plural
-from . import order, saved
-from .events import chunk_name, slots
+from . import order, saved, saved_calls
+from .events import UNLABELLED, Event, chunk_name, slots
 from .phases import phase_names
 
 
@@ -20,6 +20,7 @@ class Trace:
     clock: whose seconds the times are, "real" or "virtual"; None when an older file does not say.
     missing: how many events there were beyond these, when this is the beginning of a long run; else 0.
     clock_error: seconds by which the clocks of different hosts may disagree in these times; 0 on one host.
+    collectives, regions: of a launched program, its `Collective`s in order and its `Region`s by rank; else empty.
     """
 
     def __init__(
@@ -37,13 +38,75 @@ class Trace:
         missing=0,
         clock_error=0.0,
     ):
-        self._programs = programs  # per rank the (event, changes) pairs in program order
-        rows = sorted((row for program in programs for row in program), key=lambda row: (row[0].round, row[0].rank))
-        self.events, self.changes = tuple(event for event, _ in rows), tuple(changes for _, changes in rows)
+        self._set_events(programs)
+        self.collectives, self.regions, self.schedules = (), (), None
         self.ranks, self.nchunks = ranks, ranks if nchunks is None else nchunks
         self.rounds, self.algorithm, self.op = rounds, algorithm, op
         self.values, self.source, self.failure, self.clock = values, source, failure, clock
         self.missing, self.clock_error = missing, clock_error
+
+    def _set_events(self, programs):
+        self._programs = programs  # per rank the (event, changes) pairs in program order
+        rows = sorted((row for program in programs for row in program), key=lambda row: (row[0].round, row[0].rank))
+        self.events, self.changes = tuple(event for event, _ in rows), tuple(changes for _, changes in rows)
+
+    def label(self, labels, collectives, regions, schedules):
+        """Make this the trace of a program; used while it is built or loaded.
+
+        labels: per rank and event its (call, group, tag).  schedules: per collective a Trace of its rounds and chunks.
+        """
+        self.collectives, self.regions, self.schedules = tuple(collectives), tuple(regions), schedules
+        names = {None: ("", 0)} | {call: (one.name, one.number) for call, one in enumerate(collectives)}
+        programs, self._by_call = [[] for _ in labels], {}
+        for rank, mine in enumerate(labels):
+            for (event, changes), (call, group, tag) in zip(self._programs[rank], mine, strict=True):
+                labelled = Event._make((*event[:UNLABELLED], *names[call], group, tag, call))
+                programs[rank].append((labelled, changes))
+                self._by_call.setdefault((call, rank), []).append(labelled)
+        self._set_events(programs)
+
+    def events_of(self, which):
+        """The events of one collective (see `collective`): a list for each rank of its group."""
+        index = self._find(which)
+        return [self._by_call.get((index, rank), []) for rank in self.collectives[index].group]
+
+    def collective(self, which):
+        """Return one collective of a program as a trace of its own, for `rl.show` and `rl.timeline`.
+
+        Its ranks are numbered within its group, and its times start at 0.
+
+        Parameters
+        ----------
+        which
+            An item of `trace.collectives`, its index there, or a name, which selects the last collective so named.
+        """
+        index = self._find(which)
+        whole, plan = self.collectives[index], self.schedules[index]
+
+        def measured(planned, event):
+            times = {"start": event.start - whole.start, "end": event.end - whole.start}
+            return planned._replace(nbytes=event.nbytes, line=event.line, **times)
+
+        programs = [
+            [(measured(step, event), changes) for (step, changes), event in zip(plan.by_rank(rank), mine, strict=True)]
+            for rank, mine in enumerate(self.events_of(index))
+        ]
+        name = f"{whole.name} by {whole.algorithm}" if whole.kind == "allreduce" else whole.name
+        about = {"source": plan.source, "nchunks": plan.nchunks, "clock": self.clock, "clock_error": self.clock_error}
+        return Trace(programs, plan.ranks, plan.rounds, name, plan.op, **about)
+
+    def _find(self, which):
+        """The index of a collective."""
+        count, index = len(self.collectives), given.as_whole(which)
+        if index is not None and -count <= index < count:
+            return index % count
+        for index in reversed(range(count)) if isinstance(which, (str, tuple)) else ():
+            if which in (self.collectives[index], self.collectives[index].name):
+                return index
+        names = ", ".join(map(repr, list(dict.fromkeys(one.name for one in self.collectives))[:8]))
+        advice = f"use an index from 0 to {count - 1}, or a name such as {names}"
+        text = f"this trace has no collective {given.shown(which)}"
+        raise BadInput(text, advice if count else "only traces of programs that call collectives have any")
 
     def __repr__(self):
         sends = sum(event.kind == "send" for event in self.events)
@@ -181,7 +244,10 @@ class Trace:
             "nchunks": self.nchunks,
             "rounds": self.rounds,
             "programs": [
-                [[list(event), [[chunk, list(terms)] for chunk, terms in changes]] for event, changes in program]
+                [
+                    [list(event[:UNLABELLED]), [[chunk, list(terms)] for chunk, terms in changes]]
+                    for event, changes in program
+                ]
                 for program in self._programs
             ],
             "values": self.values,
@@ -190,12 +256,16 @@ class Trace:
             "clock": self.clock,
             "missing": self.missing,
             "clock_error": self.clock_error,
+            **({} if self.schedules is None else {"calls": saved_calls.to_data(self)}),
         }
 
     @classmethod
     def from_dict(cls, data):
         """The trace of `to_dict`; BadInput when it is none."""
-        return cls(**saved.fields(data))
+        trace = cls(**saved.fields(data))
+        if data.get("calls") is not None:
+            saved_calls.attach(trace, data["calls"])
+        return trace
 
     def save(self, path):
         """Write the trace as JSON; `rl.load(path)` reads it."""

@@ -18,7 +18,9 @@ program computes does not depend on scheduling, and neither does its trace, time
     compression/                     ways to send less, between an algorithm and its wire
     network.py, network_fields.py, presets.py                    what it costs
     choice.py, schedule.py           which all-reduce is quickest then; what one does on a rank, step by step
-    record.py, doings.py             what a rank leaves in shared memory; which collective it is in
+    record.py, call_log.py           what a rank leaves in shared memory; its collectives, groups and regions
+    matching.py, doings.py, mismatches.py                        wire tags; those of collectives; ranks that disagree
+    tensors.py                       PyTorch tensors as arrays
 
 A wire never imports an algorithm.
 """
@@ -86,18 +88,35 @@ class Endpoint(Protocol):
     can_lend: bool
     costs: Any  # alpha, beta and gamma of its messages, as far as known: a Network, or `choice.Costs`
     line: int  # source line of the events that follow, where it is the same for a while; else 0
+    tag: int  # wire tag of the running collective, or 0; it is used wherever `tag=None`
+    virtual: bool  # whether time is simulated
 
-    def send(self, x: Any, dst: int) -> None:
-        """Send a message to rank `dst`."""
+    def send(self, x: Any, dst: int, tag: int | None = None, buffered: bool = False) -> None:
+        """Send a message to rank `dst`. buffered: never wait for the receiver."""
 
-    def recv(self, src: int) -> Any:
-        """The next message from rank `src`; TagMismatch when it belongs to another collective."""
+    def recv(self, src: int, tag: int | None = None) -> Any:
+        """The next matching message from rank `src`; TagMismatch when that is in another collective of the group."""
 
-    def sendrecv(self, x: Any, dst: int, src: int) -> Any:
+    def sendrecv(self, x: Any, dst: int, src: int, tag: int | None = None) -> Any:
         """Send to `dst` and receive from `src` at the same time: neither waits for the other."""
 
-    def enter(self, number: int, call: Any) -> None:
+    def check_received(self) -> None:
+        """Raise TagMismatch if a held message was never received."""
+
+    def log(self, entry: Any) -> None:
+        """Add an entry to the rank's call log."""
+
+    def now(self) -> Any:
+        """The rank's time, in the unit of its events."""
+
+    def sleep(self, seconds: float) -> None:
+        """Let this much time pass on the rank."""
+
+    def enter(self, number: int, call: Any, line: int = 0) -> None:
         """The messages from here on are of this rank's `number`-th collective; call: a `doings.Call`."""
+
+    def inside(self) -> bool:
+        """Whether the calling thread is in a collective."""
 
     def leave(self) -> None:
         """The collective is over: `line` is 0, and nothing is lent any more."""

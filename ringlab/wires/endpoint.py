@@ -13,13 +13,18 @@ import numpy as np
 from ..algorithms.chunks import RowChunks, viewed
 from ..trace.source import calling_line
 from . import Wire, codec
+from .call_log import Doing
 from .choice import REAL
-from .doings import Doing, unfitting
-from .exchange import Exchange
+from .exchange import BUFFERED, Exchange
+from .matching import NO_TAG, Mailbox, is_notice
+from .mismatches import TagMismatch, unexpected
 from .record import (
+    BACKGROUND,
     BLOCKED,
     CHECKS,
+    DONE,
     EVENTS,
+    HELD,
     INSIDE,
     LENDING,
     LINE,
@@ -33,13 +38,14 @@ from .record import (
     SEND,
     SENDING,
     THREADED,
+    WANTED,
     Block,
 )
 from .schedule import steps_of
 from .shm.replay import player
 from .virtual.ports import rank_in
 
-ASIDE = 1 << 30  # in the tag of a message that another thread sends while a collective runs; tags have 30 bits
+TURN = 1e-3  # seconds between looks into the mailbox while another thread receives from the same rank
 
 
 class RealEndpoint:
@@ -51,6 +57,8 @@ class RealEndpoint:
 
     A program may have threads that send and receive, too: then messages to one rank, and from one, take turns.
     """
+
+    virtual = False
 
     def __init__(
         self, wire: Wire, block: Block, ranks, casting=None, adder=np.ndarray, blocking=False, network=None, eager=None
@@ -70,6 +78,7 @@ class RealEndpoint:
         self.threads = thread_count()  # which are there anyway
         self._lock, self._receiving = threading.Lock(), defaultdict(threading.Lock)  # the latter per sender
         self.tag = 0  # fingerprint of the collective that is running, carried by each of its messages
+        self.held = Mailbox()  # (message, tag of the collective during which it came)
         self.can_lend = wire.can_lend and self._exchange is None  # an exchange keeps messages, and loans do not keep
         wire.on_progress, wire.on_wait = self._progress, self._awaits
 
@@ -86,66 +95,67 @@ class RealEndpoint:
         line = self._block.state[LINE] = calling_line()
         return line
 
-    def send(self, x, dst):
+    def send(self, x, dst, tag=None, buffered=False):
         """Send an array, or a list of arrays as one message, to rank `dst`."""
         direct = self._direct and dst.__class__ is int and 0 <= dst < self._ranks
-        if not direct or thread_count() != self.threads:
-            self._post(x, dst, self._blocking, wait=True)
+        if tag is None:
+            tag = self.tag
+        if not direct or buffered or thread_count() != self.threads:
+            self._post(x, dst, tag, wait=not buffered, buffered=buffered)
             return
         block = self._block  # the same as there, without what need not be asked
         line, start = self._line or self._line_now(), perf_counter_ns()
         nbytes = x.nbytes if x.__class__ is np.ndarray else codec.numbers_in(x)
         block.begun[dst] += 1
         try:
-            self._wire.send(x, dst, self.tag)
+            self._wire.send(x, dst, tag)
         except Exception:
             block.begun[dst] -= 1  # or its receiver would wait for it
             raise
-        block.add_event(SEND, dst, line, nbytes, start, perf_counter_ns())
+        block.add_event(SEND, dst, line, nbytes, start, perf_counter_ns(), tag)
 
-    def sendrecv(self, x, dst, src):
+    def sendrecv(self, x, dst, src, tag=None):
         """Send to `dst` and receive from `src` at the same time: neither waits for the other."""
-        nbytes = self._post(x, dst, blocking=False, wait=False)
-        got = self.recv(src)
+        nbytes = self._post(x, dst, self.tag if tag is None else tag, wait=False)
+        got = self.recv(src, tag)
         if dst != self._wire.rank:
             self._await_receiver(dst, nbytes)
         return got
 
-    def _post(self, x, dst, blocking, wait):
+    def _post(self, x, dst, tag, wait, buffered=False):
         """Send a message, and wait for its receiver where sends of that size do and `wait` says so; its bytes."""
         if dst.__class__ is not int or not 0 <= dst < self._ranks:
             dst = rank_in(self._ranks, dst, self._wire.rank, "sends to")
         block = self._block
         if self._casting is not None:
             x = self._casting.out(x)
-        line, start = self._line or self._line_now(), perf_counter_ns()
+        beside = self.tag and tag != self.tag  # another thread is in a collective, at a line of its own
+        line, start = calling_line() if beside else self._line or self._line_now(), perf_counter_ns()
         nbytes = x.nbytes if isinstance(x, np.ndarray) else codec.numbers_in(x)
         with self._lock:
             block.begun[dst] += 1
             try:
-                self._messages.send(x, dst, self._tag_here())
+                self._messages.send(x, dst, tag | BUFFERED if buffered and self._exchange else tag)
             except Exception:
                 block.begun[dst] -= 1  # or its receiver would wait for it
                 raise
-        if blocking:
+        if wait and self._blocking:
             self._pipes.block(dst, lambda still: self._blocked(still, dst))
             block.state[PHASE] = RUNNING
         if wait:
             self._await_receiver(dst, nbytes)
-        self._note(SEND, dst, line, nbytes, start)
+        self._note(SEND, dst, line, nbytes, start, tag)
         return nbytes
 
-    def _note(self, kind, peer, line, nbytes, start):
+    def _note(self, kind, peer, line, nbytes, start, tag):
         """Keep the event that began at `start`."""
-        if thread_count() == self.threads:
-            self._block.add_event(kind, peer, line, nbytes, start, perf_counter_ns())
+        if tag != self.tag and is_notice(tag):
+            self._progress()
+        elif thread_count() == self.threads:
+            self._block.add_event(kind, peer, line, nbytes, start, perf_counter_ns(), tag)
         else:
             with self._lock:
-                self._block.add_event(kind, peer, line, nbytes, start, perf_counter_ns())
-
-    def _tag_here(self):
-        """The tag of what this thread sends: another one may be in a collective."""
-        return self.tag | ASIDE if self.tag and get_ident() != self._thread else self.tag
+                self._block.add_event(kind, peer, line, nbytes, start, perf_counter_ns(), tag)
 
     def _await_receiver(self, dst, nbytes):
         if self._exchange is not None and self._exchange.waits(nbytes):
@@ -153,43 +163,107 @@ class RealEndpoint:
             self._exchange.await_receipt(dst)
             self._block.state[PHASE] = RUNNING
 
-    def recv(self, src):
-        """The next message from rank `src`."""
+    def recv(self, src, tag=None):
+        """The next matching message from rank `src`."""
         if src.__class__ is not int or not 0 <= src < self._ranks:
             src = rank_in(self._ranks, src, self._wire.rank, "receives from")
-        if thread_count() == self.threads:
-            x = self._next(src)
+        wanted = self.tag if tag is None else tag
+        if tag or self.held or thread_count() != self.threads:
+            x = self._match(src, wanted)
         else:
-            with self._receiving[src]:
-                x = self._next(src)
+            x, came = self._next(src)
+            if came != wanted:
+                self._hold(src, came, x)
+                x = self._match(src, wanted)
         if self._casting is not None:
             x = self._casting.back(x)
         return x if self._adder is np.ndarray else viewed(x, self._adder)
 
+    def _match(self, src, wanted):
+        """The next message with that wire tag; those before it are held."""
+        held, state, turn = self.held, self._block.state, self._receiving[src]
+        while True:
+            mine = turn.acquire(timeout=TURN)
+            try:
+                if held:
+                    with self._lock:
+                        if held.has(src, wanted):
+                            return held.take(src, wanted)[0]
+                        if (other := held.conflict(src, wanted)) is not None:
+                            raise self._mismatch(wanted, src, other)
+                        if mine:
+                            state[HELD] = held.oldest(src)
+                if mine:
+                    state[WANTED] = wanted
+                    x, came = self._next(src)
+                    state[WANTED], state[HELD] = 0, NO_TAG
+                    if came == wanted:
+                        return x
+                    self._hold(src, came, x)
+            finally:
+                if mine:
+                    turn.release()
+
+    def _hold(self, src, tag, x):
+        if self.can_lend and self._pipes.reading:  # it is a view of the sender's memory
+            x = codec.copied(np.asarray(x) if hasattr(x, "copy_to") else x)
+        with self._lock:
+            self.held.hold(src, tag, (x, self.tag))
+
     def _next(self, src):
-        """The next message from there, as it came."""
+        """(message, wire tag) of the next one from there, as it came."""
         block = self._block
         block.taken[src] += 1
         line, start = self._line or self._line_now(), perf_counter_ns()
         if self._exchange is not None:  # it may keep what has come
             self._awaits(src)
-        x, tag = self._messages.recv(src)
+        x, tag = message = self._messages.recv(src)
         block.state[PHASE] = RUNNING
-        if tag != self.tag and not self._fits(tag):
-            rank = self._wire.rank
-            mine, theirs = Doing.read(block.doing(self.tag), self.tag), Doing.read(block.others[src].doing(tag), tag)
-            raise TagMismatch(src, unfitting(rank, mine, src, theirs))
         nbytes = x.nbytes if x.__class__ is np.ndarray else codec.numbers_in(x)
-        self._note(RECV, src, line, nbytes, start)
-        return x
+        self._note(RECV, src, line, nbytes, start, tag)
+        return message
 
-    def _fits(self, tag):
-        """Whether a message of another tag is all right: a thread beside a collective has sent it, or receives it."""
-        if self.tag and get_ident() != self._thread:
-            return not tag or tag & ASIDE
-        return tag & ASIDE and self.tag in (0, tag ^ ASIDE)
+    def probe(self, src, tag):
+        """Whether a matching message was sent; None if `src` finished without one. Needs a shared record."""
+        theirs = self._block.others[src]
+        finished = theirs.state[PHASE] == DONE
+        while not self.held.has(src, tag) and theirs.begun[self._wire.rank] > self._block.taken[src]:
+            x, came = self._next(src)
+            self._hold(src, came, x)
+        return self.held.has(src, tag) or (None if finished else False)
 
-    def enter(self, number, call):
+    def _mismatch(self, inside, src, tag):
+        mine, theirs = Doing.read(self._block.doing(inside)), Doing.read(self._block.others[src].doing(tag))
+        return TagMismatch(src, unexpected(self._wire.rank, mine, src, tag, theirs))
+
+    def check_received(self):
+        """Raise TagMismatch if a held message was never received."""
+        for src in self.held:
+            if (tag := self.held.oldest(src)) != NO_TAG:
+                raise self._mismatch(self.held.take(src, tag)[1], src, tag)
+
+    def log(self, entry):
+        """Add an entry to the rank's call log."""
+        with self._lock:
+            self._block.log(entry)
+
+    def now(self):
+        """The rank's time in nanoseconds."""
+        return perf_counter_ns()
+
+    def sleep(self, seconds):
+        """Let this much time pass on the rank."""
+        time.sleep(seconds)
+
+    def background(self, running):
+        """Record whether the program runs beside an asynchronous collective, and so may still send."""
+        self._block.state[BACKGROUND] = running
+
+    def inside(self):
+        """Whether the calling thread is in a collective."""
+        return bool(self.tag) and self._thread == get_ident()
+
+    def enter(self, number, call, line=0):
         """The messages from here on are of this rank's `number`-th collective; call: a `doings.Call`."""
         if self.tag and self._thread != get_ident():  # one inside another is what `doings` tell of
             raise RuntimeError(
@@ -197,7 +271,8 @@ class RealEndpoint:
             )
         self._thread = get_ident()
         tag = self.tag = call.tag(number)
-        self._block.enter(tag, number, call.text)
+        with self._lock:
+            self._block.enter(tag, number, call.text, line)
 
     def leave(self):
         """The collective is over, and nothing is lent any more."""
@@ -206,8 +281,9 @@ class RealEndpoint:
 
     def lend(self, allowed, arrays=(), reads=False):
         """Whether the sends that follow may lend, on a wire that can; the rest is as of a Wire."""
-        can = self.can_lend
-        self._wire.lend(allowed and can, arrays, reads and can)
+        if self.can_lend:
+            with self._lock:  # the wire frees memory that another thread's send may be allocating
+                self._wire.lend(allowed, arrays, reads)
 
     def replay(self, function, like, add, lends):
         """As of `shm.replay.player`, for the steps of `function` on flat arrays `like` this one."""
@@ -228,7 +304,8 @@ class RealEndpoint:
 
     def empty(self, shape, dtype):
         """A new array, not initialised, which the wire can lend when it can lend at all."""
-        return self._wire.empty(shape, dtype)
+        with self._lock:
+            return self._wire.empty(shape, dtype)
 
     def clock(self, starts):
         """The `Clock` of this rank: `starts[i]` is the round of its event i, or None when nobody foretold them."""
@@ -290,13 +367,3 @@ class RealClock:
         if self._starts:
             return self._starts[min(self._block.state[EVENTS], len(self._starts) - 1)]
         return sum(self._block.begun)
-
-
-class TagMismatch(Exception):
-    """A message of another collective arrived: the ranks call in different orders or with different shapes."""
-
-    verdict = "MISMATCH"
-
-    def __init__(self, src, difference):
-        super().__init__(difference)
-        self.peer = src

@@ -5,6 +5,7 @@ over no earlier than that. A send that waits ends when a receipt comes back: an 
 What arrives before the receipt on the same link is kept for later.
 """
 
+import threading
 import time
 from collections import Counter, defaultdict, deque
 
@@ -14,7 +15,8 @@ from . import codec
 from .network import must_wait
 from .pipe import wait_for_the_kernel
 
-RECEIPT = 2  # its tag: those of collectives are odd, or 0
+RECEIPT = 2  # its tag: no other message has it, see `matching`
+BUFFERED = 1 << 62  # in the tag of a message whose sender wants no receipt
 LONGEST_SLEEP = 0.25  # seconds; progress is noted this often in a long delay
 ONE, SEVERAL = range(2)  # what follows a stamp: an array, or a list of arrays
 NOTHING = np.empty(0, np.uint8)
@@ -31,12 +33,14 @@ class Exchange:
         self._on_progress = on_progress
         self._free_out, self._free_in = Counter(), Counter()  # port -> nanoseconds of the clock that all ranks share
         self._sent = Counter()
+        self._sending = threading.Lock()  # a thread that receives sends receipts
         self._kept = defaultdict(deque)  # sender -> messages that came before a receipt
         self._receipts = Counter()  # sender -> receipts that came before they were waited for
 
     def send(self, value, dst, tag=0):
         """Send without waiting for the receiver."""
-        self._wire.send(self._stamped(value, dst), dst, tag)
+        with self._sending:
+            self._wire.send(self._stamped(value, dst), dst, tag)
 
     def waits(self, nbytes):
         """Whether a send of that many bytes waits for its receiver."""
@@ -62,9 +66,10 @@ class Exchange:
             value, tag = self._wire.recv(src)
         if self._network is not None:
             value = self._delayed(value, src)
-        if src != self._wire.rank and self.waits(codec.numbers_in(value)):
-            self._wire.send(NOTHING, src, RECEIPT)
-        return value, tag
+        if src != self._wire.rank and not tag & BUFFERED and self.waits(codec.numbers_in(value)):
+            with self._sending:
+                self._wire.send(NOTHING, src, RECEIPT)
+        return value, tag & ~BUFFERED
 
     def _stamped(self, value, dst):
         """The message with its start and its duration in nanoseconds."""

@@ -11,6 +11,8 @@ from collections import Counter, deque
 import numpy as np
 
 from . import codec
+from .exchange import BUFFERED
+from .matching import COLLECTIVE
 from .pipe import MARK, PREFIX, PipeWire, wait_for_the_kernel
 from .record import Record
 
@@ -147,8 +149,8 @@ class MpiWire(PipeWire):
 
     def send(self, value, dst, tag=0):
         """Send plain data to rank `dst`; returns at once, with a copy taken."""
-        if tag != self._told[dst] and dst != self.rank:
-            self._tell(dst, tag)
+        if tag & COLLECTIVE and tag != self._told[dst] and dst != self.rank:
+            self._tell(dst, tag & ~BUFFERED)
         super().send(value, dst, tag)
 
     def _tell(self, dst, tag):
@@ -156,13 +158,14 @@ class MpiWire(PipeWire):
         self._told[dst] = tag
         left = self._record.blocks[self.rank].doing(tag)
         if left is not None:
-            number, text = left
+            _, number, line, text = left
+            text = line.to_bytes(4, "little") + text
             self._outboxes[dst].write([PREFIX.pack(MARK, ASIDE, number, tag, len(text), 0) + text])
 
     def _drop(self, src, call, number, tag, header):
         """Note what another rank says of its collective."""
         if call == ASIDE:
-            self._record.blocks[src].enter(tag, number, header)
+            self._record.blocks[src].enter(tag, number, header[4:], int.from_bytes(header[:4], "little"))
 
     def _read(self, src, size):
         """The next bytes from `src`, whatever messages they come in."""

@@ -19,7 +19,7 @@ from . import codec
 
 # A frame's first bytes: a mark, the call's number, the message's number on this link, the tag of the collective, the
 # length of the header, the length of the payload. A frame that was lost, doubled or cut short breaks the sequence.
-PREFIX = struct.Struct("<HIIIIQ")
+PREFIX = struct.Struct("<HIIQIQ")
 MARK = 0x6C72
 LARGEST_READ = 4 * 2**20  # progress is noted this often inside a large message
 CHECK_SECONDS = 0.005  # how often a rank in a full pipe looks whether it is full still

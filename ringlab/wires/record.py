@@ -13,6 +13,8 @@ import numpy as np
 
 from ..verdicts import NoResource
 from ..verdicts.units import in_mib
+from .call_log import GAP, REGION
+from .matching import NO_TAG
 from .shm.segment import Segment
 
 MAX_EVENTS = 4096  # per rank and call; further events are counted, not kept
@@ -25,31 +27,34 @@ SEND, RECV = range(2)  # kinds of events
 
 EVENT = np.dtype(
     [
-        ("kind", "i4"),
-        ("peer", "i4"),
+        ("kind", "i2"),
+        ("peer", "i2"),
         ("line", "i4"),
-        ("pad", "i4"),
+        ("tag", "i8"),
         ("nbytes", "i8"),
         ("start", "i8"),
         ("end", "i8"),
     ]
 )
-EVENT_SIZE, PACK_EVENT = EVENT.itemsize, struct.Struct("<iii4xqqq").pack_into
+EVENT_SIZE, PACK_EVENT = EVENT.itemsize, struct.Struct("<hhiqqqq").pack_into
 
 # The words of a rank's state. PEER and NTH (from 1) say whom it waits for and for the how manieth message. EVENTS
 # counts all, also what was not kept; MOVED grows with every step that is no event: no change of both means no progress.
 # PRINTED is the bytes of prints. CURRENT is the rank that a virtual run is in, in the process that plays all ranks.
 # CHECKS counts how often a blocked rank has looked and found its pipe still full. CALL is the number of the call that
 # it has begun last. SENDS_MORE, SENT_MORE and RECEIVED_MORE count sends and bytes of the events that were not kept.
-# COLLECTIVES is how many collectives the rank has begun, INSIDE the tag of the one it is in, or 0. REMARKED: bytes of
-# its remarks. THREADED: whether another thread of a rank that waits may still send.
+# LOGGED counts the entries of its call log, INSIDE is the tag of the collective it is in, or 0. REMARKED: bytes of
+# its remarks. THREADED: whether another thread of a rank that waits may still send. BACKGROUND: whether its
+# program is running beside an asynchronous collective. WANTED, HELD: as in `mismatches.Position`.
 PHASE, PEER, NTH, MOVED, LINE, EVENTS, PRINTED, CURRENT, CHECKS, CALL = range(10)
-SENDS_MORE, SENT_MORE, RECEIVED_MORE, COLLECTIVES, INSIDE, REMARKED, THREADED = range(10, 17)
-WORDS = 17
+SENDS_MORE, SENT_MORE, RECEIVED_MORE, LOGGED, INSIDE, REMARKED, THREADED, BACKGROUND, WANTED, HELD = range(10, 20)
+WORDS = 20
 
-# The last collectives of a rank in words: tag, number, text (what does not fit is cut off).
-DOINGS = 8
-DOING = struct.Struct("<QQ112s")
+# The call log (see `call_log`) keeps its first entries for the trace and its latest for diagnoses. Long texts are cut.
+FIRST_CALLS, LATEST_CALLS = 1024, 32
+MAX_REGIONS = FIRST_CALLS // 2  # so that regions leave room for collectives
+DOINGS = FIRST_CALLS + LATEST_CALLS
+DOING = struct.Struct("<qqq136s")
 BALANCES = 16  # of sums of integers, see `wrapping`
 
 
@@ -58,6 +63,11 @@ def block_size(ranks):
     return (
         8 * (WORDS + BALANCES + 2 * ranks) + DOINGS * DOING.size + MAX_EVENTS * EVENT.itemsize + MAX_PRINT + MAX_REMARKS
     )
+
+
+def log_offset(index):
+    """Where entry number `index` lies in the call log."""
+    return (index if index < FIRST_CALLS else FIRST_CALLS + index % LATEST_CALLS) * DOING.size
 
 
 class More(NamedTuple):
@@ -95,7 +105,7 @@ class Block:
         self.taken = words(ranks)  # receives begun, per source
         self.balances = words(BALANCES)
         self.others: list[Block] = []  # the blocks of all ranks, in rank order
-        self.count = 0
+        self.count = self.logged = self._regions = 0
 
         def area(size):
             nonlocal offset
@@ -123,19 +133,20 @@ class Block:
             (EVENTS, 0),
             (PRINTED, 0),
             (CURRENT, -1),
+            (HELD, NO_TAG),
         ):
             self.state[word] = value
         for peer in range(len(self.begun)):
             self.begun[peer] = self.taken[peer] = 0
-        self.count = 0  # events, as this process counts them
+        self.count = self.logged = self._regions = 0  # events, log entries and regions, as this process counts them
         self.state[MOVED] += 1
         self.state[PHASE] = RUNNING
 
-    def add_event(self, kind, peer, line, nbytes, start, end):
+    def add_event(self, kind, peer, line, nbytes, start, end, tag=0):
         """Keep one event (times in nanoseconds of the monotonic clock), if there is room; count it in any case."""
         count = self.count
         if count < MAX_EVENTS:
-            PACK_EVENT(self.events, count * EVENT_SIZE, kind, peer, line, nbytes, start, end)
+            PACK_EVENT(self.events, count * EVENT_SIZE, kind, peer, line, tag, nbytes, start, end)
         elif kind == SEND:
             self.state[SENDS_MORE] += 1
             self.state[SENT_MORE] += nbytes
@@ -165,18 +176,28 @@ class Block:
         more = More(count - kept, *(self.state[word] for word in (SENDS_MORE, SENT_MORE, RECEIVED_MORE)))
         return np.frombuffer(bytes(self.events[: kept * EVENT.itemsize]), EVENT), more
 
-    def enter(self, tag, number, text):
+    def enter(self, tag, number, text, line=0):
         """This rank begins its `number`-th collective, with that tag; text: what it is, as bytes."""
-        DOING.pack_into(self.doings, number % DOINGS * DOING.size, tag, number, text)
-        self.state[COLLECTIVES], self.state[INSIDE] = number, tag
+        self.log((tag, number, line, text))
+        self.state[INSIDE] = tag
+
+    def log(self, entry):
+        """Add an entry to the call log."""
+        if entry[0] == REGION:
+            self._regions += 1
+            if self._regions > MAX_REGIONS or self.logged >= FIRST_CALLS:
+                return
+        DOING.pack_into(self.doings, log_offset(self.logged), *entry)
+        self.state[LOGGED] = self.logged = self.logged + 1
 
     def doing(self, tag):
-        """(number, text as bytes) of the collective with that tag; None when it is not among the rank's last ones."""
-        for offset in range(0, len(self.doings), DOING.size):
-            known, number, text = DOING.unpack_from(self.doings, offset)
-            if tag and known == tag:
-                return number, text.rstrip(b"\0")
-        return None
+        """The log entry of the collective with that tag; None when it is not there."""
+        return next((entry for entry in _latest_first(self.doings, self.state[LOGGED]) if entry[0] == tag), None)
+
+    def copy_log(self):
+        """A copy of the call log, for `log_entries`."""
+        count = self.state[LOGGED]
+        return bytes(self.doings[: count * DOING.size]), count
 
     def add_remark(self, category, text):
         """Keep a remark for the kernel, if it is new and there is room."""
@@ -199,6 +220,22 @@ class Block:
         areas = self.whole, self.events, self._prints, self.doings, self._remarks
         for view in (self.state, self.begun, self.taken, self.balances, *areas):
             view.release()
+
+
+def log_entries(copy):
+    """The entries of `Block.copy_log`, oldest first."""
+    return list(_latest_first(*copy))[::-1]
+
+
+def _latest_first(data, count):
+    index = count - 1
+    while index >= 0:
+        if FIRST_CALLS <= index < count - LATEST_CALLS:
+            yield GAP, 0, 0, b""
+            index = FIRST_CALLS - 1
+        tag, first, second, text = DOING.unpack_from(data, log_offset(index))
+        yield tag, first, second, text.rstrip(b"\0")
+        index -= 1
 
 
 class Record:

@@ -61,7 +61,11 @@ def test_maximum_and_minimum(name):
 
 @pytest.mark.parametrize(
     "module",
-    [m for m in vars(algorithms).values() if inspect.ismodule(m) and m not in (algorithms.bugs, algorithms.chunks)],
+    [
+        m
+        for m in vars(algorithms).values()
+        if inspect.ismodule(m) and m.__name__.split(".")[-1] not in ("bugs", "chunks", "movement")
+    ],
     ids=str,
 )
 def test_an_algorithm_imports_nothing_and_says_what_it_does(module):

@@ -303,9 +303,9 @@ BUGS = [
     ),
     Bug(
         "a message that nobody received is a collective out of order",
-        "wires/doings.py",
-        "    if theirs is None:\n        text",
-        "    if False:\n        text",
+        "wires/mismatches.py",
+        "    if not tag & COLLECTIVE:",
+        "    if False:",
         "ranks/test_comm.py::test_a_message_that_nobody_received_is_told_and_not_the_order_of_collectives",
     ),
     Bug(
@@ -325,14 +325,14 @@ BUGS = [
     Bug(
         "functions count by their names",
         "wires/doings.py",
-        'identity(function).encode() if function else b""',
+        "code.encode()",
         'b""',
         "ranks/test_comm.py::test_functions_of_one_name_with_different_code_are_told_apart",
     ),
     Bug(
         "nobody looks how many collectives a finished rank had",
-        "wires/doings.py",
-        "if peer in done and counts[peer] < mine.number:",
+        "wires/mismatches.py",
+        "if not text and mine and peer in done:",
         "if False:",
         "ranks/test_comm.py::test_one_collective_fewer_is_told_with_the_one_that_is_missing",
     ),
@@ -375,7 +375,7 @@ BUGS = [
     Bug(
         "collectives carry no fingerprint",
         "wires/endpoint.py",
-        "if tag != self.tag and not self._fits(tag):",
+        "if came != wanted:",
         "if False:",
         "ranks/test_pool.py::test_different_collectives_are_a_mismatch",
     ),
@@ -1534,7 +1534,7 @@ BUGS = [
     Bug(
         "a rank is not told which collective another one is in",
         "wires/mpi.py",
-        "self._record.blocks[src].enter(tag, number, header)",
+        'self._record.blocks[src].enter(tag, number, header[4:], int.from_bytes(header[:4], "little"))',
         "return",
         "ranks/test_mpi.py::test_ranks_that_do_not_fit_are_found_though_none_can_look_into_anothers_record",
     ),

@@ -73,4 +73,4 @@ def test_the_kernels_copy_of_a_record_is_as_the_rank_left_it(tmp_path, monkeypat
         assert (more.events, here.state[PHASE]) == (0, DONE)
         assert here.copy_prints() == there.copy_prints()
         assert here.copy_remarks() == there.copy_remarks()
-        assert here.doing(9) == (1, b"sum")
+        assert here.doing(9) == (9, 1, 0, b"sum")

@@ -299,14 +299,14 @@ def test_other_arrays_of_one_shape_give_what_they_give_at_first(ranks):
     ]
 
     def program(comm):
-        found = []
+        found, twin = [], comm.split(0)
         for shape, dtype, op, algorithm in cases:
             one, other, given = [], [], np.empty(shape, np.float64 if dtype == "int32" else dtype)
             for time in range(5):
                 x = (10 * np.random.default_rng([time, comm.rank]).standard_normal(shape)).astype(dtype)
                 one.append(comm.allreduce(x[()] if shape else x, op=op, algorithm=algorithm))
                 assert comm.allreduce(x, op=op, algorithm=algorithm, out=given) is given
-                other.append(comm.allreduce(np.array(x).view(np.recarray), op=op, algorithm=algorithm))  # not replayed
+                other.append(twin.allreduce(x, op=op, algorithm=algorithm))  # subgroups do not replay
                 one[-1:] = [one[-1], given.copy()]
             prepared = sum(repeat.play is not None for repeat in comm._repeats.values())
             twice = [copy for copy in other for _ in range(2)]
@@ -315,7 +315,7 @@ def test_other_arrays_of_one_shape_give_what_they_give_at_first(ranks):
             comm._repeats.forget()
         return found
 
-    wanted = [(True, case[0] != ()) for case in cases]  # a number alone is no array
+    wanted = [(True, True)] * len(cases)
     assert rl.launch(program, ranks, wire="shm") == [wanted] * ranks
 
 

@@ -424,7 +424,7 @@ def in_the_middle(what):
     def program(comm):
         x = comm.empty(100_000, np.float64)
         x[:] = comm.rank
-        sends, send = 0, comm.send
+        sends, send = 0, comm._state.send
 
         def counting_send(value, dst):
             nonlocal sends
@@ -433,7 +433,7 @@ def in_the_middle(what):
                 exec(what, {"os": os, "comm": comm})
             send(value, dst)
 
-        comm.send = counting_send
+        comm._state.send = counting_send
         comm.allreduce(x, out=x)
 
     return program

@@ -3,22 +3,9 @@
 Nothing of it refers to a caller's array, which may be gone by the next call, or lie elsewhere.
 """
 
-import numpy as np
-
 LARGEST = 2**24  # bytes of an all-reduce that is remembered; to prepare a larger one takes no time beside its sum
 KEPT = 2**25  # bytes of all of them together: each may keep copies of its chunks in shared memory
 MOST = 100  # of them
-
-
-def _largest(x, y, out):
-    np.maximum(x, y, out=out)  # by name, as numpy wants it here; np.add is quicker without
-
-
-def _smallest(x, y, out):
-    np.minimum(x, y, out=out)
-
-
-INTO = {"sum": np.add, "mean": np.add, "max": _largest, "min": _smallest}  # op -> f(x, y, out)
 
 
 class Repeat:
@@ -38,7 +25,7 @@ class Repeat:
         """Find out, once, how to `play` on flat arrays like `buffer`."""
         if self.play is None:
             plan = self.plan
-            self.play = endpoint.replay(plan.function, buffer, INTO[plan.op], plan.lends) or never
+            self.play = endpoint.replay(plan.function, buffer, plan.combine, plan.lends) or never
             self.as_given = plan.given == plan.dtype == plan.final and not plan.wraps
 
 

@@ -10,8 +10,9 @@ from typing import Any
 import numpy as np
 
 from ...verdicts import NoResource
-from ...wires.record import EVENT
-from .slates import Slate, events_at, fetch, news, post
+from ...wires.call_log import REGION
+from ...wires.record import DOING, EVENT
+from .slates import Slate, events_at, fetch, log_at, news, post
 
 PAUSE = 0.001  # seconds between two looks at files
 # What a slate tells: the latest look that it answers, how many letters there are and how many answers to "where are
@@ -96,6 +97,10 @@ class FarRank:
                     data = os.pread(file.fileno(), last - first, first)
                     if self.offset and first in events_at(self._ranks):
                         data = in_our_time(np.frombuffer(data, EVENT), self.offset).tobytes()
+                    elif self.offset and first in log_at(self._ranks):
+                        entries = np.frombuffer(data, np.int64).reshape(-1, DOING.size // 8).copy()
+                        entries[entries[:, 0] == REGION, 1:3] += self.offset
+                        data = entries.tobytes()
                     whole[first:last] = data
         whole[: len(words)] = words
         self._words = words

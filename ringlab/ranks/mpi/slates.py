@@ -14,11 +14,12 @@ from ...wires import codec
 from ...wires.record import (
     BALANCES,
     CALL,
-    COLLECTIVES,
     DOING,
     DOINGS,
     EVENT,
     EVENTS,
+    FIRST_CALLS,
+    LOGGED,
     MAX_EVENTS,
     MAX_PRINT,
     MOVED,
@@ -114,6 +115,12 @@ def events_at(ranks):
     return range(words_size(ranks), words_size(ranks) + MAX_EVENTS * EVENT.itemsize)
 
 
+def log_at(ranks):
+    """The range of a block that holds its call log."""
+    first = events_at(ranks).stop + MAX_PRINT
+    return range(first, first + DOINGS * DOING.size)
+
+
 def news(before, now, ranks):
     """[(begin, end)] of the parts of a block that may differ, from its first bytes at two times; before: or None."""
     old = memoryview(before).cast("q") if before else [0] * WORDS
@@ -121,16 +128,16 @@ def news(before, now, ranks):
     if old[CALL] != new[CALL]:
         old = [0] * WORDS
     events, prints = events_at(ranks).start, events_at(ranks).stop
-    doings = prints + MAX_PRINT
-    remarks = doings + DOINGS * DOING.size
+    doings, remarks = log_at(ranks).start, log_at(ranks).stop
     parts = []
     first, last = (min(words[EVENTS], MAX_EVENTS) for words in (old, new))
     if last > first:
         parts.append((events + first * EVENT.itemsize, events + last * EVENT.itemsize))
     if new[PRINTED] and (new[PRINTED] != old[PRINTED] or new[MOVED] != old[MOVED]):  # old ones may make room for new
         parts.append((prints, prints + new[PRINTED]))
-    if new[COLLECTIVES] != old[COLLECTIVES]:
-        parts.append((doings, remarks))
+    if new[LOGGED] > old[LOGGED]:
+        first, last = min(old[LOGGED], FIRST_CALLS), min(new[LOGGED], DOINGS)
+        parts.append((doings + first * DOING.size, doings + last * DOING.size))
     if new[REMARKED] != old[REMARKED]:
         parts.append((remarks, block_size(ranks)))
     return parts

@@ -3,7 +3,22 @@
 import time
 
 from ...verdicts.waits import Wait
-from ...wires.record import BLOCKED, CHECKS, DONE, EVENTS, LENDING, LINE, MOVED, NTH, PEER, PHASE, RECEIVING, SENDING
+from ...wires.matching import is_notice
+from ...wires.record import (
+    BLOCKED,
+    CHECKS,
+    DONE,
+    EVENTS,
+    LENDING,
+    LINE,
+    MOVED,
+    NTH,
+    PEER,
+    PHASE,
+    RECEIVING,
+    SENDING,
+    WANTED,
+)
 from .cpu_time import AT_MOST, Pulse
 
 SETTLE = 0.25  # seconds in which the others may come to rest after a failure
@@ -44,7 +59,7 @@ class Sight:
         for rank, (phase, peer, nth, _, line, _) in enumerate(states):
             events = self.blocks[rank].state[EVENTS]
             if phase == RECEIVING and self.blocks[peer].begun[rank] < nth:
-                found[rank] = Wait(rank, peer, False, line, events)
+                found[rank] = Wait(rank, peer, is_notice(self.blocks[rank].state[WANTED]), line, events)
             elif phase in (SENDING, BLOCKED, LENDING) and self.blocks[peer].taken[rank] < nth:
                 found[rank] = Wait(rank, peer, True, line, events)
         return found

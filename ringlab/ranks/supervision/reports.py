@@ -18,12 +18,12 @@ from ...verdicts import (
     waits,
 )
 from ...verdicts.wording import harmless, plural
-from ...wires import doings
-from ...wires.record import COLLECTIVES, INSIDE, RECV, SEND
+from ...wires.call_log import CallLog
+from ...wires.mismatches import SAME_CALLS, Position, explain_hang
+from ...wires.record import HELD, INSIDE, RECV, SEND, WANTED, log_entries
 
 LONGEST = 200  # characters of somebody else's text in a sentence of ours
 ORDER = (*PRECEDENCE, "BAD_FRAME", "NO_RESOURCE", "WRONG_RESULT")
-SAME_CALLS = "every rank must call the same collectives in the same order"
 UNCHANGED = "nothing was returned, your inputs are unchanged"
 
 
@@ -246,14 +246,14 @@ def deadlock(stuck, done, story, shut=None, seconds=None):
 
 def out_of_step(blocks, stuck, done, seconds):
     """MISMATCH for ranks that wait for ever because they are in different collectives, by their records; None else."""
-    tags, counts = ([block.state[word] for block in blocks] for word in (INSIDE, COLLECTIVES))
-    inside = [doings.Doing.read(block.doing(tag), tag) for block, tag in zip(blocks, tags, strict=True)]
-    found = doings.out_of_step(inside, counts, stuck, done)
+    logs = [CallLog(log_entries(block.copy_log())) for block in blocks]
+    positions = [Position(*(block.state[word] for word in (INSIDE, WANTED, HELD))) for block in blocks]
+    found = explain_hang(logs, positions, stuck, done)
     if found is None:
         return None
     rank, peer, words = found
     waiting = [(wait.rank, wait.peer, None) for wait in stuck.values()]
-    return Mismatch(words, SAME_CALLS, rank=rank, peer=peer, waiting=waiting, seconds=seconds)
+    return Mismatch(*words.splitlines(), rank=rank, peer=peer, waiting=waiting, seconds=seconds)
 
 
 def bad_frame(src, dst, what, round, waiting, seconds):

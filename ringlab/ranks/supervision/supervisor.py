@@ -11,7 +11,7 @@ import time
 from ...verdicts import Closed, Interrupted
 from ...verdicts.given import Limits
 from ...verdicts.waits import hopeless
-from ...wires.record import CALL, CURRENT, EVENTS, LENDING, LINE, MOVED, RECEIVING, THREADED
+from ...wires.record import BACKGROUND, CALL, CURRENT, EVENTS, INSIDE, LENDING, LINE, MOVED, RECEIVING, THREADED
 from ...wires.virtual.rounds import clocks_of
 from ..interfaces import FailurePolicy
 from ..launching.forked import load_libraries
@@ -51,6 +51,7 @@ class Supervisor:
         self.replies: dict = {}
         self.raised: dict = {}
         self.events: list = []  # per rank (events, how many more were not kept), once the call is over
+        self.logs: list = []  # per rank a copy of its call log, likewise
         self.begin = time.monotonic()
         self._last_states = None
         self._bar, self._shows_bar = None, bar and not quiet
@@ -100,7 +101,7 @@ class Supervisor:
             with self._progress() as self._bar:
                 self._await("done", self.timeout, self.deadline)
             self._show_prints()
-            self.events = [block.copy_events() for block in self.blocks]
+            self._copy_records()
             unread = self.sight.unread()
             if collect is not None:
                 collect(group, [self.replies[rank] for rank in self.members])
@@ -112,10 +113,14 @@ class Supervisor:
                 if isinstance(error, KeyboardInterrupt):
                     self._see_who_was_at_it()
                 if started:
-                    self.events = [block.copy_events() for block in self.blocks]
+                    self._copy_records()
             finally:
                 world.invalidate()
             raise
+
+    def _copy_records(self):
+        self.events = [block.copy_events() for block in self.blocks]
+        self.logs = [block.copy_log() for block in self.blocks]
 
     def _await(self, word, limit, longest):
         self._limit, self._longest, self._began = limit, longest, self._watch.seconds
@@ -165,16 +170,21 @@ class Supervisor:
         done = self._finished()  # before the waits are read: who is done by now has sent all that it will send
         states = self.sight.states()
         unmoved = self.sight.unmoved(self._last_states, states) if self._last_states is not None else {}
-        if hopeless({rank: wait for rank, wait in unmoved.items() if not self._may_go_on(rank)}, done):
+        if hopeless({rank: wait for rank, wait in unmoved.items() if not self._may_go_on(rank, unmoved, done)}, done):
             self._report_deadlock()
         self._last_states = states
         self._check_stall(states, pending)
         if self._watch.seconds - self._began > self._longest and (self._limits.strict or self._goes_round()):
             self._report_too_long()
 
-    def _may_go_on(self, rank):
+    def _may_go_on(self, rank, waits, done):
         """Whether another thread of a rank that waits may still send: it has the whole time limit for that."""
-        return self.blocks[rank].state[THREADED] and self._silence.of(rank) < self._limit
+        state = self.blocks[rank].state
+        if state[INSIDE] and waits[rank].peer in done:  # no thread can complete that collective
+            return False
+        # A program that runs beside its asynchronous collective can only help a rank in a point-to-point call.
+        awaited = any(wait.peer == rank and not self.blocks[other].state[INSIDE] for other, wait in waits.items())
+        return (state[THREADED] or (state[BACKGROUND] and awaited)) and self._silence.of(rank) < self._limit
 
     def _report_deadlock(self):
         """These waits cannot end; let the others come to rest, so that the words are the same in every run."""

@@ -15,7 +15,7 @@ from ...trace.source import PACKAGE, is_algorithm
 from ...verdicts import Deadlock, NoResource, RinglabError, WrongResult
 from ...verdicts.wording import harmless
 from ...wires.codec import NotPlain
-from ...wires.endpoint import TagMismatch
+from ...wires.mismatches import TagMismatch
 from ...wires.pipe import FrameError
 from ...wires.virtual.failure import RankFailed
 from .traces_left import LIBRARIES

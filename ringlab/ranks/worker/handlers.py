@@ -14,7 +14,7 @@ from ...wires.casting import Casting
 from ...wires.dtypes import quiet
 from ...wires.endpoint import RealEndpoint
 from ...wires.record import CURRENT, EVENTS, MOVED
-from ..communicator.comm import Comm
+from ..communicator.comm import Comm, run_program
 from ..output import Printer
 from ..serialization.arrivals import load
 from ..serialization.shipping import ANY, ship
@@ -52,7 +52,7 @@ def _play_launch(rank, call, wire, block):
     program, args = load(call["function"])
     comm = Comm(rank, call["ranks"], RealEndpoint(wire, block, call["ranks"], **_manner(call)))
     program = guarded(program, call["code"] < ANY)
-    return lambda: program(comm, *args)
+    return lambda: run_program(program, comm, args)
 
 
 def _manner(call):

@@ -21,7 +21,7 @@ def one_allreduce(comm, nbytes, count, warm, resident, algorithm):
 
     def allreduce(x):
         if block.count > full:  # a full record only counts, which is quicker: each timed message is to be written down
-            block.count = 0
+            block.count = block.logged = 0
         comm.allreduce(x, algorithm=algorithm, out=x)
 
     cores = take_a_core(comm.rank, comm.size)

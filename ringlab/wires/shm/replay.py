@@ -11,13 +11,14 @@ from time import perf_counter_ns
 import numpy as np
 
 from ..record import (
-    COLLECTIVES,
     DOING,
-    DOINGS,
     EVENT_SIZE,
     EVENTS,
+    FIRST_CALLS,
     INSIDE,
+    LATEST_CALLS,
     LINE,
+    LOGGED,
     MAX_EVENTS,
     PACK_EVENT,
     RECEIVED_MORE,
@@ -77,17 +78,19 @@ def _player(endpoint, wire, block, private, resident, add):
     state, begun, taken, events, doings = block.state, block.begun, block.taken, block.events, block.doings
     post, take, size = DESCRIPTOR.pack_into, DESCRIPTOR.unpack_from, DESCRIPTOR.size
     clock, threads, looks = perf_counter_ns, endpoint.threads, range(LOOKS[not wire.alone])
-    note, note_size = DOING.pack_into, DOING.size
+    note, note_size, held = DOING.pack_into, DOING.size, endpoint.held
 
     def play(array, call, number, line):
         base = wire.arena.place(array, wire.rank) if resident else None
         rounds = private if base is None else resident
-        if not rounds or thread_count() != threads or wire.lending or wire.reading:
+        if not rounds or thread_count() != threads or wire.lending or wire.reading or held:
             return False
         text, key = call
-        tag = (key ^ number << 1) & 0x3FFFFFFF | 1  # call.tag(number)
-        note(doings, number % DOINGS * note_size, tag, number, text)
-        state[COLLECTIVES], state[INSIDE], state[LINE] = number, tag, line
+        tag, count = key ^ number << 1, block.logged  # call.tag(number), and then block.enter
+        slot = count if count < FIRST_CALLS else FIRST_CALLS + count % LATEST_CALLS
+        note(doings, slot * note_size, tag, number, line, text)
+        state[LOGGED] = block.logged = count + 1
+        state[INSIDE], state[LINE] = tag, line
         came, part = NOTHING, array
         try:
             for out, out_bytes, to, there, room, letter, into, in_bytes, src, here, copies, so_far, onward in rounds:
@@ -112,7 +115,7 @@ def _player(endpoint, wire, block, private, resident, add):
                             wire.wake(there)
                         sent, count = clock(), block.count
                         if count < MAX_EVENTS:
-                            PACK_EVENT(events, count * EVENT_SIZE, SENT, to, line, out_bytes, start, sent)
+                            PACK_EVENT(events, count * EVENT_SIZE, SENT, to, line, tag, out_bytes, start, sent)
                         else:
                             state[SENDS_MORE] += 1
                             state[SENT_MORE] += out_bytes
@@ -125,7 +128,7 @@ def _player(endpoint, wire, block, private, resident, add):
                         else:
                             begun[to] += 1
                             wire.post(there, tag, letter.about(there, came, part, base))
-                            block.add_event(SENT, to, line, out_bytes, start, clock())
+                            block.add_event(SENT, to, line, out_bytes, start, clock(), tag)
                         start = clock()
                     if src is None:
                         continue
@@ -149,12 +152,13 @@ def _player(endpoint, wire, block, private, resident, add):
                 if found is None:
                     endpoint.resume(tag, line)
                     value, lent, came = _whole(endpoint.recv(src)), False, NOTHING
+                    number = here.got  # other messages may have come first
                 else:
                     value, lent = found
                     taken[src] += 1
                     count = block.count
                     if count < MAX_EVENTS:
-                        PACK_EVENT(events, count * EVENT_SIZE, RECV, src, line, in_bytes, start, clock())
+                        PACK_EVENT(events, count * EVENT_SIZE, RECV, src, line, tag, in_bytes, start, clock())
                     else:
                         state[RECEIVED_MORE] += in_bytes
                     state[EVENTS] = block.count = count + 1

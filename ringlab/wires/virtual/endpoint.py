@@ -1,76 +1,134 @@
-"""What `Comm` needs of a virtual rank: the pair, with each message marked by the collective it belongs to."""
+"""What `Comm` needs of a virtual rank: the pair, with each message marked by its wire tag."""
 
 from collections import defaultdict, deque
 
 import numpy as np
 
+from ...verdicts import BadInput
+from ..call_log import CallLog
 from ..codec import NotPlain
-from ..doings import Doing, unfitting
-from ..endpoint import TagMismatch
+from ..matching import NO_TAG, Mailbox
+from ..mismatches import Position, TagMismatch, unexpected
 from .ports import rank_in
 
 
 class Marks:
-    """Which collectives the ranks of one virtual run are in, and their messages belong to: here marks cost no bytes.
+    """What the endpoints of one virtual run share: here tags cost no bytes.
 
-    doings: per rank its Doing, None outside.  counts: per rank how many collectives it has begun.
+    logs: per rank the entries of its call log.  tags: per rank the wire tag of each event.  positions: per rank the
+    Position of its last send or receive.
     """
 
     def __init__(self, ranks):
-        self.doings, self.counts = [None] * ranks, [0] * ranks
-        self.passed = defaultdict(deque)  # (src, dst) -> the Doing of each message on its way
+        self.logs, self.tags = [[] for _ in range(ranks)], [[] for _ in range(ranks)]
+        self.positions = [Position(0, 0, NO_TAG)] * ranks
+        self.passed = defaultdict(deque)  # (src, dst) -> the tag of each message on its way
 
 
 class VirtualEndpoint:
     """The pair of `rank` on a VirtualWire. marks: the Marks that all its ranks share."""
 
     can_lend = False
+    virtual = True
     line = 0  # told, and not needed: the wire finds lines by itself
 
     def __init__(self, wire, rank, send, recv, marks):
-        self.costs = wire.network
+        self.costs, self.tag = wire.network, 0
         self._wire, self._rank, self._send, self._recv, self._marks = wire, rank, send, recv, marks
+        self._held, self._outside = Mailbox(), marks.positions[rank]
 
-    def send(self, x, dst):
+    def send(self, x, dst, tag=None, buffered=False):
         """Send a message to rank `dst`."""
-        dst = rank_in(len(self._marks.doings), dst, self._rank, "sends to")
-        self._marks.passed[self._rank, dst].append(self._marks.doings[self._rank])
+        dst = self._mark(dst, tag)
         try:
-            self._send(x, dst)
-        except NotPlain:
-            self._marks.passed[self._rank, dst].pop()  # nothing went
+            if buffered and self.costs.eager is not None:
+                self._wire.send_buffered(self._rank, x, dst)
+            else:
+                self._send(x, dst)
+        except (NotPlain, BadInput):
+            self._unmark(dst)
             raise
 
-    def recv(self, src):
-        """The next message from rank `src`."""
-        return self._checked(self._recv(src), src)
+    def recv(self, src, tag=None):
+        """The next matching message from rank `src`."""
+        if src.__class__ is not int:
+            src = rank_in(self._wire.ranks, src, self._rank, "receives from")
+        held, marks, wanted = self._held, self._marks, self.tag if tag is None else tag
+        while not (held and held.has(src, wanted)):
+            if held:
+                if (other := held.conflict(src, wanted)) is not None:
+                    raise self._mismatch(wanted, src, other)
+                marks.positions[self._rank] = Position(self.tag, wanted, held.oldest(src))
+            x = self._recv(src)
+            came = marks.passed[src, self._rank].popleft()
+            marks.tags[self._rank].append(came)
+            if held:
+                marks.positions[self._rank] = Position(self.tag, 0, NO_TAG)
+            if came == wanted:
+                return x
+            held.hold(src, came, (x, self.tag))
+        return held.take(src, wanted)[0]
 
-    def sendrecv(self, x, dst, src):
+    def sendrecv(self, x, dst, src, tag=None):
         """Send to `dst` and receive from `src` at the same time: neither waits for the other."""
-        dst = rank_in(len(self._marks.doings), dst, self._rank, "sends to")
-        self._marks.passed[self._rank, dst].append(self._marks.doings[self._rank])
+        dst = self._mark(dst, tag)
         try:
-            got = self._wire.sendrecv(self._rank, x, dst, src, self._recv)
-        except NotPlain:
-            self._marks.passed[self._rank, dst].pop()
+            return self._wire.sendrecv(self._rank, x, dst, src, lambda src: self.recv(src, tag))
+        except (NotPlain, BadInput):
+            self._unmark(dst)
             raise
-        return self._checked(got, src)
 
-    def _checked(self, x, src):
-        mine, theirs = self._marks.doings[self._rank], self._marks.passed[src, self._rank].popleft()
-        if mine is not theirs and (mine and mine.tag) != (theirs and theirs.tag):
-            raise TagMismatch(src, unfitting(self._rank, mine, src, theirs))
-        return x
+    def _mark(self, dst, tag):
+        dst, tag = rank_in(self._wire.ranks, dst, self._rank, "sends to"), self.tag if tag is None else tag
+        self._marks.passed[self._rank, dst].append(tag)
+        self._marks.tags[self._rank].append(tag)
+        return dst
 
-    def enter(self, number, call):
+    def _unmark(self, dst):
+        """Nothing went."""
+        self._marks.passed[self._rank, dst].pop()
+        self._marks.tags[self._rank].pop()
+
+    def _mismatch(self, inside, src, tag):
+        mine, theirs = (CallLog(self._marks.logs[rank]) for rank in (self._rank, src))
+        return TagMismatch(src, unexpected(self._rank, mine.find(inside), src, tag, theirs.find(tag)))
+
+    def check_received(self):
+        """Raise TagMismatch if a held message was never received."""
+        for src in self._held:
+            tag = self._held.oldest(src)
+            raise self._mismatch(self._held.take(src, tag)[1], src, tag)
+
+    def enter(self, number, call, line=0):
         """The messages from here on are of this rank's `number`-th collective; call: a `doings.Call`."""
-        self._marks.doings[self._rank] = Doing.read((number, call.text), call.tag(number))
-        self._marks.counts[self._rank] = number
+        self.tag = call.tag(number)
+        self._marks.positions[self._rank] = Position(self.tag, 0, NO_TAG)
+        self.log((self.tag, number, line, call.text))
+
+    def inside(self):
+        """Whether the caller is in a collective."""
+        return bool(self.tag)
 
     def leave(self):
         """The collective is over; a rank that is unwound since it waits for ever stays in it."""
         if not self._wire.over:
-            self._marks.doings[self._rank] = None
+            self.tag, self._marks.positions[self._rank] = 0, self._outside
+
+    def log(self, entry):
+        """Add an entry to the rank's call log."""
+        self._marks.logs[self._rank].append(entry)
+
+    def now(self):
+        """The rank's virtual time in seconds."""
+        return self._wire.now[self._rank]
+
+    def set_time(self, seconds):
+        """Set the rank's virtual time."""
+        self._wire.now[self._rank] = seconds
+
+    def sleep(self, seconds):
+        """Let this much virtual time pass on the rank."""
+        self._wire.spend(self._rank, seconds)
 
     def lend(self, allowed, arrays=(), reads=False):
         """Nothing is lent here."""

@@ -116,6 +116,11 @@ class VirtualWire:
             self._await_receipt(rank, dst, receipt, line)
         return got
 
+    def send_buffered(self, rank, x, dst):
+        """Send without waiting for the receiver, whatever the network's `eager` limit."""
+        line = calling_line() if self._lines else 0
+        self._transfers.post(self._transfers.link(rank, dst), numbers_in(x), self._copied(x), line, None)
+
     def _send_waiting(self, link, nbytes, payload, line):
         receipt = []
         self._transfers.post(link, nbytes, payload, line, receipt)

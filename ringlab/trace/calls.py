@@ -1,0 +1,52 @@
+"""The collectives and regions in the trace of a program."""
+
+from typing import NamedTuple
+
+from ..verdicts.wording import plural
+
+
+class Collective(NamedTuple):
+    """One collective call, across all ranks of its group.
+
+    Attributes
+    ----------
+    name
+        The `name=` that the program gave, or else `kind`.
+    kind
+        "allreduce", "broadcast", "reduce_scatter", ...
+    number
+        Its position among the collectives of its group, from 1.
+    group
+        The world ranks that took part, in the order of their ranks in the group.
+    algorithm, detail
+        The name of its algorithm, and its arguments in words.
+    line
+        The source line that issued it, on the lowest of those ranks.
+    nbytes
+        Bytes sent by all ranks together.
+    start, end
+        Of its first and last message, in seconds since the run began.
+    """
+
+    name: str
+    kind: str
+    number: int
+    group: tuple[int, ...]
+    algorithm: str
+    detail: str
+    line: int
+    nbytes: int
+    start: float
+    end: float
+
+    def __repr__(self) -> str:
+        return f"<{self.name}: {self.detail}, {plural(self.nbytes, 'byte')} sent>"
+
+
+class Region(NamedTuple):
+    """A named stretch of computation on one rank, in seconds since the run began."""
+
+    rank: int
+    name: str
+    start: float
+    end: float

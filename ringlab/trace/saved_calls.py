@@ -1,0 +1,69 @@
+"""The "calls" field of a saved trace: collectives, regions and the labels of events.
+
+The field is optional and leaves the others as they were, so traces with and without it have the same format version.
+"""
+
+from typing import Any
+
+from .calls import Collective, Region
+from .saved import _below, _is_list, _list, _need, _time
+
+
+def to_data(trace: Any) -> dict[str, Any]:
+    """Return the field for a trace. Groups and schedules are stored once and referred to by index."""
+    programs = [[event for event, _ in trace.by_rank(rank)] for rank in range(trace.ranks)]
+    groups: dict[tuple[int, ...], int] = {}
+    schedules: dict[Any, int] = {}
+    uses = [schedules.setdefault(trace.schedules[index], len(schedules)) for index in range(len(trace.collectives))]
+    labels = [[[e.call, groups.setdefault(e.group, len(groups)), e.tag] for e in program] for program in programs]
+    return {
+        "collectives": [[*one[:3], list(one.group), *one[4:]] for one in trace.collectives],
+        "regions": [list(region) for region in trace.regions],
+        "groups": [list(group) for group in groups],
+        "labels": labels,
+        "schedules": [schedule.to_dict() for schedule in schedules],
+        "uses": uses,
+    }
+
+
+def attach(trace: Any, data: Any) -> None:
+    """Validate the field and add its contents to `trace`."""
+    _need(isinstance(data, dict), "its calls are not an object")
+    collectives = [_collective(row, trace.ranks) for row in _list(data.get("collectives"))]
+    groups = [_group(group, trace.ranks) for group in _list(data.get("groups"))]
+    _need(_is_list(data.get("labels"), trace.ranks), "it needs labels for every rank")
+    labels = []
+    for rank, rows in enumerate(data["labels"]):
+        _need(_is_list(rows, len(trace.by_rank(rank))), f"it needs a label for every event of rank {rank}")
+        labels.append([_label(row, len(collectives), groups) for row in rows])
+    schedules = [type(trace).from_dict(schedule) for schedule in _list(data.get("schedules"))]
+    _need(_is_list(data.get("uses"), len(collectives)), "it needs a schedule for every collective")
+    uses = [schedules[_below(index, len(schedules), "schedule")] for index in data["uses"]]
+    trace.label(labels, collectives, [_region(row, trace.ranks) for row in _list(data.get("regions"))], uses)
+    for index, schedule in enumerate(uses):
+        expected = [len(schedule.by_rank(rank)) for rank in range(schedule.ranks)]
+        _need(list(map(len, trace.events_of(index))) == expected, f"collective {index} does not fit its schedule")
+
+
+def _group(ranks: Any, size: int) -> tuple[int, ...]:
+    return tuple(_below(rank, size, "rank") for rank in _list(ranks))
+
+
+def _label(row: Any, collectives: int, groups: list[tuple[int, ...]]) -> tuple[int | None, tuple[int, ...], int]:
+    _need(_is_list(row, 3), "an event's label is damaged")
+    call = None if row[0] is None else _below(row[0], collectives, "collective")
+    return call, groups[_below(row[1], len(groups), "group")], _below(row[2], None, "tag")
+
+
+def _collective(row: Any, ranks: int) -> Collective:
+    _need(_is_list(row, len(Collective._fields)), "a collective is damaged")
+    name, kind, number, group, algorithm, detail, line, nbytes, start, end = row
+    _need(all(isinstance(text, str) for text in (name, kind, algorithm, detail)), "a collective's name is not text")
+    number, line, nbytes = (_below(count, None, "number") for count in (number, line, nbytes))
+    members = _group(group, ranks)
+    return Collective(name, kind, number, members, algorithm, detail, line, nbytes, _time(start), _time(end))
+
+
+def _region(row: Any, ranks: int) -> Region:
+    _need(_is_list(row, len(Region._fields)) and isinstance(row[1], str), "a region is damaged")
+    return Region(_below(row[0], ranks, "rank"), row[1], _time(row[2]), _time(row[3]))
