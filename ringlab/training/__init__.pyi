@@ -8,6 +8,7 @@ from .descent import three_slopes as three_slopes
 from .descent import valley as valley
 from .elastic import Survived as Survived
 from .elastic import train as train
+from .handwritten import digits as digits
 from .loop import Training as Training
 from .loop import epoch as epoch
 from .watching import live as live

@@ -233,7 +233,6 @@ def test_a_wheel_has_the_lessons_and_no_module_that_is_gone(tmp_path):
     place = copies.PACKED.relative_to(copies.ROOT).as_posix()
     for master in (copies.ROOT / "notebooks").glob("*.ipynb"):
         assert f"{place}/{master.name}" in names
-    assert f"{place}/pictures/ring.png" in names
     assert "ringlab/gone.py" not in names
 
 

@@ -73,7 +73,7 @@ def test_a_cost_that_is_nan_is_no_time():
 def test_a_hint_stands_apart_from_what_is_wrong():
     outcome = rl.exercises.star.check(lambda p, k: (p + k - 2) / k)
     said, hint = repr(outcome).split("\n")
-    assert hint == "That is one direction. What comes in as parts goes out again as sums."
+    assert hint == "That is one direction. Count both the bytes received and the bytes sent."
     assert outcome._repr_html_() == f"<p>{said.replace(chr(39), '&#x27;')}</p><p>{hint}</p>"
 
 

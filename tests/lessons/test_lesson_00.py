@@ -2,6 +2,7 @@
 
 import numpy as np
 import pytest
+from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab.training import handwritten
@@ -48,3 +49,11 @@ def test_four_fifths_of_1797_digits_are_trained_on():
     images, labels = handwritten.digits()
     assert len(images) == 1797
     assert len(handwritten.split(images, labels)[0][1]) == 1438 == round(0.8 * 1797)
+
+
+@pytest.mark.parametrize("p", [1, 2, 3, 7])
+def test_pass_around_sums_and_sends_p_minus_one_arrays(p):
+    inputs = np.random.default_rng(p).integers(-99, 99, (p, 10)).astype(float)
+    run = rl.run(definitions("00").pass_around, list(inputs), wire="virtual")
+    assert (np.array(run.outputs) == inputs.sum(axis=0)).all()
+    assert set(run.sent) == {(p - 1) * inputs[0].nbytes}

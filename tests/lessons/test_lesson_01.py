@@ -1,12 +1,11 @@
-"""Lesson 01: averaging is the job. Its numbers, its figure, and its exercise with solutions and wrong answers."""
+"""Lesson 01: data-parallel training. Its claims, the seesaw figure, and its exercise."""
 
 import itertools
-import re
-from operator import attrgetter
-from pathlib import Path
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
+from lesson_definitions import definitions
 from plotly.graph_objects import Figure
 
 import ringlab as rl
@@ -18,10 +17,38 @@ SHARDS = [np.array([1.0, 2, 3]), np.array([10.0])]
 # ---- what the lesson says --------------------------------------------------------------------------------------------
 
 
-def test_the_help_that_the_lesson_names_says_what_a_model_of_ones_own_gets():
-    text = (Path(__file__).parents[2] / "notebooks/01_averaging_is_the_job.ipynb").read_text("utf-8")
-    (named,) = re.findall(r"`help\(rl\.([\w.]+)\)`", text)
-    assert "your two functions of (params, images)" in attrgetter(named)(rl).__doc__
+def shuffled_lesson(seed):
+    images, labels = rl.training.digits()
+    order = np.random.default_rng(seed).permutation(len(labels))
+    return definitions("01", images=images[order], labels=labels[order], n_train=1536)
+
+
+def test_the_gradient_matches_finite_differences():
+    lesson = shuffled_lesson(0)
+    w, direction = np.random.default_rng(0).normal(size=(2, 64, 10))
+    slope = (lesson.training_loss(w + 1e-6 * direction) - lesson.training_loss(w - 1e-6 * direction)) / 2e-6
+    assert (lesson.gradient(w, np.arange(1536)) * direction).sum() == pytest.approx(slope, rel=1e-6)
+
+
+def test_three_ranks_match_one_process_with_the_global_batch():
+    train = shuffled_lesson(0).train
+    ((expected, _),) = rl.launch(train, ranks=1, args=(0.2, 96))
+    for w, _ in rl.launch(train, ranks=3):
+        np.testing.assert_allclose(w, expected, rtol=0, atol=1e-12)
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_linear_scaling_holds_only_for_small_learning_rates(seed):
+    train = shuffled_lesson(seed).train
+    alone = SimpleNamespace(rank=0, size=1, allreduce=lambda x: x)
+
+    def loss(rate, batch):
+        return train(alone, rate, batch)[1][-1]
+
+    for rate in (0.05, 0.2):
+        assert loss(rate, 256) > 1.5 * loss(rate, 32)
+        assert loss(8 * rate, 256) == pytest.approx(loss(rate, 32), rel=0.05)
+    assert loss(16.0, 256) > 1.5 * loss(2.0, 32)
 
 
 def test_the_mean_of_the_means_is_6_and_the_mean_is_4():
@@ -60,21 +87,6 @@ def test_one_process_with_the_batch_of_all_learns_the_same():
     one = rl.training.train(ranks=1, batch=128, epochs=2, wire="virtual", progress=False)
     assert len(one.weights) == 17226
     assert 0 < np.abs(one.weights - four.weights).max() < 1e-12
-
-
-def test_adam_hardly_minds_whether_gradients_are_added_or_averaged():
-    def adam(gradients, rate=1e-3, first=0.9, second=0.999):
-        weights, mean, square = np.zeros(3), np.zeros(3), np.zeros(3)
-        for step, gradient in enumerate(gradients, 1):
-            mean = first * mean + (1 - first) * gradient
-            square = second * square + (1 - second) * gradient**2
-            weights -= rate * mean / (1 - first**step) / (np.sqrt(square / (1 - second**step)) + 1e-8)
-        return weights
-
-    gradients = np.array([[np.cos(3 * k), 0.01 * np.sin(k) + 0.02, -5.0 - k % 3] for k in range(100)])
-    averaged, added = adam(gradients), adam(4 * gradients)
-    assert np.abs(averaged).min() > 1e-3
-    np.testing.assert_allclose(added, averaged, rtol=1e-4)
 
 
 # ---- the figure ------------------------------------------------------------------------------------------------------
@@ -184,12 +196,12 @@ def hangs(comm, grad, count):
         (sum_of_means, "That is the sum of the means"),
         (by_ranks, "Divide by the number of samples, not of ranks"),
         (spreads_nan, "0 times nan is nan"),
-        (cleans_up_too_late, "nan has become 0 after the sum"),
+        (cleans_up_too_late, "before the all-reduce"),
         (chatty, "One all-reduce is enough"),
         (alone, "nothing was reduced"),
-        (not_weighed, "weighed by its number of samples"),
+        (not_weighed, "weighted by its number of samples"),
         (scalar, "gives shape () instead of 6 numbers"),
-        (leaves_when_empty, "also one that has no samples"),
+        (leaves_when_empty, "even one that has no samples"),
         (sends_a_plain_0, "np.zeros_like(grad), not 0"),
         (hangs, "DEADLOCK"),
     ],

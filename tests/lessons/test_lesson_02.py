@@ -4,6 +4,7 @@ from fractions import Fraction
 
 import numpy as np
 import pytest
+from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab.classroom.exercises import star as exercise
@@ -20,6 +21,20 @@ def served(k):
 
 
 # ---- what the lesson says --------------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("p", [2, 3, 5, 6])
+def test_the_lessons_servers_take_the_derived_time(p):
+    lesson = definitions("02")
+    for algorithm, servers in [(lesson.star, 1), (lesson.sharded, p)]:
+        run = rl.run(algorithm, ranks=p, size=30, wire="virtual", network=rl.Network(alpha=0, beta=1))
+        assert (np.array(run.outputs) == int("1" * p)).all()
+        assert run.seconds == 2 * (p - 1) * 240 / servers
+
+
+def test_the_exercise_of_the_earliest_copies_is_still_checked():
+    assert exercise.check(lambda p, nbytes: 2 * (p - 1) * nbytes)
+    assert "receives 128 bytes" in repr(exercise.check(lambda p, nbytes: (p - 1) * nbytes))
 
 
 def test_the_doors_of_the_root_grow_by_seven_thirds_from_4_ranks_to_8():
@@ -85,7 +100,7 @@ def test_small_messages_queue_at_the_root_too():
 def test_the_exercise_takes_its_solutions(solution):
     outcome = exercise.check(solution)
     assert outcome.passed, outcome
-    assert repr(outcome) == "passed: the counters agree for P = 1 to 9, one server or many"
+    assert repr(outcome) == "passed: matches the byte counts for P = 1 to 9, one server or many"
 
 
 def test_the_stub_is_not_written_yet():
@@ -98,13 +113,17 @@ WRONG = {
     "as a server only": (lambda p, k: 2 * (p - 1) / k, "says 7 S", "It is a worker, too"),
     "the star": (lambda p, k: 2 * (p - 1), "says 14 S", "where one server has the whole buffer"),
     "one direction": (lambda p, k: (p + k - 2) / k, "says 4 S", "one direction"),
-    "with its own share": (lambda p, k: 2 * (p - 1) / k + 2, "says 9 S", "keeps its own share"),
+    "with its own share": (lambda p, k: 2 * (p - 1) / k + 2, "says 9 S", "keeps its own shard"),
     "with itself": (lambda p, k: 2 * p / k, "door(2, 1) says 4 S", "sends nothing to itself"),
-    "for 8 ranks only": (lambda p, k: 2 + 12 / k, "door(2, 1) says 14 S", "right for 8 ranks. Where is p in it?"),
-    "a single rank": (lambda p, k: 2 * (p + k - 2) / k if p > 1 else 1, "door(1, 1) says 1 S", "nobody to talk to"),
-    "no talk between servers": (lambda p, k: 2 * (p - k) / k, "says 6 S", "send each other their shares"),
+    "for 8 ranks only": (
+        lambda p, k: 2 + 12 / k,
+        "door(2, 1) says 14 S",
+        "right for 8 ranks. How does it depend on p?",
+    ),
+    "a single rank": (lambda p, k: 2 * (p + k - 2) / k if p > 1 else 1, "door(1, 1) says 1 S", "sends nothing"),
+    "no talk between servers": (lambda p, k: 2 * (p - k) / k, "says 6 S", "send each other their shards"),
     "rounded down": (lambda p, k: 2 * (p + k - 2) // k, "door(3, 3) says 2 S", "`//` rounds down"),
-    "text": (lambda p, k: "8 S", "door(8, 2) gives 8 S", "a number of buffers"),
+    "text": (lambda p, k: "8 S", "door(8, 2) gives 8 S", "a multiple of S"),
     "raises": (lambda p, k: p / 0, "ZeroDivisionError", "at line"),
 }
 

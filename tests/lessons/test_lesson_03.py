@@ -2,6 +2,7 @@
 
 import numpy as np
 import pytest
+from lesson_definitions import definitions
 
 import ringlab as rl
 
@@ -66,3 +67,44 @@ def test_one_link_ten_times_as_slow_makes_the_ring_ten_times_as_slow(ranks):
         for slow in (1, 10)
     ]
     assert seconds == [2 * (ranks - 1), 20 * (ranks - 1)]
+
+
+@pytest.mark.parametrize("p", [2, 3, 6, 7])
+def test_both_invariants_hold(p):
+    first = rl.run(definitions("03").reduce_scatter, ranks=p, wire="virtual").trace
+    whole = rl.run("ring", ranks=p, wire="virtual").trace
+    for r in range(p):
+        for k in range(p - 1):
+            c = (r - k - 1) % p
+            assert sorted(first.holds(k)[r][c]) == sorted((c + j) % p for j in range(k + 2))
+        for m in range(p):
+            complete = {c for c, terms in enumerate(whole.holds(p - 2 + m)[r]) if len(terms) == p}
+            assert complete == {(r + 1 - j) % p for j in range(m + 1)}
+
+
+def contributors(p, rank, chunk, k):
+    distance, hops = (rank - chunk) % p, k + 1
+    if hops >= distance + p:
+        return set(range(p))
+    return {(chunk + j) % p for j in range(distance + 1)} if hops >= distance else {rank}
+
+
+def test_the_invariant_exercise_accepts_a_closed_form():
+    for questions in [None, *rl.exercises.invariant.fresh(np.random.default_rng(0)).values()]:
+        assert rl.exercises.invariant.check(contributors, questions)
+    assert rl.exercises.invariant.check(lambda *args: np.array(list(contributors(*args))))
+
+
+@pytest.mark.parametrize(
+    ("answer", "message"),
+    [
+        (lambda p, rank, chunk, k: {rank}, "starts at rank c"),
+        (lambda p, rank, chunk, k: range(p), "own input"),
+        (lambda p, rank, chunk, k: contributors(p, rank, chunk, min(k, p - 2)), "complete by now"),
+        (lambda p, rank, chunk, k: k + 2, "set or list"),
+        (lambda p, rank, chunk, k: 1 / k, "ZeroDivisionError"),
+    ],
+)
+def test_the_invariant_exercise_diagnoses_wrong_answers(answer, message):
+    outcome = rl.exercises.invariant.check(answer)
+    assert not outcome and message in repr(outcome)

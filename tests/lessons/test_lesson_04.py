@@ -5,6 +5,7 @@ import re
 
 import numpy as np
 import pytest
+from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab.classroom.exercises import bytes as exercise
@@ -33,6 +34,20 @@ def elements(counts):
 
 
 # ---- what the lesson says --------------------------------------------------------------------------------------------
+
+
+def test_exhaustive_search_finds_the_lower_bound():
+    for p in (1, 2, 3, 4):
+        assert definitions("04").fewest_messages(p) == 2 * (p - 1)
+
+
+@pytest.mark.parametrize("name", ["ring", "star", "tree", "doubling", "halving"])
+@pytest.mark.parametrize("p", [3, 6])
+def test_traffic_counted_from_the_trace_respects_the_bound(name, p):
+    run = rl.run(name, ranks=p, size=11, wire="virtual")
+    sent = definitions("04").bytes_sent(run)
+    assert tuple(sent) == run.sent
+    assert sent.sum() >= 2 * (p - 1) * 88
 
 
 def test_ten_numbers_among_four_ranks():
@@ -89,27 +104,6 @@ def test_bytes_are_bounded_and_messages_are_not():
     assert (rings[1].messages[0], sum(rings[1].messages)) == (126, 8064)
 
 
-def fewest_messages(ranks):
-    """How many messages until everybody knows everything, when each tells all that its sender knows: every plan tried.
-
-    No all-reduce gets by with fewer that carry one number, since a sum needs at least to have heard of every part.
-    """
-    known, count = {tuple(1 << rank for rank in range(ranks))}, 0
-    while ((1 << ranks) - 1,) * ranks not in known:
-        known = {
-            (*state[:dst], state[dst] | state[src], *state[dst + 1 :])
-            for state in known
-            for src in range(ranks)
-            for dst in range(ranks)
-        }
-        count += 1
-    return count
-
-
-def test_no_plan_carries_a_number_less_often():
-    assert [fewest_messages(ranks) for ranks in (1, 2, 3, 4)] == [0, 2, 4, 6]
-
-
 def test_an_empty_chunk_may_stay_at_home_if_both_sides_know():
     def thrifty(chunks, rank, send, recv):
         def send_some(part, to):
@@ -148,13 +142,13 @@ def test_two_bricks_are_missing_in_each_wall(dtype, wire_dtype):
     for rank in range(4):
         assert wall.missing(rank) == ([(rank + 1) % 4], [(rank + 2) % 4])
         assert wall.elements(rank) == solution(10, 4, rank)
-    assert "rank 1 lacks c2 adding, c3 copying, sends 16" in repr(wall)
+    assert "rank 1 skips c2 (reduce-scatter) and c3 (all-gather), sends 16" in repr(wall)
 
 
 def test_the_figure_is_the_same_every_time_says_itself_in_words_and_runs_nothing():
     html = [rl.wall(rl.run("ring", [np.ones(10)] * 4))._repr_html_() for _ in range(2)]
     assert html[0] == html[1]
-    assert "rank 1 lacks c2 adding, c3 copying, sends 16" in re.search('alt="([^"]*)"', html[0])[1]
+    assert "rank 1 skips c2 (reduce-scatter) and c3 (all-gather), sends 16" in re.search('alt="([^"]*)"', html[0])[1]
     picture = base64.b64decode(re.search('base64,([^"]*)', html[0])[1]).decode()
     assert picture.count('class="o"') == 8 + 1  # the dashed bricks, and one in the legend
     assert "<script" not in html[0] + picture
@@ -174,7 +168,7 @@ def test_a_brick_is_as_long_as_its_chunk_in_whatever_format_it_travels():
     assert short.elements(0) == 24
     halves = rl.wall(rl.run("two_way_ring", [np.ones(20)] * 4, wire="virtual"))
     assert halves.sizes == [3, 2] * 4
-    assert "rank 0 lacks c1a c3b adding, c2a c2b copying" in repr(halves)
+    assert "rank 0 skips c1a c3b (reduce-scatter) and c2a c2b (all-gather)" in repr(halves)
 
 
 @pytest.mark.parametrize(("ranks", "size"), [(2, 10**6), (20, 20), (16, 31)])
@@ -206,7 +200,7 @@ def by_numpy(n, p, rank):
 def test_the_solution_passes(answer):
     outcome = rl.exercises.bytes.check(answer)
     assert outcome.passed
-    assert repr(outcome) == "passed: the counters agree for every n to 50 and P to 9"
+    assert repr(outcome) == "passed: matches the ring for every n up to 50 and P up to 9"
 
 
 def test_the_stub_is_not_written_yet():
@@ -222,22 +216,22 @@ WRONG = {
     "longest": (lambda n, p, rank: 2 * (p - 1) * -(-n // p), "longest"),
     "received": (lambda n, p, rank: 2 * n - size(n, p, rank) - size(n, p, rank + 1), "receives"),
     "bytes": (lambda n, p, rank: 8 * solution(n, p, rank), "not bytes"),
-    "everything": (lambda n, p, rank: 2 * n, "Two bricks"),
-    "adding": (lambda n, p, rank: n - size(n, p, rank + 1), "adding half"),
+    "everything": (lambda n, p, rank: 2 * n, "in each phase"),
+    "adding": (lambda n, p, rank: n - size(n, p, rank + 1), "reduce-scatter only"),
     "messages": (lambda n, p, rank: 2 * (p - 1), "not messages"),
-    "one rank": (lambda n, p, rank: solution(n, p, rank) if p > 1 else n, "nobody to talk to"),
-    "no modulo": (lambda n, p, rank: 2 * n - short(n, p, rank + 1) - short(n, p, rank + 2), "count modulo p"),
-    "a slice": (lambda n, p, rank: 2 * n - sum(sizes(n, p)[rank + 1 : rank + 3]), "count modulo p"),
+    "one rank": (lambda n, p, rank: solution(n, p, rank) if p > 1 else n, "sends nothing"),
+    "no modulo": (lambda n, p, rank: 2 * n - short(n, p, rank + 1) - short(n, p, rank + 2), "modulo p"),
+    "a slice": (lambda n, p, rank: 2 * n - sum(sizes(n, p)[rank + 1 : rank + 3]), "modulo p"),
     "beyond the list": (
         lambda n, p, rank: 2 * n - sizes(n, p)[rank + 1] - sizes(n, p)[rank + 2],
-        "count modulo p",
+        "modulo p",
     ),
-    "one brick": (lambda n, p, rank: 2 * n - size(n, p, rank + 1), "lacks one brick"),
+    "one brick": (lambda n, p, rank: 2 * n - size(n, p, rank + 1), "skips only one chunk"),
     "its own": (lambda n, p, rank: 2 * (p - 1) * size(n, p, rank), "what it has just received"),
     "long n": (lambda n, p, rank: solution(n, p, rank) if n < 50 else 0, "sent(50,"),
     "a list": (lambda n, p, rank: [n], "number of elements"),
     "raises": (lambda n, p, rank: n // 0, "ZeroDivisionError"),
-    "wrong, then raises": (lambda n, p, rank: 0 if rank == 0 else n // 0, "the counter says 15"),
+    "wrong, then raises": (lambda n, p, rank: 0 if rank == 0 else n // 0, "but the ring sends 15"),
     "two things": (lambda n, p: n, "does not take that"),
 }
 

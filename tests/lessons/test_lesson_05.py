@@ -6,6 +6,7 @@ import xml.etree.ElementTree as ET
 
 import numpy as np
 import pytest
+from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab import verdicts
@@ -56,6 +57,19 @@ ring = exercise.ring_of(send_first)
 
 
 # ---- what the lesson says ----------------------------------------------------------------------------------
+
+
+def test_find_cycle_leaves_out_the_ranks_that_only_lead_into_it():
+    find_cycle = definitions("05").find_cycle
+    assert find_cycle({0: 1, 1: 2, 2: 3, 3: 2}, 0) == [2, 3]
+    assert find_cycle({0: 1, 1: 2}, 0) is None
+
+
+@pytest.mark.parametrize("p", [2, 3, 5])
+def test_the_ring_deadlocks_when_a_chunk_exceeds_the_eager_limit(p):
+    ring = exercise.ring_of(definitions("05").send_first)
+    stuck = [rl.hang(ring, ranks=p, size=p * chunk, wire="virtual", eager=80) for chunk in (10, 11)]
+    assert [report is not None for report in stuck] == [False, True]
 
 
 def test_the_same_code_works_small_and_hangs_large():
@@ -145,7 +159,7 @@ def forwards(x, rank, p, send, recv):
 def test_a_solution_passes():
     outcome = exercise.check(exercise.ring_of(in_turns))
     assert outcome
-    assert repr(outcome) == "passed: no cycle for P = 2 to 9, and no more than 2 sub-rounds a round (3 for odd P)"
+    assert repr(outcome) == "passed: no deadlock for P = 2 to 9, and no more than 2 sub-rounds per round (3 for odd P)"
 
 
 def test_a_solution_written_out_passes():
@@ -168,15 +182,19 @@ def test_the_stub_is_not_written_yet():
 @pytest.mark.parametrize(
     ("exchange", "first", "second"),
     [
-        (send_first, r"P = 2: 0 waits for 1 to receive, 1 waits for 0 to receive", "Who could begin by receiving"),
+        (send_first, r"P = 2: 0 waits for 1 to receive, 1 waits for 0 to receive", "could receive first"),
         (only_for_even_p, r"P = 3: 0 waits for 1 to receive, .*", "which two neighbours are alike when P is odd"),
-        (one_receives_first, r"P = 4: right and free of cycles, but 4 sub-rounds a round where 2 are enough", "pair"),
+        (
+            one_receives_first,
+            r"P = 4: correct and deadlock-free, but 4 sub-rounds per round where 2 are enough",
+            "pair",
+        ),
         (
             two_by_two,
-            r"P = 4: right and free of cycles, but more than 2 sub-rounds .* where 2 are enough",
+            r"P = 4: correct and deadlock-free, but more than 2 sub-rounds .* where 2 are enough",
             "other pairs",
         ),
-        (only_the_last_receives_first, r"P = 4: right and free of cycles, but 4 sub-rounds .*", "other pairs"),
+        (only_the_last_receives_first, r"P = 4: correct and deadlock-free, but 4 sub-rounds .*", "other pairs"),
     ],
     ids=lambda value: getattr(value, "__name__", ""),
 )
@@ -191,14 +209,14 @@ def test_an_order_that_hangs_or_queues_gets_its_hint(exchange, first, second):
 @pytest.mark.parametrize(
     ("answer", "words"),
     [
-        (exercise.ring_of(receive_first), "P = 2: 0 waits for 1, 1 waits for 0\nSomebody waits"),
+        (exercise.ring_of(receive_first), "P = 2: 0 waits for 1, 1 waits for 0\nA rank is blocked"),
         (
             exercise.ring_of(returns_nothing),
             "P = 2: EXCEPTION: rank 0 raised TypeError: the exchange returned None",
         ),
-        (exercise.ring_of(forwards), "P = 2: no ring yet, .*\nSend the `x` that you were given"),
-        (lambda *call: rl.reduce_scatter(*call), "P = 2: no ring yet, even where no send waits: ranks differ"),
-        (rl.tree_allreduce, "P = 2: right, but another algorithm: a ring sends 2 messages from each rank, this one 1"),
+        (exercise.ring_of(forwards), "P = 2: wrong result, .*\nSend the `x` that you were given"),
+        (lambda *call: rl.reduce_scatter(*call), "P = 2: wrong result, even with buffered sends: ranks differ"),
+        (rl.tree_allreduce, "P = 2: correct, but not a ring: a ring sends 2 messages from each rank, this one 1"),
         (lambda chunks, rank, send, recv: send(chunks[0], 7), "P = 2: EXCEPTION: rank 0 raised ValueError"),
         (exercise.ring_of(lambda x, rank, p, send, recv: send(x, (rank + 1) % p) or recv(rank - 1)), "P = 2"),
     ],

@@ -23,9 +23,9 @@ def run(name, **options):
 def test_a_map_names_the_busiest_rank_and_the_busiest_road(drawn):
     found = rl.views.roads(run("star"), run("ring"), run("direct", ranks=8))
     assert repr(found).split("\n") == [
-        "star, 4 ranks, 6 one-way roads: busiest rank 6 S, busiest road 1 S",
-        "ring, 4 ranks, 4 one-way roads: busiest rank 3 S, busiest road 1.5 S",
-        "direct, 8 ranks, 56 one-way roads: busiest rank 3.5 S, busiest road 0.25 S",
+        "star, 4 ranks, 6 one-way links: busiest rank 6 S, busiest link 1 S",
+        "ring, 4 ranks, 4 one-way links: busiest rank 3 S, busiest link 1.5 S",
+        "direct, 8 ranks, 56 one-way links: busiest rank 3.5 S, busiest link 0.25 S",
     ]
     html = drawn(found._repr_html_())
     assert html.count("<polygon") == 6 + 4 + 56
@@ -51,7 +51,7 @@ def test_maps_in_ink_only_are_turned_on_a_dark_page():
 
 
 def test_a_single_rank_has_no_road():
-    assert "0 one-way roads: busiest rank 0 S" in repr(rl.views.roads(run("ring", ranks=1)))
+    assert "0 one-way links: busiest rank 0 S" in repr(rl.views.roads(run("ring", ranks=1)))
 
 
 def test_what_a_rank_sends_to_itself_takes_no_road():
@@ -60,7 +60,7 @@ def test_what_a_rank_sends_to_itself_takes_no_road():
         recv(rank)
         return rl.ring_allreduce(chunks, rank, send, recv)
 
-    assert "4 one-way roads" in repr(rl.views.roads(run(to_itself)))
+    assert "4 one-way links" in repr(rl.views.roads(run(to_itself)))
 
 
 @pytest.mark.parametrize("view", [rl.views.roads, rl.views.journey, rl.views.writes])
@@ -83,7 +83,7 @@ def test_the_name_of_a_function_is_text(view):
 def test_a_chunk_is_carried_as_often_as_the_bound_says_or_more(name, parts, whole, drawn):
     for chunk in range(4):
         found = rl.views.journey(run(name), chunk=chunk)
-        said = f"c{chunk} in {name}: {parts + whole} messages: {parts} with a part of the sum, {whole} with all"
+        said = f"c{chunk} in {name}: {parts + whole} messages: {parts} partial, {whole} complete"
         assert repr(found) == said
         assert drawn(found._repr_html_()).count("<circle") == parts + whole
         assert drawn(found._repr_html_()).count("stroke-dasharray") == whole

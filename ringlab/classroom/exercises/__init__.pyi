@@ -7,9 +7,11 @@ from . import exposed as exposed
 from . import feedback as feedback
 from . import fit as fit
 from . import interval as interval
+from . import invariant as invariant
 from . import mean as mean
 from . import mixing as mixing
 from . import nat as nat
+from . import pipes as pipes
 from . import plan as plan
 from . import precision as precision
 from . import push_sum as push_sum

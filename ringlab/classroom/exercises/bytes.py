@@ -1,6 +1,6 @@
 """`sent(n, p, rank)`: how many elements a rank of a ring sends, for any buffer and any number of ranks.
 
-Judged against counters: the ring itself is played with a send that only counts, for every n to 50 and P to 9.
+Judged against counters: the ring itself is played with a send that only counts, for every n to 50 and P up to 9.
 """
 
 import functools
@@ -14,7 +14,7 @@ from .outcome import Outcome, judged, not_written
 
 RANKS, ELEMENTS = range(1, 10), range(51)
 FIRST = (10, 4, 0)  # the lesson's own case is asked first
-MODULO = "After the last chunk comes c0 again: chunks count modulo p."
+MODULO = "Chunk indices wrap around: take them modulo p."
 
 
 @functools.cache
@@ -59,12 +59,12 @@ def check(sent, questions=None):
             return Outcome(False, f"{text}\n{MODULO}" if said.text.startswith("IndexError") else text)
         if said is True or said != counted(*question):
             return Outcome(False, _wrong(sent, question, said, answers, asked))
-    return Outcome(True, f"passed: the counters agree for every n to {ELEMENTS[-1]} and P to {RANKS[-1]}")
+    return Outcome(True, f"passed: matches the ring for every n up to {ELEMENTS[-1]} and P up to {RANKS[-1]}")
 
 
 def _wrong(sent, question, said, answers, asked):
     n, p, rank = question
-    text = f"not right yet: sent({n}, {p}, {rank}) says {said}, the counter says {counted(*question)}"
+    text = f"not right yet: sent({n}, {p}, {rank}) says {said}, but the ring sends {counted(*question)}"
     hint = _hint(dict(zip(asked, answers)), question)
     return f"{text}\n{hint}" if hint else text
 
@@ -72,7 +72,7 @@ def _wrong(sent, question, said, answers, asked):
 def _hint(said, question):
     n, p = question[:2]
     if p == 1:
-        return "A single rank has nobody to talk to."
+        return "A single rank sends nothing."
     sizes = [high - low for low, high in zip(bounds(n, p), bounds(n, p)[1:])]
     answer = said[question]
     if not isinstance(answer, (int, float)):
@@ -91,14 +91,14 @@ def _hint(said, question):
         (lambda r: 2 * (p - 1) * n // p, "That is the average, rounded. Chunks are of unequal length."),
         (lambda r: 2 * (p - 1) * -(-n // p), "Not every chunk is as long as the longest."),
         (lambda r: 2 * (p - 1) * (n // p), "Not every chunk is as short as the shortest."),
-        (lambda r: without(r, 0, 1), "That is what it receives, or what a ring sends that counts its steps from 1."),
+        (lambda r: without(r, 0, 1), "That is what it receives, not what it sends. Which chunk does rank r own?"),
         (lambda r: 2 * without(r, 1, 2), "Each message is sent once."),
         (lambda r: 8 * without(r, 1, 2), "Count elements, not bytes."),
-        (lambda r: without(r, 1, 1), "One missing brick is right. The other one is of the copying half."),
-        (lambda r: n - sizes[(r + 1) % p], "That is the adding half."),
+        (lambda r: without(r, 1, 1), "The all-gather skips a different chunk from the reduce-scatter."),
+        (lambda r: n - sizes[(r + 1) % p], "That is the reduce-scatter only. Add the all-gather."),
         (lambda r: 2 * (p - 1) * sizes[r], "It sends its own chunk once, and then what it has just received."),
-        (lambda r: 2 * n - sizes[(r + 1) % p], "That lacks one brick. Two are missing in each wall, one per half."),
-        (lambda r: 2 * n, "Two bricks are missing in each wall."),
+        (lambda r: 2 * n - sizes[(r + 1) % p], "That skips only one chunk. The all-gather skips one as well."),
+        (lambda r: 2 * n, "A rank skips one chunk in each phase."),
         (lambda r: 2 * (p - 1), "Count elements, not messages."),
     ]
     return next((words for guess, words in guesses if [guess(r) for r in range(p)] == theirs), None)

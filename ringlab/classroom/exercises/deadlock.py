@@ -18,7 +18,7 @@ from ...wires.network import Network
 from .outcome import Outcome, judged, not_written
 
 RANKS = range(2, 10)
-AS_IT_IS = "Send the `x` that you were given, and return what has come: both as they are."
+AS_IT_IS = "Send the `x` that you were given, and return what you receive, both unchanged."
 RENDEZVOUS = Network(alpha=1, beta=0, eager=0)
 
 
@@ -112,10 +112,10 @@ def check(cured_ring, questions=RANKS):
                 if not any(buffered.messages):
                     return not_written(f"0 of {2 * p * (p - 1)} messages with {p} ranks", cured_ring)
                 if buffered.verdict is not None:
-                    text = f"P = {p}: no ring yet, even where no send waits: {buffered.words}"
+                    text = f"P = {p}: wrong result, even with buffered sends: {buffered.words}"
                     return Outcome(False, f"{text}\n{AS_IT_IS}" if hasattr(cured_ring, "__wrapped__") else text)
             if set(buffered.messages) != {2 * (p - 1)}:
-                text = f"P = {p}: right, but another algorithm: a ring sends {2 * (p - 1)} messages from each rank"
+                text = f"P = {p}: correct, but not a ring: a ring sends {2 * (p - 1)} messages from each rank"
                 return Outcome(False, f"{text}, this one {max(buffered.messages)}")
             waiting = run(cured_ring, _inputs(p, 2 * p), wire="virtual", network=RENDEZVOUS)
         except Deadlock as stuck:
@@ -126,17 +126,17 @@ def check(cured_ring, questions=RANKS):
         took = waiting.seconds / (2 * (p - 1))
         if took > allowed:
             many = f"{took:g}" if took % 1 == 0 else f"more than {int(took)}"  # an average: the next round begins early
-            text = f"P = {p}: right and free of cycles, but {many} sub-rounds a round where {allowed} are enough"
-            return Outcome(False, f"{text}\nWhile one pair talks, which other pairs could?")
-    return Outcome(True, "passed: no cycle for P = 2 to 9, and no more than 2 sub-rounds a round (3 for odd P)")
+            text = f"P = {p}: correct and deadlock-free, but {many} sub-rounds per round where {allowed} are enough"
+            return Outcome(False, f"{text}\nWhile one pair of ranks communicates, which other pairs could?")
+    return Outcome(True, "passed: no deadlock for P = 2 to 9, and no more than 2 sub-rounds per round (3 for odd P)")
 
 
 def _hint(stuck, p):
     if not all(wait.sending for wait in stuck.waits):
-        return "Somebody waits for a message whose sender waits as well: for whom?"
+        return "A rank is blocked in recv. What is its sender waiting for?"
     if p % 2 and p > 2:
-        return "Everybody in this cycle sends first. It works for even P: which two neighbours are alike when P is odd?"
-    return "Everybody sends first, and nobody is there to receive. Who could begin by receiving?"
+        return "Every rank in the cycle sends first. It works for even P: which two neighbours are alike when P is odd?"
+    return "Every rank sends first, so none is ready to receive. Which ranks could receive first?"
 
 
 def _inputs(p, elements):

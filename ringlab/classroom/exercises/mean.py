@@ -17,8 +17,8 @@ COUNTS: dict = {  # per number of ranks: how many samples each rank has, case by
     1: [(3,)],
 }
 LENGTH = 6
-EVERYBODY = "Every rank has to take part in every all-reduce, also one that has no samples."
-ALIKE = "Every rank has to send an array of the same shape and kind: np.zeros_like(grad), not 0."
+EVERYBODY = "Every rank has to take part in every all-reduce, even one that has no samples."
+ALIKE = "Every rank has to send an array of the same shape and dtype: np.zeros_like(grad), not 0."
 
 
 def samples(count, rank):
@@ -82,9 +82,9 @@ def check(weighted_mean, questions=None):
                     return outcome
         allowed = 2 * (ranks - 1) * (LENGTH + 1) * 8 * len(cases)
         if sent > allowed:
-            text = f"right, but {ranks} ranks send {sent} bytes in all where {allowed} will do"
-            return Outcome(False, f"{text}\nOne all-reduce is enough, of one number more than the gradient has.")
-    return Outcome(True, "passed: equal to one process with all samples, also where a rank has none; one number extra")
+            text = f"correct, but {ranks} ranks send {sent} bytes in total and the limit is {allowed}"
+            return Outcome(False, f"{text}\nOne all-reduce is enough: the gradient plus one extra number.")
+    return Outcome(True, "passed: equal to one process with all samples, even when a rank has none")
 
 
 def _compare(found, counts, rank):
@@ -97,19 +97,19 @@ def _compare(found, counts, rank):
         return Outcome(False, f"{where} gives {kind} instead of {LENGTH} numbers")
     if np.allclose(found, wanted, rtol=1e-12, atol=1e-12):
         return None
-    text = f"{where}: the first number is {found[0]:.4f}, one process says {wanted[0]:.4f}"
+    text = f"{where}: the first element is {found[0]:.4f}, but a single process computes {wanted[0]:.4f}"
     total, ranks = sum(counts), len(counts)
     guesses = [
         (sum(grads) / ranks, "That is the mean of the means: each rank counts the same, however few samples it has."),
-        (sum(grads), "That is the sum of the means. Nobody divided."),
-        (wanted * total, "That is the sum over all samples. Nobody divided by their number."),
+        (sum(grads), "That is the sum of the means. Weight them by their sample counts, then divide."),
+        (wanted * total, "That is the sum over all samples. Divide it by the total number of samples."),
         (wanted * total / ranks, "Divide by the number of samples, not of ranks."),
-        (sum(grads) / total, "Each rank's mean has to be weighed by its number of samples before the sum."),
-        (grads[rank], "That is what the rank came with: nothing was reduced."),
+        (sum(grads) / total, "Each rank's mean has to be weighted by its number of samples before the sum."),
+        (grads[rank], "That is the rank's own input: nothing was reduced."),
     ]
     hint = next((words for guess, words in guesses if np.allclose(found, guess)), None)
     if hint is None and np.isnan(found).any():
         hint = "The mean over no samples is nan, and 0 times nan is nan. What should that rank send?"
     if hint is None and 0 in counts and not np.any(found):
-        hint = "nan has become 0 after the sum, and had spoilt it by then. When does it have to go?"
+        hint = "Replace nan before the all-reduce. Afterwards it has already spread to the whole sum."
     return Outcome(False, f"{text}\n{hint}" if hint else text)

@@ -5,6 +5,7 @@ servers equal shares, and what rank 0 sent and received is what the formula must
 """
 
 import functools
+import inspect
 import math
 from fractions import Fraction
 
@@ -49,6 +50,8 @@ def fresh(rng):
 @judged
 def check(door, questions=None):
     """An Outcome: whether `door(p, k)` is what the server's counters say, for P = 1 to 9. questions: other (p, k)."""
+    if _takes_nbytes(door):
+        return _check_star_bytes(door)
     asked = questions or usual()
     answers = ask(door, asked)
     if isinstance(answers, Outcome):
@@ -59,10 +62,31 @@ def check(door, questions=None):
         if isinstance(said, Raised):
             return Outcome(False, f"not right yet: door{question} raised {said.text}, at line {said.line}")
         if isinstance(said, bool) or not isinstance(said, (int, float)):
-            return Outcome(False, f"not right yet: door{question} gives {said}, where a number of buffers is asked for")
+            return Outcome(False, f"not right yet: door{question} gives {said}, but should return a multiple of S")
         if not _right(said, *question):
             return Outcome(False, _wrong(dict(zip(asked, answers)), *question))
-    return Outcome(True, f"passed: the counters agree for P = {RANKS[0]} to {RANKS[-1]}, one server or many")
+    return Outcome(True, f"passed: matches the byte counts for P = {RANKS[0]} to {RANKS[-1]}, one server or many")
+
+
+def _takes_nbytes(function):
+    """Whether this is `star_bytes(p, nbytes)`, which the earliest copies of lesson 02 ask for."""
+    return inspect.isfunction(function) and list(inspect.signature(function).parameters)[1:] == ["nbytes"]
+
+
+def _check_star_bytes(star_bytes):
+    asked = [(p, nbytes) for p in RANKS for nbytes in (64, 8000)]
+    answers = ask(star_bytes, asked)
+    if isinstance(answers, Outcome):
+        return answers
+    if answers[0] is None:
+        return not_written(f"star_bytes{asked[0]} gives None", star_bytes)
+    for (p, nbytes), said in zip(asked, answers):
+        call, expected = f"not right yet: star_bytes({p}, {nbytes})", sum(counted(p, 1)) * nbytes
+        if isinstance(said, Raised):
+            return Outcome(False, f"{call} raised {said.text}, at line {said.line}")
+        if said != expected:
+            return Outcome(False, f"{call} gives {said}, but the root sends and receives {expected} bytes")
+    return Outcome(True, f"passed: matches the byte counts for P = {RANKS[0]} to {RANKS[-1]}")
 
 
 def _right(said, p, k):
@@ -77,27 +101,27 @@ def _near(said, value):
 def _wrong(answers, p, k):
     said, (into, out) = answers[p, k], counted(p, k)
     text = (
-        f"not right yet: door({p}, {k}) says {said:.4g} S, the counters say {_short(into)} S in and {_short(out)} S out"
+        f"not right yet: door({p}, {k}) says {said:.4g} S, but a run counts {_short(into)} S in and {_short(out)} S out"
     )
     if p == 1:
-        return f"{text}\nA single rank has nobody to talk to."
+        return f"{text}\nA single rank sends nothing."
     if all(_right(answers.get(question), *question) for question in usual() if question[0] == FIRST[0]):
-        return f"{text}\nIt is right for {FIRST[0]} ranks. Where is p in it?"
+        return f"{text}\nIt is right for {FIRST[0]} ranks. How does it depend on p?"
     hints = [
-        (math.floor(into + out), "`//` rounds down, and a share need not be whole."),
-        (into, "That is one direction. What comes in as parts goes out again as sums."),
+        (math.floor(into + out), "`//` rounds down, and the answer need not be an integer."),
+        (into, "That is one direction. Count both the bytes received and the bytes sent."),
         (
             Fraction(2 * (p - 1), k),
-            "That is its work as a server. It is a worker, too: who serves the rest of its buffer?",
+            "That is its traffic as a server. It is a worker, too, and exchanges shards with the other servers.",
         ),
         (2 * (p - 1), "That is the star, where one server has the whole buffer."),
         (Fraction(2 * p, k), "A server sends nothing to itself. And it is a worker, too, with the other servers."),
         (
             Fraction(2 * (p - 1), k) + 2,
-            "Nearly: as a worker it keeps its own share, and exchanges those of the other servers.",
+            "Nearly: as a worker it keeps its own shard, and exchanges those of the other servers.",
         ),
-        (2 * (p - k), "Servers are workers, too: they send each other their shares."),
-        (Fraction(2 * (p - k), k), "Servers are workers, too: they send each other their shares."),
+        (2 * (p - k), "Servers are workers, too: they send each other their shards."),
+        (Fraction(2 * (p - k), k), "Servers are workers, too: they send each other their shards."),
         (Fraction(2 * (p - 1), p), "That is one direction of the ring. Here only k ranks serve."),
     ]
     hint = next((words for value, words in hints if _near(said, value)), None)

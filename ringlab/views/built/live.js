@@ -41,7 +41,7 @@ f]=l.times;if(u>e||f!=null&&f<=e)continue;let x=d!=null&&d<=i?f:i;e<x?r.push({mo
 rounds:o,cards:a,moves:r.map(l=>l.move),changed:[],failure:null}}function st(t,e,n){for(let[s,o]of Object.entries(e))o!=null&&t.setAttribute(s,o);return t.append(...n.filter(s=>s!=null)),
 t}var tn="http://www.w3.org/2000/svg",j=(t,e,...n)=>st(document.createElementNS(tn,t),e,n),R=(t,e,...n)=>st(document.createElement(
 t),e,n),ft=(t,e,n)=>t.setAttribute("transform",`translate(${e.toFixed(1)} ${n.toFixed(1)})`),D=(t,e,n,s,o)=>j("text",{class:t,
-x:e,y:n,...o},s),G=(t,e)=>[t,...Object.keys(e).filter(n=>e[n])].join(" ");function Et(t,e,n,s,o){let r=j("g",{});if(!n.ranks.
+x:e,y:n,...o},s),G=(t,e)=>[t,...Object.keys(e).filter(n=>e[n])].join(" ");function Pt(t,e,n,s,o){let r=j("g",{});if(!n.ranks.
 length||o&&(!t.decimal||n.most>9))return r.append(D("number",e.boxW/2,e.boxH/2+4,pt(xt(t,n,s)))),r;let c=[],a="",l="";for(let i=0;i<
 t.P;i++){let d=o?t.P-1-i:i,f=n.counts[d],x=Math.floor(i/e.perRow),p=3+i%e.perRow*e.w,m=3+x*e.h;if(!f){o&&d<n.ranks.at(-1)&&
 r.append(D("zero",p+e.w/2,m+e.h/2+4,0)),a+=`M${p+1.5} ${m+1.5}h${e.w-3}v${e.h-3}h${3-e.w}z`;continue}let $={x:p+.5,y:m+.5,
@@ -52,14 +52,14 @@ u,i.join(" "),d,f))),r}function en({x:t,y:e,width:n,height:s}){if(n<13)return`M$
 n+s-5;r+=7)o+=`M${t+Math.max(0,r-s)} ${e+Math.min(s,r)}L${t+Math.min(n,r)} ${e+Math.max(0,r-n)}`;return o}function Zt(t,e,n,s){
 return j("g",{class:t},j("circle",{cx:e,cy:n,r:6.5}),j("path",{d:`M${e} ${n}${s}`}))}var Jt={"+":"m-3.2 0h6.4m-3.2 -3.2v\
 6.4","=":"m-3.2 -1.7h6.4m-6.4 3.4h6.4"};function nn(t,e,n){let s=j("rect",{x:t-10,y:e-6.5,width:20,height:13,rx:3});return j(
-"g",{class:"times"},s,j("text",{x:t,y:e+4},`×${n}`))}function Pt(t,e,n,s,o){let{boxW:r,boxH:c}=e.cell,{complete:a,most:l}=n,
+"g",{class:"times"},s,j("text",{x:t,y:e+4},`×${n}`))}function At(t,e,n,s,o){let{boxW:r,boxH:c}=e.cell,{complete:a,most:l}=n,
 {changed:u,sends:i}=o,d=j("g",{class:G("cell",{complete:a,changed:u,sends:i,wrong:l>1})});if(d.append(j("rect",{class:"b\
-ox",width:r,height:c,rx:4})),e.kind==="slots")d.append(Et(t,e.cell,n,s,o.asValue));else{let f=r>50?`${n.ranks.length} of\
+ox",width:r,height:c,rx:4})),e.kind==="slots")d.append(Pt(t,e.cell,n,s,o.asValue));else{let f=r>50?`${n.ranks.length} of\
  ${t.P}`:n.ranks.length;d.append(D("number",r/2,c/2+4,f))}return a&&!o.bare&&d.append(Zt("tick",r-1,1,"m-3 0l2.2 2.4l3.8\
  -4.6")),Jt[o.sign]&&d.append(Zt("sign",1,c-1,Jt[o.sign])),l>1&&d.append(nn(r-8,0,l)),d}function te(t,e,n){let{boxW:s,boxH:o}=e.
 cell,r={outline:"",bar:"",full:"",bad:""};return n.forEach((c,a)=>{let[l,u]=e.cellAt(Math.floor(a/t.C),a%t.C),i=d=>`M${l.
 toFixed(1)} ${u.toFixed(1)}h${d.toFixed(1)}v${o.toFixed(1)}h${(-d).toFixed(1)}z`;r.outline+=i(s),c.most>1?r.bad+=i(s):c.
-complete?r.full+=i(s):r.bar+=i(s*c.ranks.length/t.P)}),Object.keys(r).map(c=>j("path",{class:`bars ${c}`,d:r[c]}))}function At(t,e,[
+complete?r.full+=i(s):r.bar+=i(s*c.ranks.length/t.P)}),Object.keys(r).map(c=>j("path",{class:`bars ${c}`,d:r[c]}))}function Et(t,e,[
 n,s],o){let r=e.length*6.6+8,c=j("rect",{x:n-r/2,y:s-8.5,width:r,height:17,rx:8});return j("g",{class:t,"data-hit":o},c,
 j("text",{x:n,y:s+4},e))}var U=(t,e,n)=>Math.min(n,Math.max(e,t)),yt=(t,e,n)=>t+(e-t)*n,ee=t=>t<.5?4*t**3:1-(-2*t+2)**3/2;function Ot(t,e,n,s,o){
 let r=t<=4||e>=11*t+6?t:Math.ceil(t/2),c=Math.ceil(t/r),a=U(Math.floor(2*(e-6)/r)/2,7,n),l=c>1?o:s;return{perRow:r,w:a,h:l,
@@ -275,7 +275,7 @@ M.kind==="cell"&&(e.cursor=[M.r,M.c]),t.paint(),t.explain(T)}function f(){a.hidd
 e.cursor=[U(m,0,n.P-1),U($,0,n.C-1)];let{lines:M,path:w}=u(n,{kind:"cell",r:e.cursor[0],c:e.cursor[1]},!t.asking());e.path=
 w??null,t.paint(),t.asking()?t.say(M):t.explain(M)}function p(){if(!n.known)return;let m=n.rounds[t.stopIn(n).t]?.landings.
 filter($=>$.dst===e.focus)??[];e.roving=!0,x(e.focus,m.flatMap($=>$.land.changes)[0]?.c??0)}return{hover:i,click:d,forget:f,
-placeCursor:x,startCursor:p}}function Ee(t,e){let n=p=>t.rounds[p].moves.find(m=>m.src===e),s=t.stops.map(({kind:p,t:m},$)=>({kind:p,t:m,s:$,misses:0})).
+placeCursor:x,startCursor:p}}function Pe(t,e){let n=p=>t.rounds[p].moves.find(m=>m.src===e),s=t.stops.map(({kind:p,t:m},$)=>({kind:p,t:m,s:$,misses:0})).
 filter(({kind:p,t:m})=>p==="round"&&n(m)),o=t.rounds[0]?.moves.every(p=>p.chunks.length===1&&p.chunks[0]===p.src),r=0,c=()=>s[r]??
 null,a=()=>c()?c().s-1:t.stops.length-1;function l(){let{t:p}=c();return r?`Round ${p}: which chunk do you send now?`:`R\
 ound ${p}: which chunk do you send? Click it in your column.`}let u=()=>`You are rank ${e}: you send in round ${c().t}.`;
@@ -289,20 +289,20 @@ contribution"}function f(p){return zt(t,e,p.chunks[0],p.t-1)?.land.t===p.t-1?"Hi
 p.chunks[0]===e?"Hint: start with the chunk whose index is your rank.":`Hint: it goes to rank ${p.dst}.`}function x(){let p=s.
 filter(m=>!m.misses).length;return s.length?`You found ${p} of ${s.length} on the first try.`:"You had nothing to send."}
 return{rank:e,open:c,last:a,question:l,ahead:u,choose:i,score:x}}function Oe(t,e,n){let{moves:s,landings:o}=t.rounds[e],r=s.find(l=>l.src===n),c=o.find(l=>l.dst===n),a=[];if(r){let l=t.
-moves.filter(u=>u.src===n&&u.line===r.line&&u.t<e).length;a.push(Pe(t,r.line,n,l,r.chunks))}if(c){let l=i=>i.dst===n&&i.
-land?.line===c.land.line&&i.land.seq<c.land.seq,u=c.land.changes.map(i=>i.c);a.push(Pe(t,c.land.line,n,t.moves.filter(l).
-length,u))}return a.filter(Boolean)}function Pe(t,e,n,s,o){let r=t.source??[],c=r.findIndex(([w])=>w===e);if(c<0)return null;
+moves.filter(u=>u.src===n&&u.line===r.line&&u.t<e).length;a.push(Ae(t,r.line,n,l,r.chunks))}if(c){let l=i=>i.dst===n&&i.
+land?.line===c.land.line&&i.land.seq<c.land.seq,u=c.land.changes.map(i=>i.c);a.push(Ae(t,c.land.line,n,t.moves.filter(l).
+length,u))}return a.filter(Boolean)}function Ae(t,e,n,s,o){let r=t.source??[],c=r.findIndex(([w])=>w===e);if(c<0)return null;
 let a=r[c][1].trim().replace(/\s+#.*$/,""),{parameters:l,lengths:u,loops:i}=gn(r,c);if(l.length<4)return{no:e,text:a,filled:a};
 let d={[l[1].name]:n,[`len(${l[0].name})`]:t.P};for(let{name:w,of:T}of u)T===l[0].name&&(d[w]=t.P);let f=It(a,d);for(let{
-name:w,given:T}of l.slice(4))/^\d+$/.test(T)&&(d[w]=T);if(i.length===1&&i[0]){let w=i[0].range.split(",").map(H=>Ae(It(H,
+name:w,given:T}of l.slice(4))/^\d+$/.test(T)&&(d[w]=T);if(i.length===1&&i[0]){let w=i[0].range.split(",").map(H=>Ee(It(H,
 d))),[T,L]=w.length===1?[0,w[0]]:w;w.length<3&&L>T&&(d[i[0].counter]=T+s%(L-T))}let x=l.slice(4).filter(({given:w})=>w===
 "0"),p=w=>x.reduce((T,{name:L})=>T.replace(new RegExp(` [-+] ${L}\\b`,"g"),""),w),m=It(p(a),d),$=m.match(/\w+\[([^\]]+)\]/)?.[1],
-M=$&&(Ae($)%t.P+t.P)%t.P;return!$||o.includes(M)?{no:e,text:p(a),filled:m}:{no:e,text:a,filled:f}}function gn(t,e){let n=[],
+M=$&&(Ee($)%t.P+t.P)%t.P;return!$||o.includes(M)?{no:e,text:p(a),filled:m}:{no:e,text:a,filled:f}}function gn(t,e){let n=[],
 s=[],o=1/0;for(let r=e;r>=0;r--){let c=t[r][1],a=c.search(/\S/);if(a<0)continue;let[,l,u]=c.match(/^\s*(\w+)\s*=\s*len\((\w+)\)/)??
 [];if(l&&s.push({name:l,of:u}),a>=o)continue;o=a;let i=c.match(/^\s*def \w+\((.*)\)/);if(i)return{parameters:i[1].split(
 ",").map(p=>{let[m,$]=p.split("=").map(M=>M.trim());return{name:m,given:$}}),lengths:s,loops:n};let[,d,f]=c.match(/^\s*for (\w+) in range\((.*)\):/)??
 [];/^\s*(for|while) /.test(c)&&n.push(d&&{counter:d,range:f})}return{parameters:[],lengths:s,loops:n}}function It(t,e){let n=/len\((\w+)\)|(?<![\w.])([A-Za-z_]\w*)(?![\w(]|\s*=[^=])/g;
-return t.replace(n,(s,o,r)=>e[o?`len(${o})`:r]??s)}function Ae(t){if(!/^[\d\s()+\-*%]+$/.test(t))return NaN;try{return new Function(
+return t.replace(n,(s,o,r)=>e[o?`len(${o})`:r]??s)}function Ee(t){if(!/^[\d\s()+\-*%]+$/.test(t))return NaN;try{return new Function(
 `return (${t})`)()}catch{return NaN}}function Re(t){let e=t.moves.filter(o=>o.chunks.length===1),n=new Map(e.map(o=>[o.chunks[0],o.nbytes]));return e.some(o=>o.
 nbytes!==n.get(o.chunks[0]))?e.reduce((o,r)=>Math.max(o,r.nbytes),0):0}function kn(t,{stop:{kind:e,t:n}}){return e==="start"?[q(t.P,"rank"),"send clockwise"]:e==="turn"?[K(t,n),"finished"]:e===
 "done"&&ht(t)?["all-reduce","complete"]:e!=="round"||!K(t,n)?[]:[K(t,n),`receivers ${t.phases[n]==="c"?"overwrite":dt(t)?
@@ -311,11 +311,10 @@ nbytes!==n.get(o.chunks[0]))?e.reduce((o,r)=>Math.max(o,r.nbytes),0):0}function 
 focus:s,asValue:o}){if(!n.stop||!e.ringW||!t.known)return[];let{cx:r,cy:c,x0:a,y0:l}=e,u=[],[i,d]=kn(t,n);if(i&&t.neighbours&&
 2*e.rx-e.card.w>130&&(u.push(D("phase",r,c-1,i),D("detail",r,c+17,d)),n.stop.kind==="done"&&e.ry>85)){let p=j("path",{d:`\
 M${r-7} ${c-38}l5 5l9 -10`});u.push(j("g",{class:"finished"},j("circle",{cx:r,cy:c-38,r:15}),p))}let f=e.width-a-8;if(l<
-72||f<340||e.kind!=="slots")return u;let x=o?"Each box shows the first value of its chunk":"Squares show which ranks hav\
-e contributed";return u.push(D("detail left",a,l-42,`${x}; ✓ = complete`)),bn(t,n,s).forEach(([p,m,$],M)=>{let w=e.rowY(
-t.C)+20+19*M,T=f-170-14*`${t.buffer??1e6}`.length-22,L=(H,W)=>j("rect",{class:H,x:a+135,y:w-8,width:T*W,height:8,rx:4});
-u.push(D("detail left",a,w,p),L("meter",1),L("meter level",m/($||1))),u.push(D("detail left",a+143+T,w,`${m} of ${$}`))}),
-u}var xn=["WRONG_RESULT","UNREAD","DEADLOCK"],wn={KILLED:"died",EXITED:"exited",EXCEPTION:"error",STALL:"stalled"},Le="goe\
+72||f<340||e.kind!=="slots")return u;let x=o?"First value of each chunk":"One square per contributing rank";return u.push(
+D("detail left",a,l-42,`${x}; ✓ = complete`)),bn(t,n,s).forEach(([p,m,$],M)=>{let w=e.rowY(t.C)+20+19*M,T=f-170-14*`${t.
+buffer??1e6}`.length-22,L=(H,W)=>j("rect",{class:H,x:a+135,y:w-8,width:T*W,height:8,rx:4});u.push(D("detail left",a,w,p),
+L("meter",1),L("meter level",m/($||1))),u.push(D("detail left",a+143+T,w,`${m} of ${$}`))}),u}var xn=["WRONG_RESULT","UNREAD","DEADLOCK"],wn={KILLED:"died",EXITED:"exited",EXCEPTION:"error",STALL:"stalled"},Le="goe\
 s wrong",Se=["status","band","names","cells","links","path","arrows","cards","pills","parcels","cursor"];function ze(t){
 let e=j("svg",{class:"stage",role:"img"}),n={},s=Re(t),o,r,c,a;function l(h,b){o=ne(t,h,b);let y=Math.ceil(o.height);e.setAttribute(
 "viewBox",`0 0 ${o.width} ${y}`),e.style.aspectRatio=`${o.width} / ${y}`;for(let k of Se)n[k]=j("g",{class:k});if(e.replaceChildren(
@@ -329,54 +328,54 @@ stop?.kind,h.stop?.t,h.done,b.focus,b.asValue].join())&&n.status.replaceChildren
 f("path",`${b.path}`)&&S(b.path??[]));let y=h.flights.map(k=>`${k.move.n}${k.waits?"w":""}`);f("parcels",[y,b.focus,b.asValue].
 join("|"))&&(a=h.flights.map(({move:k,waits:v})=>B(k,b,v)),n.parcels.replaceChildren(...a.flatMap(k=>k.nodes))),p(h.flights.
 map(k=>k.u)),f("cursor",`${b.cursor}`)&&Z(b.cursor)}function p(h){a.forEach((b,y)=>b.at(ee(Array.isArray(h)?h[y]:h)))}function m(){
-let{col:h,x0:b,y0:y,pitch:k,kind:v}=o,[A,O]=v==="bars"?[Math.ceil(26/h),Math.ceil(18/k)]:[1,1];for(let C=0;C<t.P+o.ghost;C+=
-A){let F=C%t.P,_=C===t.P?"name ghost":"name",N=h>=48?`rank ${F}`:F;n.names.append(D(_,o.colX(C)+h/2,y-9,N,{"data-hit":`r\
+let{col:h,x0:b,y0:y,pitch:k,kind:v}=o,[E,O]=v==="bars"?[Math.ceil(26/h),Math.ceil(18/k)]:[1,1];for(let C=0;C<t.P+o.ghost;C+=
+E){let F=C%t.P,_=C===t.P?"name ghost":"name",N=h>=48?`rank ${F}`:F;n.names.append(D(_,o.colX(C)+h/2,y-9,N,{"data-hit":`r\
 ank ${F}`}))}for(let C=0;C<t.C;C+=O)n.names.append(D("name row",b-8,o.rowY(C)+k/2+4,X(t,C)));h<48&&n.names.append(D("nam\
 e row",b-5,y-9,"rank")),o.ghost&&n.names.append(j("path",{class:"edge",d:`M${o.colX(t.P)} ${y-20}V${o.rowY(t.C)}`}))}function $(h){
 let b=t.C*o.pitch+28,y={x:o.colX(h),y:o.y0-26,width:o.col,height:b,rx:6};n.band.replaceChildren(j("rect",{class:"focusba\
 nd",...y}));for(let k of n.names.children)k.classList.toggle("focus",k.dataset.hit===`rank ${h}`&&!k.classList.contains(
-"ghost"))}function M(h,b){let y={};for(let{r:k,c:v,sign:A}of h.changed)y[k*t.C+v]={changed:!0,sign:k===b.focus?A:null};if(h.
+"ghost"))}function M(h,b){let y={};for(let{r:k,c:v,sign:E}of h.changed)y[k*t.C+v]={changed:!0,sign:k===b.focus?E:null};if(h.
 failure?.chunk!=null){let k=h.failure.rank*t.C+h.failure.chunk;y[k]={...y[k],wrong:!0}}if(!h.failure&&!h.rounds){for(let{
-src:k,chunks:v}of h.moves)if(k===b.focus)for(let A of v)y[k*t.C+A]={...y[k*t.C+A],sends:!0}}for(let k=0;k<t.P+o.ghost;k++)
-for(let v=0;v<t.C;v++){let A=k===t.P,O=h.held[k%t.P*t.C+v],C={asValue:b.asValue,...y[k%t.P*t.C+v]},F=b.ask===k,_=k*t.C+v,
-N=[O.text,C.asValue,C.changed,C.sign,C.sends,C.wrong,F];if(!f(`cell ${_}`,N.join("|")))continue;let V=Pt(t,o,O,v,C);ft(V,
-...o.cellAt(k,v)),V.dataset.hit=`cell ${k%t.P} ${v}`,V.classList.toggle("ghost",A),C.wrong&&V.classList.add("wrong"),V.classList.
+src:k,chunks:v}of h.moves)if(k===b.focus)for(let E of v)y[k*t.C+E]={...y[k*t.C+E],sends:!0}}for(let k=0;k<t.P+o.ghost;k++)
+for(let v=0;v<t.C;v++){let E=k===t.P,O=h.held[k%t.P*t.C+v],C={asValue:b.asValue,...y[k%t.P*t.C+v]},F=b.ask===k,_=k*t.C+v,
+N=[O.text,C.asValue,C.changed,C.sign,C.sends,C.wrong,F];if(!f(`cell ${_}`,N.join("|")))continue;let V=At(t,o,O,v,C);ft(V,
+...o.cellAt(k,v)),V.dataset.hit=`cell ${k%t.P} ${v}`,V.classList.toggle("ghost",E),C.wrong&&V.classList.add("wrong"),V.classList.
 toggle("choice",F),F&&st(V,{role:"button",tabindex:0,"aria-label":mt(t,h.held,k,v)},[]);let nt=n.cells.childNodes[_];nt?
 nt.replaceWith(V):n.cells.append(V)}}function w(h,b){for(let y of i()){let k=h.cards[y],v=h.failure?.rank===y&&!xn.includes(
-h.failure.verdict),A=T(h,y,v),O=o.face&&k?[...k.chunks,...k.terms.map(V=>V?.text)]:[];if(!f(`card ${y}`,[y===b.focus,b.asValue,
-A,v,...O].join("|")))continue;let C=L(y,k,A,v,b),[F,_]=o.place(y);ft(C,F-o.card.w/2,_-o.card.h/2);let N=n.cards.childNodes[y];
+h.failure.verdict),E=T(h,y,v),O=o.face&&k?[...k.chunks,...k.terms.map(V=>V?.text)]:[];if(!f(`card ${y}`,[y===b.focus,b.asValue,
+E,v,...O].join("|")))continue;let C=L(y,k,E,v,b),[F,_]=o.place(y);ft(C,F-o.card.w/2,_-o.card.h/2);let N=n.cards.childNodes[y];
 N?N.replaceWith(C):n.cards.append(C)}}function T({failure:h,rounds:b,queued:y},k,v){return v?wn[h.verdict]??"failed":h?.
-waiting.some(([A])=>A===k)?"waits":h?.rank===k?Le:b?b[k]<t.R?`round ${b[k]}`:"done":y[k]?`${y[k]} queued`:null}function L(h,b,y,k,v){
-let{w:A,h:O}=o.card,C=j("g",{class:G("card",{focus:h===v.focus,dead:k,off:y===Le}),"data-hit":`rank ${h}`});C.append(j("\
-rect",{class:"box",width:A,height:O,rx:o.face?6:13})),o.face?(C.append(D("title",6,14,o.terse?h:`rank ${h}`)),b&&C.append(
-H(b.chunks,b.terms,v))):C.append(D("title middle",A/2,O/2+4,A>48?`rank ${h}`:h));let F=!o.stacked&&o.place(h)[1]>o.cy+4;
-return y&&C.append(D("note",A/2,F?-6:O+13,y)),k&&C.append(j("path",{class:"cross",d:`M5 5L${A-5} ${O-5}M${A-5} 5L5 ${O-5}`})),
-C}function H(h,b,y){let k=j("g",{},D("chunk",o.card.w-6,14,W(h)));if(b.length&&b.every(v=>v&&v.text===b[0].text)){let v=Et(
+waiting.some(([E])=>E===k)?"waits":h?.rank===k?Le:b?b[k]<t.R?`round ${b[k]}`:"done":y[k]?`${y[k]} queued`:null}function L(h,b,y,k,v){
+let{w:E,h:O}=o.card,C=j("g",{class:G("card",{focus:h===v.focus,dead:k,off:y===Le}),"data-hit":`rank ${h}`});C.append(j("\
+rect",{class:"box",width:E,height:O,rx:o.face?6:13})),o.face?(C.append(D("title",6,14,o.terse?h:`rank ${h}`)),b&&C.append(
+H(b.chunks,b.terms,v))):C.append(D("title middle",E/2,O/2+4,E>48?`rank ${h}`:h));let F=!o.stacked&&o.place(h)[1]>o.cy+4;
+return y&&C.append(D("note",E/2,F?-6:O+13,y)),k&&C.append(j("path",{class:"cross",d:`M5 5L${E-5} ${O-5}M${E-5} 5L5 ${O-5}`})),
+C}function H(h,b,y){let k=j("g",{},D("chunk",o.card.w-6,14,W(h)));if(b.length&&b.every(v=>v&&v.text===b[0].text)){let v=Pt(
 t,o.face,b[0],h[0],y.asValue);ft(v,(o.card.w-o.face.boxW)/2,18),k.append(v)}return k}function W(h,b,y=!1){let[k,v]=[h[0],
-h.at(-1)].map(O=>X(t,O)),A=h.length-1;return A<0?`${b} B`:A?A+1===t.C?"all":h.at(-1)-h[0]===A?`${k}–${v.slice(1)}`:`${k}\
- +${A}`:s&&y?`${k} ${b} B`:k}function I(h,b){let y=[b.focus,h.flights.length>0,!!h.failure,...h.moves.map(O=>O.n)];if(!f(
-"arrows",y.join("|")))return;let k=[],v=[],A=h.moves.slice().sort((O,C)=>+(O.src===b.focus)-+(C.src===b.focus));for(let O of A){
+h.at(-1)].map(O=>X(t,O)),E=h.length-1;return E<0?`${b} B`:E?E+1===t.C?"all":h.at(-1)-h[0]===E?`${k}–${v.slice(1)}`:`${k}\
+ +${E}`:s&&y?`${k} ${b} B`:k}function I(h,b){let y=[b.focus,h.flights.length>0,!!h.failure,...h.moves.map(O=>O.n)];if(!f(
+"arrows",y.join("|")))return;let k=[],v=[],E=h.moves.slice().sort((O,C)=>+(O.src===b.focus)-+(C.src===b.focus));for(let O of E){
 let{line:C,head:F,middle:_}=d(O.src,O.dst);if(!C)continue;let N={strong:O.src===b.focus,lost:h.failure&&!O.land};if(k.push(
 j("path",{class:G("arrow",N),d:C})),k.push(j("path",{class:G("head",N),d:F})),h.flights.length||t.P>8&&!N.strong)continue;
-let V=W(O.chunks,O.nbytes,N.strong);v.push(At(G("pill",N),V,re(t,o,_),`move ${O.n}`))}for(let[O,C]of h.failure?.waiting??
+let V=W(O.chunks,O.nbytes,N.strong);v.push(Et(G("pill",N),V,re(t,o,_),`move ${O.n}`))}for(let[O,C]of h.failure?.waiting??
 []){let{line:F}=d(C,O);F&&k.push(j("path",{class:"missing",d:F}))}n.arrows.replaceChildren(...k),n.pills.replaceChildren(
-...v)}function S(h){let b=h.slice(1).map((k,v)=>d(h[v],k)),y=(k,v)=>b.filter(A=>A[k]).map(A=>j("path",{class:v,d:A[k]}));
+...v)}function S(h){let b=h.slice(1).map((k,v)=>d(h[v],k)),y=(k,v)=>b.filter(E=>E[k]).map(E=>j("path",{class:v,d:E[k]}));
 n.path.replaceChildren(...y("line","way"),...y("head","wayhead"))}function B(h,b,y){let k=h.src===b.focus,v=!k&&h.dst!==
-b.focus,A=[];return o.alone||A.push(it(h,G("parcel",{strong:k,pale:v}),b,y)),!y&&h.terms&&(o.kind==="slots"||o.kind==="c\
-ounts")&&A.push(...h.chunks.map((O,C)=>ct(h,O,h.terms[C],{strong:k,pale:v},b))),{nodes:A.map(O=>O.node),at:O=>A.forEach(
-C=>C.at(O))}}function it(h,b,y,k){let v=Rt(t,o,h.src,h.dst);if(!o.face||k||!h.chunks.length){let N=At(b,W(h.chunks,h.nbytes),
-[0,0]);return{node:N,at:V=>ft(N,...v(V))}}let{w:A,h:O}=o.card,C=j("rect",{class:"box",x:2,y:2,width:A-4,height:O-4,rx:5}),
-F=j("g",{class:b},C,H(h.chunks,h.terms??[],y));if(s){let N={width:(A-8)*h.nbytes/s,height:3};F.append(j("rect",{class:"f\
-illed",x:4,y:O-7,...N}))}return{node:F,at:N=>{let[V,nt]=v(N);ft(F,V-A/2,nt-O/2)}}}function ct(h,b,y,k,v){let A=h.land?.changes.
-find(J=>J.c===b),O=k.pale?null:A?.sign,C=Pt(t,o,y,b,{asValue:v.asValue,sign:O,bare:!0});C.setAttribute("class",`${C.getAttribute(
+b.focus,E=[];return o.alone||E.push(it(h,G("parcel",{strong:k,pale:v}),b,y)),!y&&h.terms&&(o.kind==="slots"||o.kind==="c\
+ounts")&&E.push(...h.chunks.map((O,C)=>ct(h,O,h.terms[C],{strong:k,pale:v},b))),{nodes:E.map(O=>O.node),at:O=>E.forEach(
+C=>C.at(O))}}function it(h,b,y,k){let v=Rt(t,o,h.src,h.dst);if(!o.face||k||!h.chunks.length){let N=Et(b,W(h.chunks,h.nbytes),
+[0,0]);return{node:N,at:V=>ft(N,...v(V))}}let{w:E,h:O}=o.card,C=j("rect",{class:"box",x:2,y:2,width:E-4,height:O-4,rx:5}),
+F=j("g",{class:b},C,H(h.chunks,h.terms??[],y));if(s){let N={width:(E-8)*h.nbytes/s,height:3};F.append(j("rect",{class:"f\
+illed",x:4,y:O-7,...N}))}return{node:F,at:N=>{let[V,nt]=v(N);ft(F,V-E/2,nt-O/2)}}}function ct(h,b,y,k,v){let E=h.land?.changes.
+find(J=>J.c===b),O=k.pale?null:E?.sign,C=At(t,o,y,b,{asValue:v.asValue,sign:O,bare:!0});C.setAttribute("class",`${C.getAttribute(
 "class")} ${G("parcel",k)}`);let F=o.ghost&&h.dst===0&&h.src===t.P-1?t.P:h.dst,[_,N]=o.cellAt(h.src,b),[V]=o.cellAt(F,b),
-nt=A?.sign==="+"?[C.firstChild,...C.querySelectorAll(".hollow, .zero")]:[];return{node:C,at:J=>{ft(C,yt(_,V,J),N);for(let Mt of nt)
+nt=E?.sign==="+"?[C.firstChild,...C.querySelectorAll(".hollow, .zero")]:[];return{node:C,at:J=>{ft(C,yt(_,V,J),N);for(let Mt of nt)
 Mt.style.opacity=J>.8?(1-J)*5:1}}}function Z(h){if(n.cursor.replaceChildren(),!h||o.kind==="none")return;let[b,y]=o.cellAt(
 ...h),{boxW:k,boxH:v}=o.cell;n.cursor.append(j("rect",{class:"frameof",x:b-4,y:y-4,width:k+8,height:v+8,rx:7}))}function et(h){
 let b=h.target.closest("[data-hit]");if(b){let[O,C,F]=b.dataset.hit.split(" ");return O==="cell"?{kind:O,r:+C,c:+F}:O===
 "rank"?{kind:O,r:+C}:{kind:O,n:+C}}if(o.kind!=="bars")return null;let y=e.getBoundingClientRect(),k=o.width/y.width,v=Math.
-floor(((h.clientX-y.left)*k-o.x0)/o.col),A=Math.floor(((h.clientY-y.top)*k-o.y0)/o.pitch);return v>=0&&v<t.P&&A>=0&&A<t.
-C?{kind:"cell",r:v,c:A}:null}return{root:e,resize:l,draw:x,fly:p,hit:et,firstRow:()=>e.getBoundingClientRect().top+(o.y0-
+floor(((h.clientX-y.left)*k-o.x0)/o.col),E=Math.floor(((h.clientY-y.top)*k-o.y0)/o.pitch);return v>=0&&v<t.P&&E>=0&&E<t.
+C?{kind:"cell",r:v,c:E}:null}return{root:e,resize:l,draw:x,fly:p,hit:et,firstRow:()=>e.getBoundingClientRect().top+(o.y0-
 2)*e.clientWidth/o.width}}function Fe(t,e){let n=e.most>1?`×${e.most}`:"",s=e.counts.map((o,r)=>o?r:"·").join("");return`${t.P>8?`${e.ranks.length}\
  of ${t.P}`:s}${n}${e.complete?"*":""}`}function Nt(t,e,n){return n?.length?n.every(s=>s.text===n[0].text)?`${rt(t,e)} ${Fe(
 t,n[0])}`:e.map((s,o)=>`${X(t,s)} ${Fe(t,n[o])}`).join(", "):rt(t,e)}var $n=(t,e)=>Nt(t,e.map(n=>n.c),e.map(n=>n.after));
@@ -386,59 +385,59 @@ eives ${Nt(t,l,u)}`,...i.length?[`holds ${$n(t,i)}`]:[]])],o=["round",...n.map(c
 l"},c)),r=t.rounds.slice(0,e).map((c,a)=>{let l=K(t,a),u=n.map(i=>R("td",{},s(c,i).join(`
 `)));return R("tr",{},R("th",{scope:"row"},`${a}${l?`, ${l}`:""}`),...u)});return R("table",{},R("thead",{},R("tr",{},...o)),
 R("tbody",{},...r))}var Ie=900,Ne=1100,yn=50,He=242,vn=856,Mn=500;function De(t,e,n={}){let s=[e,n.beside].filter(Boolean).map(Tt),[o]=s,r=s.
-reduce((g,P)=>P.R>g.R?P:g),c=s.length>1?r.stops.filter(({kind:g})=>g!=="turn"):o.stops,a=n.ask==null||s.length>1?null:Ee(
+reduce((g,A)=>A.R>g.R?A:g),c=s.length>1?r.stops.filter(({kind:g})=>g!=="turn"):o.stops,a=n.ask==null||s.length>1?null:Pe(
 o,n.ask),l=matchMedia("(prefers-reduced-motion: reduce)"),u=[],i={s:0,flying:!1,playing:!1,catchingUp:!1,lead:"",told:!1,
 speed:1,focus:a?a.rank:U(n.focus??1,0,o.P-1),asValue:!1,byTime:!1,now:0,cursor:null,roving:!1,path:null},d=s.map(ze),f=$e(
 t,s,d,{step:N,toggle:_,seek:Ht,setSpeed:qe}),x={state:i,run:o,runs:s,stages:d,parts:f,quiz:a,last:p,asking:m,stopIn:M,sceneOf:w,
 paint:T,refresh:L,say:S,explain:it,settle:C,step:N,toggle:_,jumpTo:V,jumpToPhase:nt,choose:Ve,setFocus:Dt,setValues:Ue,setClock:Ye,
 hasValues:o.known&&!!o.values&&o.P<=8,hasTimes:o.timed&&s.length===1};function p(){return a?a.last():c.length-1}function m(){
-return!!a?.open()&&i.s===a.last()&&!i.flying}function $(g){if(s.length===1)return i.s;let{kind:P,t:E}=c[i.s],z=g.stops.findIndex(
-Y=>Y.kind===P&&(P!=="round"||Y.t===E));return z<0?g.stops.length-1:z}function M(g){return g.stops[$(g)]}function w(g){if(i.
-byTime)return $t(g,i.now);let P=Xt(g,$(g),i.flying&&M(g).kind==="round");if(a?.open())for(let E in P.cards)P.cards[E].own&&
-delete P.cards[E];return P}function T(){let g=m()?a.rank:null;s.forEach((Y,Q)=>{let kt=Q?{cursor:null,path:null}:{};d[Q].
-draw(w(Y),{...i,ask:g,...kt}),d[Q].root.setAttribute("role",m()?"group":"img")});let{s:P,playing:E,focus:z}=i;Object.assign(
-t.dataset,{step:P,steps:c.length-1,playing:E,focus:z})}function L(g){T(),B(g)}function H(g){let P=E=>St(E,$(E),i.focus,g);
-return s.length===1?P(o):s.map(E=>`${E.name}: ${P(E)}`).join(`
+return!!a?.open()&&i.s===a.last()&&!i.flying}function $(g){if(s.length===1)return i.s;let{kind:A,t:P}=c[i.s],z=g.stops.findIndex(
+Y=>Y.kind===A&&(A!=="round"||Y.t===P));return z<0?g.stops.length-1:z}function M(g){return g.stops[$(g)]}function w(g){if(i.
+byTime)return $t(g,i.now);let A=Xt(g,$(g),i.flying&&M(g).kind==="round");if(a?.open())for(let P in A.cards)A.cards[P].own&&
+delete A.cards[P];return A}function T(){let g=m()?a.rank:null;s.forEach((Y,Q)=>{let kt=Q?{cursor:null,path:null}:{};d[Q].
+draw(w(Y),{...i,ask:g,...kt}),d[Q].root.setAttribute("role",m()?"group":"img")});let{s:A,playing:P,focus:z}=i;Object.assign(
+t.dataset,{step:A,steps:c.length-1,playing:P,focus:z})}function L(g){T(),B(g)}function H(g){let A=P=>St(P,$(P),i.focus,g);
+return s.length===1?A(o):s.map(P=>`${P.name}: ${A(P)}`).join(`
 `)}function W(g){if(i.byTime)return[he(o,i.now)];if(m())return[i.lead||(i.s?H(g):`You are rank ${a.rank}.`),a.question()];
-let P=[`${i.lead} ${H(g)}`.trim()];return a?.open()&&!i.catchingUp&&P.push(a.ahead()),a&&!a.open()&&i.s===p()&&P.push(a.
-score()),P}function I(g,P){let E=g.flatMap(z=>z.split(`
-`));f.say.replaceChildren(...E.map((z,Y)=>R(P&&Y?"strong":"span",{},z)))}function S(g){f.live.textContent=g.join(" ")}function B(g){
-let P=W(!1);i.told=!1,I(P,!!a),g&&S(W(!0)),ct(),Z();let E=`${f.where.textContent}. ${P.join(" ")}`;d.forEach((z,Y)=>z.root.
-setAttribute("aria-label",`${s[Y].name}: ${E}`)),f.details.open&&et(),u.forEach(z=>z(i))}function it(g){I(g),S(g),i.told=
+let A=[`${i.lead} ${H(g)}`.trim()];return a?.open()&&!i.catchingUp&&A.push(a.ahead()),a&&!a.open()&&i.s===p()&&A.push(a.
+score()),A}function I(g,A){let P=g.flatMap(z=>z.split(`
+`));f.say.replaceChildren(...P.map((z,Y)=>R(A&&Y?"strong":"span",{},z)))}function S(g){f.live.textContent=g.join(" ")}function B(g){
+let A=W(!1);i.told=!1,I(A,!!a),g&&S(W(!0)),ct(),Z();let P=`${f.where.textContent}. ${A.join(" ")}`;d.forEach((z,Y)=>z.root.
+setAttribute("aria-label",`${s[Y].name}: ${P}`)),f.details.open&&et(),u.forEach(z=>z(i))}function it(g){I(g),S(g),i.told=
 !0}function ct(){let{code:g}=f;if(g.hidden=s.length>1||!o.source||!!a?.open()||o.moves.every(Q=>!Q.line),g.hidden)return;
-let{kind:P,t:E}=c[i.s],z=({no:Q,text:kt,filled:Gt})=>R("span",{},`line ${Q}  `,R("strong",{},Gt),Gt===kt?"":`   ${kt}`),
-Y=P==="round"&&!i.byTime?Oe(o,E,i.focus):[];g.replaceChildren(...Y.map(z))}function Z(){let{back:g,play:P,forward:E,where:z,
+let{kind:A,t:P}=c[i.s],z=({no:Q,text:kt,filled:Gt})=>R("span",{},`line ${Q}  `,R("strong",{},Gt),Gt===kt?"":`   ${kt}`),
+Y=A==="round"&&!i.byTime?Oe(o,P,i.focus):[];g.replaceChildren(...Y.map(z))}function Z(){let{back:g,play:A,forward:P,where:z,
 scrubber:Y}=f,Q=le(r,c[i.s]);z.textContent=i.byTime?`${tt(i.now)} of ${tt(o.span)}`:Q,i.byTime?Y.drawTime(i.now,o.span,z.
-textContent):Y.drawStops(c,r,i.s,p(),z.textContent),g.disabled=i.byTime?i.now<=0:i.s===0,E.disabled=i.byTime?i.now>=o.span:
-i.s>=p(),P.hidden=f.speed.hidden=!!a?.open(),P.disabled=c.length<3,P.textContent=i.playing?"❚❚ Pause":E.disabled&&!P.
+textContent):Y.drawStops(c,r,i.s,p(),z.textContent),g.disabled=i.byTime?i.now<=0:i.s===0,P.disabled=i.byTime?i.now>=o.span:
+i.s>=p(),A.hidden=f.speed.hidden=!!a?.open(),A.disabled=c.length<3,A.textContent=i.playing?"❚❚ Pause":P.disabled&&!A.
 disabled?"↻ Replay":"▶︎ Play"}function et(){let g=a?.open()?c[p()].t+1:1/0;f.table.dataset.rounds!==`${g}`&&(f.table.
-dataset.rounds=g,f.table.replaceChildren(...s.map(P=>We(P,g))))}let lt=0,h=0,b=0;function y(g,{jump:P=!1,aloud:E=!1,lead:z=""}={}){
-let Y=U(g,0,p()),Q=!P&&!l.matches&&c[Y].kind==="round";Object.assign(i,{s:Y,flying:Q,lead:z}),ut.forget(),b=0,L(E),(Q||i.
+dataset.rounds=g,f.table.replaceChildren(...s.map(A=>We(A,g))))}let lt=0,h=0,b=0;function y(g,{jump:A=!1,aloud:P=!1,lead:z=""}={}){
+let Y=U(g,0,p()),Q=!A&&!l.matches&&c[Y].kind==="round";Object.assign(i,{s:Y,flying:Q,lead:z}),ut.forget(),b=0,L(P),(Q||i.
 playing||i.catchingUp)&&k()}function k(){cancelAnimationFrame(lt),h=performance.now(),lt=requestAnimationFrame(v)}function v(g){
-let P=Math.min(100,g-h)*i.speed;if(h=g,!t.isConnected)return F();if(i.byTime)return A(P);b+=P,i.flying&&b>=Ie?O():i.flying&&
-d.forEach(z=>z.fly(b/Ie));let E=i.playing||i.catchingUp;if(E&&b>=Math.max(Ne,yn*f.say.textContent.length))return i.s<p()?
-y(i.s+1,{aloud:i.catchingUp}):F();(E||i.flying)&&(lt=requestAnimationFrame(v))}function A(g){i.now=Math.min(o.span,i.now+
+let A=Math.min(100,g-h)*i.speed;if(h=g,!t.isConnected)return F();if(i.byTime)return E(A);b+=A,i.flying&&b>=Ie?O():i.flying&&
+d.forEach(z=>z.fly(b/Ie));let P=i.playing||i.catchingUp;if(P&&b>=Math.max(Ne,yn*f.say.textContent.length))return i.s<p()?
+y(i.s+1,{aloud:i.catchingUp}):F();(P||i.flying)&&(lt=requestAnimationFrame(v))}function E(g){i.now=Math.min(o.span,i.now+
 g*o.span/(Ne*o.R)),i.now>=o.span&&(i.playing=!1),L(),i.playing&&(lt=requestAnimationFrame(v))}function O(){if(i.flying=!1,
 !a||i.s<p())return T();Object.assign(i,{catchingUp:!1,lead:""}),L(!0)}function C(){cancelAnimationFrame(lt),i.flying&&O(),
 i.catchingUp&&(i.catchingUp=!1,y(p(),{jump:!0,aloud:!0}))}function F(){let g=i.catchingUp;i.playing=i.catchingUp=!1,L(g),
 i.flying&&k()}function _(){if(i.playing)return F();if(!(f.play.disabled||f.play.hidden)){if(C(),i.playing=!0,!i.byTime)return y(
 i.s>=p()?0:i.s+1);i.now>=o.span&&(i.now=0),k()}}function N(g){if(i.playing=!1,i.byTime)return Mt(g);if(C(),g<0||i.s<p())
 return y(i.s+g,{jump:g<0,aloud:!0});i.lead=m()?"First choose a chunk.":"",B(m())}function V(g){i.playing=!1,C(),i.byTime?
-J(g>0?o.span:0):y(g,{jump:!0,aloud:!0})}function nt(){let g=({kind:E,t:z})=>E==="round"&&z>0&&r.phases[z]!==r.phases[z-1],
-P=c.flatMap((E,z)=>E.kind==="turn"||o.turn<0&&g(E)?[z]:[]);V([...P,p()].find(E=>E>i.s&&E<=p())??0)}function Ht(g){if(i.playing=
+J(g>0?o.span:0):y(g,{jump:!0,aloud:!0})}function nt(){let g=({kind:P,t:z})=>P==="round"&&z>0&&r.phases[z]!==r.phases[z-1],
+A=c.flatMap((P,z)=>P.kind==="turn"||o.turn<0&&g(P)?[z]:[]);V([...A,p()].find(P=>P>i.s&&P<=p())??0)}function Ht(g){if(i.playing=
 !1,i.byTime)return J(g*o.span);C(),y(Math.round(g*(c.length-1)),{jump:!0,aloud:!0})}function J(g){i.now=U(g,0,o.span),L(
-!0)}function Mt(g){let P=o.byLanding.map(E=>E.times[3]);J(g>0?P.find(E=>E>i.now)??o.span:P.findLast(E=>E<i.now)??0)}function Ve(g,P){
-let E={text:`You are rank ${a.rank}: choose in your own column.`},z=g===a.rank?a.choose(P):E;if(t.dataset.right=!!z.right,
+!0)}function Mt(g){let A=o.byLanding.map(P=>P.times[3]);J(g>0?A.find(P=>P>i.now)??o.span:A.findLast(P=>P<i.now)??0)}function Ve(g,A){
+let P={text:`You are rank ${a.rank}: choose in your own column.`},z=g===a.rank?a.choose(A):P;if(t.dataset.right=!!z.right,
 z.right)return i.catchingUp=!0,y(i.s+1,{aloud:!0,lead:z.text});i.lead=z.text,i.cursor=z.reveal==null?null:[a.rank,z.reveal],
 L(!0)}function Dt(g){i.focus=U(g,0,o.P-1),gt(),L()}function qe(g){i.speed=g}function Ue(g){i.asValue=g&&x.hasValues,gt(),
 T()}function Ye(g){if(!x.hasTimes)return it(["Use rl.show(run, times=True) to include timings."]);a?.open()||(C(),Object.
-assign(i,{byTime:g,playing:!1,now:0}),ut.forget(),gt(),L(!0))}let Vt=new AbortController,ot=(g,P,E)=>g.addEventListener(
-P,E,{signal:Vt.signal}),ut=Te(x),gt=Ce(t,x),qt=ve(t,f.frame,ot),Ge=Bt(t);ot(t,"keydown",Me(t,x,ut)),d.forEach((g,P)=>{ot(
-g.root,"pointermove",E=>ut.hover(P,E)),ot(g.root,"pointerleave",()=>f.tip.hidden=!0),ot(g.root,"click",E=>ut.click(P,E))}),
+assign(i,{byTime:g,playing:!1,now:0}),ut.forget(),gt(),L(!0))}let Vt=new AbortController,ot=(g,A,P)=>g.addEventListener(
+A,P,{signal:Vt.signal}),ut=Te(x),gt=Ce(t,x),qt=ve(t,f.frame,ot),Ge=Bt(t);ot(t,"keydown",Me(t,x,ut)),d.forEach((g,A)=>{ot(
+g.root,"pointermove",P=>ut.hover(A,P)),ot(g.root,"pointerleave",()=>f.tip.hidden=!0),ot(g.root,"click",P=>ut.click(A,P))}),
 ot(f.details,"toggle",()=>f.details.open&&et()),ot(document,"fullscreenchange",()=>ye(t,f.frame));let Ut="";function Ct(){
-qt.watch();let g=Math.min(vn,Math.floor(f.scenery.clientWidth)),P=t.closest(".jp-WindowedPanel-outer")?.clientHeight||innerHeight,
-E=document.fullscreenElement?1/0:P-He;!g||Ut===`${g} ${E}`||(Ut=`${g} ${E}`,f.scrubber.resize(g),f.frame.classList.toggle(
-"narrow",g<560),f.frame.classList.toggle("low",E+He<Mn),d.forEach(z=>z.resize(s.length>1&&g>=640?(g-24)/2:g,E)),L())}ot(
+qt.watch();let g=Math.min(vn,Math.floor(f.scenery.clientWidth)),A=t.closest(".jp-WindowedPanel-outer")?.clientHeight||innerHeight,
+P=document.fullscreenElement?1/0:A-He;!g||Ut===`${g} ${P}`||(Ut=`${g} ${P}`,f.scrubber.resize(g),f.frame.classList.toggle(
+"narrow",g<560),f.frame.classList.toggle("low",P+He<Mn),d.forEach(z=>z.resize(s.length>1&&g>=640?(g-24)/2:g,P)),L())}ot(
 window,"resize",Ct);let Yt=new ResizeObserver(Ct);Yt.observe(f.scenery),gt(),Ct();function _e(){cancelAnimationFrame(lt),
 Vt.abort(),Ge(),qt.leave(),Yt.disconnect()}return{go:g=>y(g,{jump:!0}),focus:Dt,on:g=>u.push(g),leave:_e}}var No={initialize:({model:t})=>{_t(t)},render({model:t,el:e}){let n=document.createElement("div");n.className="ringlab-\
 player",e.replaceChildren(n);let s=null;function o(){s?.leave(),s=De(n,t.get("data"),{...t.get("options"),focus:t.get("f\

@@ -311,11 +311,10 @@ nbytes!==n.get(o.chunks[0]))?e.reduce((o,r)=>Math.max(o,r.nbytes),0):0}function 
 focus:s,asValue:o}){if(!n.stop||!e.ringW||!t.known)return[];let{cx:r,cy:c,x0:i,y0:l}=e,u=[],[a,d]=yn(t,n);if(a&&t.neighbours&&
 2*e.rx-e.card.w>130&&(u.push(D("phase",r,c-1,a),D("detail",r,c+17,d)),n.stop.kind==="done"&&e.ry>85)){let p=j("path",{d:`\
 M${r-7} ${c-38}l5 5l9 -10`});u.push(j("g",{class:"finished"},j("circle",{cx:r,cy:c-38,r:15}),p))}let f=e.width-i-8;if(l<
-72||f<340||e.kind!=="slots")return u;let x=o?"Each box shows the first value of its chunk":"Squares show which ranks hav\
-e contributed";return u.push(D("detail left",i,l-42,`${x}; ✓ = complete`)),vn(t,n,s).forEach(([p,m,$],M)=>{let w=e.rowY(
-t.C)+20+19*M,T=f-170-14*`${t.buffer??1e6}`.length-22,L=(H,W)=>j("rect",{class:H,x:i+135,y:w-8,width:T*W,height:8,rx:4});
-u.push(D("detail left",i,w,p),L("meter",1),L("meter level",m/($||1))),u.push(D("detail left",i+143+T,w,`${m} of ${$}`))}),
-u}var Mn=["WRONG_RESULT","UNREAD","DEADLOCK"],Cn={KILLED:"died",EXITED:"exited",EXCEPTION:"error",STALL:"stalled"},Le="goe\
+72||f<340||e.kind!=="slots")return u;let x=o?"First value of each chunk":"One square per contributing rank";return u.push(
+D("detail left",i,l-42,`${x}; ✓ = complete`)),vn(t,n,s).forEach(([p,m,$],M)=>{let w=e.rowY(t.C)+20+19*M,T=f-170-14*`${t.
+buffer??1e6}`.length-22,L=(H,W)=>j("rect",{class:H,x:i+135,y:w-8,width:T*W,height:8,rx:4});u.push(D("detail left",i,w,p),
+L("meter",1),L("meter level",m/($||1))),u.push(D("detail left",i+143+T,w,`${m} of ${$}`))}),u}var Mn=["WRONG_RESULT","UNREAD","DEADLOCK"],Cn={KILLED:"died",EXITED:"exited",EXCEPTION:"error",STALL:"stalled"},Le="goe\
 s wrong",Se=["status","band","names","cells","links","path","arrows","cards","pills","parcels","cursor"];function ze(t){
 let e=j("svg",{class:"stage",role:"img"}),n={},s=Oe(t),o,r,c,i;function l(h,b){o=oe(t,h,b);let y=Math.ceil(o.height);e.setAttribute(
 "viewBox",`0 0 ${o.width} ${y}`),e.style.aspectRatio=`${o.width} / ${y}`;for(let k of Se)n[k]=j("g",{class:k});if(e.replaceChildren(

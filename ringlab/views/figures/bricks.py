@@ -16,7 +16,7 @@ from ...trace.trace import run_of
 from ...verdicts import BadInput
 from ..player.still import COLOURS
 
-WIDTH, COURSE, LEFT = 300, 30, 134  # of a row of bricks (at least), its height, where it begins
+WIDTH, COURSE, LEFT = 300, 30, 180  # of a row of bricks (at least), its height, where it begins
 STYLE = (
     "text{font:12px system-ui,sans-serif;fill:#1b1b1f}.m{text-anchor:middle}.n{font-weight:600}.g{fill:#5b5b63}"
     ".b{fill:#e9e9ee;stroke:#1b1b1f}.s{fill:url(#s);stroke:#1b1b1f}.o{fill:none;stroke:#77777f;stroke-dasharray:5 4}"
@@ -25,7 +25,7 @@ STRIPES = (
     '<pattern id="s" width="8" height="8" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">'
     '<rect width="8" height="8" fill="#fff"/><rect width="3" height="8" fill="#d3d3da"/></pattern>'
 )
-PHASES = ("adding", "copying")
+PHASES = ("reduce-scatter", "all-gather")
 
 
 def wall(run):
@@ -53,7 +53,7 @@ class Wall:
             if event.kind != "send":
                 continue
             if len(event.chunks) != 1:
-                raise BadInput(f"{self.name} sends {len(event.chunks)} chunks as one message: a wall takes single ones")
+                raise BadInput(f"{self.name} sends {len(event.chunks)} chunks as one message: rl.wall needs one each")
             (chunk,) = event.chunks
             self.sent[event.rank][trace.phase(event.round) == "copying"].append(chunk)
 
@@ -68,11 +68,11 @@ class Wall:
     def __repr__(self):
         walls = "; ".join(f"rank {rank} {self._words(rank)}" for rank in range(self.ranks))
         lengths = " ".join(map(str, self.sizes))
-        return f"walls of {2 * len(self.sizes)} bricks, chunks of {lengths} elements: {walls}"
+        return f"chunks of {lengths} elements: {walls}"
 
     def _words(self, rank):
         adding, copying = (" ".join(self.names[chunk] for chunk in mine) or "none" for mine in self.missing(rank))
-        return f"lacks {adding} adding, {copying} copying, sends {self.elements(rank)}"
+        return f"skips {adding} (reduce-scatter) and {copying} (all-gather), sends {self.elements(rank)}"
 
     def _repr_html_(self):
         picture = base64.b64encode(self.svg().encode()).decode()
@@ -87,13 +87,13 @@ class Wall:
         size = f'width="{width}" height="{height}" viewBox="0 0 {width} {height}"'
         parts = [f'<svg xmlns="http://www.w3.org/2000/svg" {size}><style>{STYLE}</style><defs>{STRIPES}</defs>']
         parts.append('<rect width="100%" height="100%" rx="8" fill="#fff"/>')
-        title = f"What each rank sends: of {2 * len(self.sizes)} bricks all but the dashed ones"
+        title = "Elements sent by each rank (the width of a chunk shows its length)"
         parts.append(f'<text class="n" x="14" y="22">{title}</text>')
         parts += [self._rows(rank, 36 + rank * pitch) for rank in range(self.ranks)]
         y = height - 14
         for x, kind, words in (
-            (14, "b", "sent, to be added"),
-            (160, "s", "sent, to be copied"),
+            (14, "b", "partial sum sent"),
+            (160, "s", "complete sum sent"),
             (316, "o", "not sent"),
         ):
             parts.append(f'<rect class="{kind}" x="{x}" y="{y - 11}" width="22" height="13"/>')

@@ -27,7 +27,7 @@ def journey(*runs, chunk=0):
         trace.owner(chunk)  # says when there is no such chunk
         hops, name = _hops(trace, chunk), trace.algorithm.removesuffix("_allreduce")
         whole = sum(complete for *_, complete in hops)
-        caption = f"{plural(len(hops), 'message')}: {len(hops) - whole} with a part of the sum, {whole} with all"
+        caption = f"{plural(len(hops), 'message')}: {len(hops) - whole} partial, {whole} complete"
         lines.append(f"{trace.name_of(chunk)} in {name}: {caption}")
         panels.append((name, _picture(trace, chunk, hops, lines[-1]), caption))
     return Panels("\n".join(lines), panels)

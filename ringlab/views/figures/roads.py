@@ -19,11 +19,11 @@ LEAST = 205  # pixels: two maps stand side by side in a narrow notebook, three o
 
 
 def roads(*runs):
-    """The Panels of some runs, one map beside the other; the text names the busiest rank and the busiest road."""
+    """The Panels of some runs, one map beside the other; the text names the busiest rank and the busiest link."""
     if not runs:
-        raise BadInput("a map of roads needs a run", "give it what rl.run returned")
+        raise BadInput("a traffic map needs a run", "give it what rl.run returned")
     panels, lines = [], []
-    for run in [run_of(run, "a map of roads") for run in runs]:
+    for run in [run_of(run, "a traffic map") for run in runs]:
         run.trace.need_whole()
         size, carried = run.outputs[0].nbytes or 1, {}
         for event in run.trace.events:
@@ -33,9 +33,9 @@ def roads(*runs):
         doors = [(out + into) / size for out, into in zip(run.sent, run.received, strict=True)]
         name = run.algorithm.removesuffix("_allreduce")
         busiest = max(carried.values(), default=0)
-        caption = f"busiest rank {max(doors):.4g} S, busiest road {busiest:.4g} S"
+        caption = f"busiest rank {max(doors):.4g} S, busiest link {busiest:.4g} S"
         title = f"{name}, {plural(run.ranks, 'rank')}"
-        lines.append(f"{title}, {plural(len(carried), 'one-way road')}: {caption}")
+        lines.append(f"{title}, {plural(len(carried), 'one-way link')}: {caption}")
         panels.append((title, _map(doors, carried, lines[-1]), caption))
     return Panels("\n".join(lines), panels, LEAST)
 

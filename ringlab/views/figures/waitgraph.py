@@ -75,7 +75,7 @@ class WaitGraph:
             path = [str(rank) for rank, _ in self.cycle]
             path = path if len(path) <= 9 else [*path[:8], "..."]
             return f"a cycle of {len(self.cycle)}: {' > '.join(path)} > {ends}"
-        return "nobody can move"
+        return "no rank can proceed"
 
     def _why(self, wait):
         return "until it receives" if wait.sending else "for a message"

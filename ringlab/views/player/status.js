@@ -42,7 +42,7 @@ export function statusGlyphs(run, plan, scene, { focus, asValue }) {
   }
   const width = plan.width - x0 - 8;
   if (y0 < 72 || width < 340 || plan.kind !== "slots") return parts;
-  const legend = asValue ? "Each box shows the first value of its chunk" : "Squares show which ranks have contributed";
+  const legend = asValue ? "First value of each chunk" : "One square per contributing rank";
   parts.push(label("detail left", x0, y0 - 42, `${legend}; ✓ = complete`));
   meters(run, scene, focus).forEach(([name, amount, total], i) => {
     const y = plan.rowY(run.C) + 20 + 19 * i;

@@ -27,6 +27,20 @@ def weighted_mean(comm, grad, count):
 """,
     "star": "def door(p, k): return 2 * (p + k - 2) / k",
     "my_ring": RING,
+    "invariant": """
+def contributors(p, rank, chunk, k):
+    distance = (rank - chunk) % p
+    if k + 1 < distance:
+        return {rank}
+    return {(chunk + j) % p for j in range(p if k + 1 >= distance + p else distance + 1)}
+""",
+    "pipes": """
+def ring_allgather(x, rank, p, right, left):
+    parts = {rank: x}
+    for k in range(p - 1):
+        parts[(rank - k - 1) % p] = sendrecv(parts[(rank - k) % p], right, left)
+    return np.concatenate([parts[r] for r in range(p)])
+""",
     "bytes": """
 def lengths(n, p): return [n // p + (chunk < n % p) for chunk in range(p)]
 def sent(n, p, rank):

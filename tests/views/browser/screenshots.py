@@ -2,7 +2,7 @@
 
     python3 lab.py screenshots [FOLDER] [NAME ...]     NAME: the beginning of a lesson or of a player's name
     python3 lab.py screenshots --width=960 ...         lessons as a window of 1440 pixels shows them at 150 % zoom
-    python3 lab.py screenshots --readme                makes the README's picture again
+    python3 lab.py screenshots --readme                records the README's animation again
 
 A lesson is one tall picture, the whole notebook on it. They go to a folder that git ignores: for looking at, not for
 comparing.
@@ -14,11 +14,11 @@ from pathlib import Path
 
 import harness
 from playing import PAGE, Shown, killed, traced
+from record_player import record
 
 import ringlab as rl
 
 TALLEST = 16_000  # pixels; Chromium's pictures end there
-README = harness.ROOT / "notebooks" / "pictures" / "ring.png"
 
 
 BELOW = """panel => {
@@ -140,17 +140,6 @@ def save(page, path):
     print(path, flush=True)
 
 
-def readme_picture(browser, home):
-    """After round 1, in the size that the README has room for."""
-    page = opened(browser, home, rl.show(traced())._repr_html_(), width=750, device_scale_factor=1.6)
-    page.locator("[data-steps]").wait_for()
-    by_keys("ArrowRight", "ArrowRight")(Shown(page))
-    page.evaluate("document.activeElement.blur()")
-    page.locator("body").screenshot(path=README)
-    page.context.close()
-    print(README)
-
-
 # -- all of it -------------------------------------------------------------------------------------------------------
 
 
@@ -168,7 +157,7 @@ def main(argv):
     words = [word for word in argv if not word.startswith("--width=")]
     with tempfile.TemporaryDirectory() as home, harness.chromium() as browser:
         if words == ["--readme"]:
-            return readme_picture(browser, home)
+            return record(opened(browser, home, rl.show(rl.run(rl.ring_allreduce))._repr_html_(), width=860))
         folder = Path(words.pop(0) if words else harness.ROOT / "screenshots")
         folder.mkdir(parents=True, exist_ok=True)
         lessons = sorted(path.stem for path in (harness.ROOT / "notebooks").glob("*.ipynb"))

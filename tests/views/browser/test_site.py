@@ -105,14 +105,14 @@ def test_a_search_finds_the_place_and_goes_there_past_open_questions(opened, tmp
     pages.site(tmp_path)
     page = opened(tmp_path / "03_the_ring_step_by_step.html")
     assert page.locator(".gate").count() == 1
-    page.get_by_label("Search all lessons").fill("who owns what")
+    page.get_by_label("Search all lessons").fill("why it works")
     page.keyboard.press("Enter")
-    page.wait_for_url("**/index.html?q=who+owns+what")
-    page.locator("#found a", has_text="The ring, step by step: Who owns what?").click()
-    page.wait_for_url("**/03_the_ring_step_by_step.html#who-owns-what")
-    assert page.locator("#who-owns-what").is_visible()
-    page.goto(f"{page.url.partition('#')[0]}#a-bug-on-which-everybody-agrees")
-    page.locator("#a-bug-on-which-everybody-agrees").wait_for()
+    page.wait_for_url("**/index.html?q=why+it+works")
+    page.locator("#found a", has_text="The ring, step by step: Why it works").click()
+    page.wait_for_url("**/03_the_ring_step_by_step.html#why-it-works")
+    assert page.locator("#why-it-works").is_visible()
+    page.goto(f"{page.url.partition('#')[0]}#counting-rounds-and-bytes")
+    page.locator("#counting-rounds-and-bytes").wait_for()
     assert page.locator(".gate").count() == 0
     assert page.locator(".ringlab-choices [aria-disabled=false]").count() > 0, "its questions can still be answered"
 

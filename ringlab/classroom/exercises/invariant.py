@@ -1,0 +1,86 @@
+"""`contributors(p, rank, chunk, k)`: whose data a chunk holds after round k of the ring, checked against its trace."""
+
+import functools
+import itertools
+from collections.abc import Callable, Iterable
+from typing import Any
+
+import numpy as np
+
+from ...runs.run import run
+from .asking import Raised, ask
+from .outcome import Outcome, judged, not_written
+from .playing import takes
+
+Question = tuple[int, int, int, int]
+
+
+def _questions(sizes: Iterable[int]) -> list[Question]:
+    return [
+        (p, rank, chunk, k) for p in sizes for k, rank, chunk in itertools.product(range(2 * p - 2), range(p), range(p))
+    ]
+
+
+@functools.cache
+def _traced(p: int) -> list[Any]:
+    """The contributing ranks in a run of the ring, indexed by round, rank and chunk."""
+    trace = run("ring", ranks=p, wire="virtual").trace
+    return [trace.holds(k) for k in range(trace.rounds)]
+
+
+def fresh(rng: np.random.Generator) -> dict[str, list[Question]]:
+    """Draw the questions for grading, grouped by milestone."""
+    questions = _questions([3, int(rng.integers(6, 10))])
+    return {
+        "reduce-scatter": [(p, rank, chunk, k) for p, rank, chunk, k in questions if k < p - 1],
+        "all-gather": [(p, rank, chunk, k) for p, rank, chunk, k in questions if k >= p - 1],
+    }
+
+
+@judged
+def check(contributors: Callable[..., object], questions: list[Question] | None = None) -> Outcome:
+    """Compare a description of the ring's state with traces of the ring.
+
+    Parameters
+    ----------
+    contributors
+        A function of `(p, rank, chunk, k)` that returns the ranks whose data is in that chunk after round `k`.
+    questions
+        The arguments to try. By default, every chunk, rank and round for 2 to 5 ranks.
+    """
+    questions = questions or _questions([4, 2, 3, 5])
+    refused: Outcome | None = takes(contributors, "p", "rank", "chunk", "k")
+    if refused is not None:
+        return refused
+    answers = ask(_call, [(contributors, *question) for question in questions])
+    if isinstance(answers, Outcome):
+        return answers
+    if answers[0] is None:
+        stub: Outcome = not_written(f"contributors{questions[0]} gives None", contributors)
+        return stub
+    for question, answer in zip(questions, answers):
+        p, rank, chunk, k = question
+        call = f"not right yet: contributors{question}"
+        if isinstance(answer, Raised):
+            return Outcome(False, f"{call} raised {answer.text}, at line {answer.line}")
+        if not isinstance(answer, list) or not all(isinstance(item, int) for item in answer):
+            return Outcome(False, f"{call} should return a set or list of ranks")
+        expected = sorted(_traced(p)[k][rank][chunk])
+        if sorted(answer) != expected:
+            return Outcome(
+                False, f"{call} gives {sorted(answer)[:20]}, but the trace has {expected}\n{_hint(expected, p)}"
+            )
+    return Outcome(True, "passed: every chunk matches the trace after every round")
+
+
+def _call(function: Callable[..., object], *question: int) -> object:
+    answer = function(*question)
+    return list(answer) if isinstance(answer, (range, np.ndarray)) else answer
+
+
+def _hint(expected: list[int], p: int) -> str:
+    if len(expected) == 1:
+        return "Until a rank first receives a chunk, that chunk holds only the rank's own input."
+    if len(expected) == p:
+        return "This chunk is complete by now. How many hops has it made since it left its starting rank?"
+    return "Chunk c starts at rank c. The partial sum it leaves on a rank stays until the all-gather overwrites it."

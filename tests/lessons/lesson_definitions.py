@@ -1,0 +1,29 @@
+"""Load the functions that a lesson defines, so that tests exercise the code that learners read."""
+
+import ast
+import json
+import linecache
+from pathlib import Path
+from types import ModuleType
+
+NOTEBOOKS = Path(__file__).parents[2] / "notebooks"
+
+
+def define(module, source):
+    """Run only the imports and function definitions of a cell. `inspect.getsource` works on them."""
+    filename = f"<cell-{hash(source)}>"
+    linecache.cache[filename] = len(source), None, (source + "\n").splitlines(keepends=True), filename
+    tree = ast.parse(source)
+    tree.body = [node for node in tree.body if isinstance(node, (ast.Import, ast.ImportFrom, ast.FunctionDef))]
+    exec(compile(tree, filename, "exec"), vars(module))
+
+
+def definitions(lesson, until=None, **variables):
+    """A lesson's functions, up to the cell that defines `until`, with `variables` as their other globals."""
+    (path,) = NOTEBOOKS.glob(f"{lesson}_*.ipynb")
+    module = ModuleType("__main__")
+    vars(module).update(variables)
+    for cell in json.loads(path.read_text(encoding="utf-8"))["cells"]:
+        if cell["cell_type"] == "code" and until not in vars(module):
+            define(module, "".join(cell["source"]))
+    return module

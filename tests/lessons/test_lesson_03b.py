@@ -1,0 +1,116 @@
+"""Lesson 03b: the standalone script, what happens when it has a bug, and the all-gather exercise."""
+
+import inspect
+import subprocess
+import sys
+
+import numpy as np
+import psutil
+import pytest
+from lesson_definitions import define, definitions
+
+from ringlab.classroom.exercises import pipes
+
+sendrecv = definitions("03b").sendrecv
+blocking_sendrecv = definitions("03b", until="sendrecv").sendrecv
+
+
+def edited(function, old, new, lesson=None):
+    lesson = lesson or definitions("03b")
+    source = inspect.getsource(getattr(lesson, function))
+    assert old in source
+    define(lesson, source.replace(old, new))
+    return lesson
+
+
+@pytest.mark.parametrize("package", ["multiprocess", pytest.param("multiprocessing", marks=pytest.mark.slow)])
+def test_the_script_runs_without_ringlab(tmp_path, package):
+    (tmp_path / "ringlab.py").write_text("raise ImportError")
+    script = definitions("03b").script().replace("import multiprocess ", f"import {package} ")
+    (tmp_path / "ring.py").write_text(script)
+    done = subprocess.run(
+        [sys.executable, "ring.py", "3", "4"], cwd=tmp_path, capture_output=True, text=True, check=True
+    )
+    assert "[111. 222. 333. 444.]" in done.stdout
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("p", "n"), [(1, 5), (2, 0), (5, 3), (3, 2**23)])
+def test_the_script_handles_empty_uneven_and_large_chunks(p, n):
+    assert definitions("03b").run_script(p, n)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [("[:] = received", " = received", "wrong sum"), ("split(x, p)", "split(x, p // rank)", "ZeroDivisionError")],
+)
+def test_a_failing_rank_is_reported(capsys, old, new, message):
+    assert not edited("ring_allreduce", old, new).run_script(2, 10)
+    output = capsys.readouterr().out
+    assert message in output and "a rank failed" in output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("daemon", [True, False])
+def test_a_deadlock_leaves_no_process_even_if_the_launcher_hangs(capsys, monkeypatch, tmp_path, daemon):
+    monkeypatch.chdir(tmp_path)
+    lesson = edited("main", "daemon=True", f"daemon={daemon}", definitions("03b", until="run_script"))
+    assert not lesson.run_script(2, 10**6, timeout=2, grace=15 if daemon else 2)
+    assert ("timed out" if daemon else "was stopped") in capsys.readouterr().out
+    monkeypatch.undo()
+    started = [process for process in psutil.process_iter(["cwd"]) if process.info["cwd"] == str(tmp_path)]
+    _, alive = psutil.wait_procs(started, timeout=5)
+    assert [process for process in alive if process.status() != psutil.STATUS_ZOMBIE] == []
+    assert list(tmp_path.iterdir()) == []
+
+
+def allgather(exchange=sendrecv, finish=np.concatenate):
+    def ring_allgather(x, rank, p, right, left):
+        parts = [x] * p
+        for k in range(p - 1):
+            parts[rank - k - 1] = exchange(parts[rank - k], right, left)
+        return finish(parts)
+
+    return ring_allgather
+
+
+def relay_of_lists(x, rank, p, right, left):
+    """An unusual correct answer: no threads, and pickled lists instead of bytes."""
+    parts = [*(left.recv() if rank else []), x]
+    if p > 1:
+        right.send(parts)
+    if rank < p - 1:
+        parts = left.recv()
+    if rank < p - 2:
+        right.send(parts)
+    return np.concatenate(parts)
+
+
+@pytest.mark.parametrize("answer", [allgather(), relay_of_lists])
+def test_correct_answers_pass(answer):
+    outcome = pipes.check(answer)
+    assert outcome, outcome
+
+
+@pytest.mark.parametrize(
+    ("answer", "message"),
+    [
+        (lambda x, rank, p, right, left: None, "not written yet"),
+        (lambda x, rank, p, right, left: x, "instead of (8,)"),
+        (lambda x, rank, p, right, left: x if rank else left.recv(), "more messages than were sent"),
+        (lambda x, rank, p, right, left: left.recv() if rank else 1 / 0, "ZeroDivisionError"),
+        (allgather(finish=list), "np.concatenate"),
+        (allgather(finish=lambda parts: np.concatenate(parts[::-1])), "wrong order"),
+        (allgather(finish=lambda parts: 2 * np.concatenate(parts)), "wrong values"),
+    ],
+)
+def test_wrong_answers_are_diagnosed(answer, message):
+    outcome = pipes.check(answer)
+    assert not outcome and message in repr(outcome)
+
+
+@pytest.mark.slow
+def test_a_blocking_send_fails_only_for_large_arrays(monkeypatch):
+    monkeypatch.setattr(pipes, "TIMEOUT", 2.0)
+    assert "do not fit in a pipe's buffer" in repr(pipes.check(allgather(blocking_sendrecv)))
