@@ -48,7 +48,7 @@ def test_linear_scaling_holds_only_for_small_learning_rates(seed):
     for rate in (0.05, 0.2):
         assert loss(rate, 256) > 1.5 * loss(rate, 32)
         assert loss(8 * rate, 256) == pytest.approx(loss(rate, 32), rel=0.05)
-    assert loss(16.0, 256) > 1.5 * loss(2.0, 32)
+    assert loss(32.0, 256) > 2 * loss(4.0, 32)
 
 
 def test_the_mean_of_the_means_is_6_and_the_mean_is_4():
