@@ -3,6 +3,7 @@
 import functools
 import inspect
 import os
+from collections.abc import Mapping
 
 import numpy as np
 
@@ -12,6 +13,7 @@ from ..trace import source
 from ..verdicts import BadInput, Mismatch, given
 from ..verdicts.wording import listed, plural
 from ..wires import WIRES
+from ..wires.tensors import to_numpy
 
 KINDS = {  # functions that are no plain ones, by the flags of their code
     inspect.CO_COROUTINE: "an async function",
@@ -92,7 +94,8 @@ def check_inputs(inputs, ranks, size, virtual=False):
         ranks, size = check_count(ranks, virtual), given.whole("size", size, 0)
         given.room(8 * ranks * size, f"{ranks} inputs of {size} numbers")
         inputs = example_inputs(ranks, size)
-    unordered = isinstance(inputs, (str, bytes, dict, set, frozenset))
+    inputs = given.by_values(to_numpy(inputs))
+    unordered = isinstance(inputs, (str, bytes, Mapping, set, frozenset))
     if unordered or not hasattr(inputs, "__len__") or (isinstance(inputs, np.ndarray) and not inputs.ndim):
         raise BadInput(f"inputs is a {type(inputs).__name__}", "give a list with one array per rank")
     arrays = [check_array(x, rank) for rank, x in enumerate(inputs)]

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ..verdicts import BadInput, given
 from ..verdicts.units import MIB, in_mib
-from ..wires.compression.shapes import named_shapes
+from .parameters import trainable_parameters
 from .shapes import SHAPES
 
 __all__ = ["SHAPES", "Bucket", "Plan", "Timeline", "best_count", "drag", "exposed", "plan", "ring_seconds", "timeline"]
@@ -50,23 +50,34 @@ class Plan(list):
         return "\n".join(lines)
 
 
-def plan(shapes, cap=None, first=None, itemsize=4, small="first"):
-    """The `Plan` of PyTorch's DistributedDataParallel: the bytes of each bucket, and what is in it.
+def plan(shapes, cap=None, first=None, itemsize=None, small="first"):
+    """Assign gradients to buckets as PyTorch's DistributedDataParallel does from its second step on.
 
-    Arrays are taken in reverse order. A bucket is closed by the array that brings it to its limit, so it may be far
-    over it and no array is cut: `first` bytes for the first bucket, `cap` for the others; what is left makes the last.
-    Without limits these are 1 MiB, so that sending starts early, and 25 MiB. Who gives a cap gives it to the first
-    bucket, too, as in PyTorch, unless `first` says something else. cap=1 gives one bucket per array, cap=math.inf one
-    for all.
-    small="last" fills them from the other end, so that the small one is the last to be sent, as DDP does with
-    DDP_SET_LAST_BUCKET_CAP=1. (All this from the second step on. In the first DDP does not know yet in which order
-    gradients come, and by default sends them as one.)
-    shapes: a network's name in `SHAPES`, or shapes, or (name, shape) pairs, or a dict, in forward order; for a shape
-    also a whole number or anything with `.shape`. itemsize: bytes per number.
-    Raises BadInput for limits that are not above 0, for shapes that are none, and when there are none.
+    Parameters are taken in reverse order, and each dtype has its own buckets. The parameter that reaches a bucket's
+    limit closes it, so a bucket can be far larger than its limit. (In the first step DDP does not yet know the order of
+    the gradients, and by default sends them together.)
 
+    Parameters
+    ----------
+    shapes
+        A module, a state dict, a name from `SHAPES`, or a list or dict of arrays, shapes or sizes in forward order.
+        Frozen parameters are skipped and tied ones count once. A state dict does not say what is frozen, and only its
+        integer and batch-norm buffers are recognized: pass the module, or `state_dict(keep_vars=True)`, to be exact.
+    cap
+        The limit in bytes, 25 MiB by default. 1 gives a bucket per parameter, and `math.inf` a single bucket.
+    first
+        The limit of the first bucket. By default 1 MiB, so that sending starts early, or `cap` if that is given.
+    itemsize
+        Bytes per element. By default that of each array's dtype, or 4 for a bare shape.
+    small
+        "last" sends the small bucket last, as DDP does with `DDP_SET_LAST_BUCKET_CAP=1`.
+
+    Notes
+    -----
     (Reducer, `compute_bucket_assignment_by_size`, and the bucket limits in `torch/nn/parallel/distributed.py`, 2.13.)
 
+    Examples
+    --------
     >>> plan("gpt2-small")
     13 buckets, 474.7 MiB: the first 9.0 MiB, the last 168.3 MiB
     >>> [bucket.nbytes for bucket in plan([100, 20, 30, 1], cap=200, first=100)]
@@ -74,17 +85,22 @@ def plan(shapes, cap=None, first=None, itemsize=4, small="first"):
     """
     cap, usual = (CAP, MIB) if cap is None else [_limit("cap", cap)] * 2
     first = usual if first is None else _limit("first", first)
-    itemsize = given.whole("itemsize", itemsize, advice="give the bytes of one number, 4 for float32")
+    if itemsize is not None:
+        itemsize = given.whole("itemsize", itemsize, advice="give the bytes of one number, 4 for float32")
     last = given.choice("small", small, ("first", "last")) == "last"
-    buckets, names, elements, limit = Plan(), [], 0, min(first, cap)
-    for name, shape in _named(shapes) if last else reversed(_named(shapes)):
-        names.append(name)
-        elements += math.prod(shape)
-        if elements * itemsize >= limit:
-            buckets.append(Bucket(tuple(names), elements, elements * itemsize))
-            names, elements, limit = [], 0, cap
-    if names:
-        buckets.append(Bucket(tuple(names), elements, elements * itemsize))
+    buckets, filling, limits = Plan(), {}, {}  # the last two by dtype
+    for parameter in trainable_parameters(shapes)[:: 1 if last else -1]:
+        dtype = None if itemsize else parameter.dtype
+        names, elements = filling.pop(dtype, ([], 0))[:2]
+        names.append(parameter.name)
+        elements += parameter.elements
+        nbytes = elements * (itemsize or getattr(dtype, "itemsize", 4))
+        if nbytes >= limits.get(dtype, min(first, cap)):
+            buckets.append(Bucket(tuple(names), elements, nbytes))
+            limits[dtype] = cap
+        else:
+            filling[dtype] = names, elements, nbytes
+    buckets += [Bucket(tuple(names), elements, nbytes) for names, elements, nbytes in filling.values()]
     return Plan(bucket._replace(names=bucket.names[::-1]) for bucket in reversed(buckets)) if last else buckets
 
 
@@ -225,12 +241,3 @@ def _named_limit(pair):
 
 def _limit(name, value):
     return value if isinstance(value, float) and value == math.inf else given.number(name, value, above=0, advice=LIMIT)
-
-
-def _named(shapes):
-    """A list of (name, shape) in forward order."""
-    if isinstance(shapes, str):
-        if shapes not in SHAPES:
-            raise BadInput(f"no shapes for {given.shown(shapes)}", f"there are {', '.join(SHAPES)}")
-        return SHAPES[shapes]
-    return named_shapes(shapes)

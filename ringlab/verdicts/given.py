@@ -105,12 +105,18 @@ def choice(name, value, options, advice=None):
     return value
 
 
+def by_values(value: object) -> object:
+    """A table as the array of its rows, since iterating over a DataFrame gives its column labels. Others unchanged."""
+    is_table = hasattr(value, "columns") and not isinstance(value, type)
+    return value.__array__() if is_table and hasattr(value, "__array__") else value
+
+
 def several(name, values, what="values", least=1):
     """The parts of a list, tuple, array or range as a list, at least so many."""
     if isinstance(values, (str, bytes, dict)) or not hasattr(values, "__iter__"):
         raise BadInput(f"{name}={shown(values)} is not a list", f"give a list of {what}")
     try:
-        found = list(values)
+        found = list(by_values(values))
     except TypeError:  # an array without dimensions, a class
         raise BadInput(f"{name}={shown(values)} is not a list", f"give a list of {what}") from None
     if not found and least:

@@ -95,7 +95,7 @@ def test_the_small_first_bucket_belongs_to_the_usual_limit():
 
 def test_shapes_are_taken_in_every_form():
     pairs = [("a", (4, 25)), ("b", (20,)), ("c", ())]
-    arrays = {name: np.zeros(shape) for name, shape in pairs}
+    arrays = {name: np.zeros(shape, np.float32) for name, shape in pairs}
     same = [plan(pairs), plan(arrays), plan(dict(pairs))]
     assert same[0] == same[1] == same[2] == [Bucket(("c", "b", "a"), 121, 484)]
     assert plan([(4, 25), 20, np.int64(1)]) == [Bucket(("array 2", "array 1", "array 0"), 121, 484)]
@@ -106,7 +106,7 @@ def test_a_whole_number_of_numpy_is_as_many_elements_and_an_array_without_axes_i
     sizes = [np.prod(shape) for shape in [(100, 20), (30, 4)]]
     assert plan(sizes, cap=100, first=100) == [Bucket(("array 1",), 120, 480), Bucket(("array 0",), 2000, 8000)]
     assert plan(np.array([2000, 120])).nbytes == plan({"a": np.int32(2000), "b": np.uint8(120)}).nbytes == 8480
-    assert plan([np.array(2000), np.array(0.5)]).nbytes == 8
+    assert plan([np.array(2000), np.array(0.5)]).nbytes == 16
 
 
 @given(

@@ -8,6 +8,7 @@ import numpy as np
 from ...algorithms.chunks import ADDERS, has_mask
 from ...verdicts import BadInput, given
 from ...wires.dtypes import dtype_of, format_of, is_float, is_short, name_of, shows_overflow
+from ...wires.tensors import to_numpy
 
 OPS = tuple(ADDERS)
 
@@ -21,8 +22,11 @@ def check_op(op):
 
 def check_array(x, rank):
     """`x` as an array of numbers (no copy), or BadInput that names the rank and the dtype."""
+    if isinstance(x, dict):
+        way = "reduce its values one by one, or concatenate them into one array"
+        raise BadInput(f"rank {rank}'s input is a dict, not an array", way, rank=rank)
     try:
-        array = np.asanyarray(x)
+        array = np.asanyarray(x if type(x) is np.ndarray else to_numpy(x))
         if has_mask(x) or has_mask(array):
             raise BadInput(
                 f"rank {rank}'s input is a masked array, whose mask would be lost",
@@ -34,6 +38,9 @@ def check_array(x, rank):
         raise
     except ValueError:
         raise BadInput(f"rank {rank}'s input is no rectangular array", "give one array per rank", rank=rank) from None
+    except (TypeError, RuntimeError) as error:
+        way = "give one NumPy array or CPU tensor per rank"
+        raise BadInput(f"rank {rank}'s input cannot be converted to an array: {error}", way, rank=rank) from None
     if is_float(array.dtype):
         _need_overflow(array.dtype, f"rank {rank}'s input has dtype {array.dtype}, which")
     if not is_number(array.dtype):
@@ -51,11 +58,12 @@ def numbers(x, name, real=False):
 
     real: whether imaginary parts would be, too.
     """
+    x = to_numpy(x)
     if has_mask(x):
         raise BadInput(f"{name} holds a masked array, whose mask would be lost", "fill it first: x.filled(0)")
     try:
         array = np.asarray(x)
-    except ValueError:
+    except (ValueError, TypeError, RuntimeError):
         raise BadInput(f"{name} holds a list that is no rectangle", "give numbers, or arrays of one shape") from None
     if not is_number(array.dtype):
         raise BadInput(f"{name} holds {given.shown(x)}, which is not a valid number", "give numbers, or arrays of them")

@@ -208,7 +208,7 @@ def step(
 ):
     """A `Step`: every rank makes its gradients bucket by bucket, and `by` gets them reduced.
 
-    plan: of `rl.buckets.plan`, in 4-byte numbers.  device: `Waits(seconds)`, the default, or `Computes(layers)` whose
+    plan: of `rl.buckets.plan`, sent as float32.  device: `Waits(seconds)`, the default, or `Computes(layers)` whose
     `shapes` the plan is made of.  by: "thread" (in the order of the plan), "as ready", "same thread", "afterwards", or
     a class of your own like those in `reducers`.  network: emulated links.  shrink: send one number for that
     many, over links that are as much slower per byte: large plans in small memory.
@@ -272,13 +272,9 @@ def _slower(network, shrink):
 
 def _sizes(plan, shrink):
     """How many numbers each bucket has on the wire."""
-    if (
-        not isinstance(plan, (list, tuple))
-        or not plan
-        or not all(isinstance(bucket, model.Bucket) and bucket.nbytes == 4 * bucket.elements for bucket in plan)
-    ):
-        raise BadInput("a step needs a plan in 4-byte numbers", "make one with rl.buckets.plan(shapes)")
-    return [max(1, bucket.elements // shrink) for bucket in plan]
+    if not isinstance(plan, (list, tuple)) or not plan or not all(isinstance(bucket, model.Bucket) for bucket in plan):
+        raise BadInput("a step needs a bucket plan", "make one with rl.buckets.plan(shapes)")
+    return [max(1, bucket.nbytes // 4 // shrink) for bucket in plan]
 
 
 def _orders(order, ranks, count):
