@@ -16,23 +16,30 @@ from pathlib import Path
 from . import __version__
 from .verdicts import Interrupted, RinglabError, given
 
-COMMANDS = {
-    "run": ("runs.command", "run an all-reduce and print its steps as a table"),
-    "doctor": ("classroom.lab.doctor", "say whether this machine is ready for the lab"),
-    "check": ("classroom.judge.command", "judge an all-reduce in a file: right, or where it goes wrong first"),
-    "bench": ("timing.bench.cli", "measure our all-reduce beside MPI and Gloo"),
-    "fit": ("timing.command", "measure what a message and a byte cost here, and fit alpha, beta and gamma"),
-    "plan": ("training.planning.command", "plan a training on thousands of devices"),
-    "faultstorm": ("faults.storm.command", "throw faults at the lab and check that each ends in one right verdict"),
-    "recoverystorm": ("training.storm", "kill ranks of real trainings at random moments and check what comes out"),
-    "lab": ("classroom.lab.start", "start JupyterLab at your copy of the lessons"),
-    "grade": ("classroom.grading.command", "judge a class's notebooks anew, and write their marks as tables"),
-    "report": ("classroom.reporting", "write one file to send to a teacher: answers and guesses, no names"),
-    "class": ("classroom.poll.command", "show what a class guessed, before the answer, and who is where"),
-    "rehearse": ("classroom.rehearsal.command", "run a lesson with a whole class of kernels, and say how it went"),
-    "export": ("classroom.site.command", "write the lessons as web pages that play offline"),
-    "new-copy": ("classroom.lab.copies", "make a fresh working copy of a lesson, beside the old one"),
+GROUPS = {
+    "learners": {
+        "lab": ("classroom.lab.start", "start JupyterLab with your copies of the lessons"),
+        "doctor": ("classroom.lab.doctor", "check that this machine is ready"),
+        "new-copy": ("classroom.lab.copies", "make a fresh copy of a lesson beside your own"),
+        "run": ("runs.command", "run an all-reduce and print its rounds"),
+        "check": ("classroom.judge.command", "test an all-reduce in a file and locate its first mistake"),
+        "fit": ("timing.command", "fit a cost model to this machine or to nccl-tests logs"),
+        "plan": ("training.planning.command", "estimate communication, step time and memory on a GPU cluster"),
+        "report": ("classroom.reporting", "collect your answers and predictions in one file for a teacher"),
+    },
+    "teachers": {
+        "grade": ("classroom.grading.command", "grade submitted notebooks and fill in a gradebook"),
+        "class": ("classroom.poll.command", "show a class's predictions and progress"),
+        "rehearse": ("classroom.rehearsal.command", "load-test a lesson with one kernel per student"),
+        "export": ("classroom.site.command", "export the lessons as web pages that work offline"),
+    },
+    "maintainers": {
+        "bench": ("timing.bench.cli", "benchmark against MPI and Gloo"),
+        "faultstorm": ("faults.storm.command", "inject random faults and check that each is reported correctly"),
+        "recoverystorm": ("training.storm", "kill ranks during training and check the recovery"),
+    },
 }
+COMMANDS = {name: entry for group in GROUPS.values() for name, entry in group.items()}
 FILES = ("json", "perfetto", "plot")  # options that name a file to write, in every command that has them
 
 
@@ -66,19 +73,27 @@ def parsed(arguments):
     """What the command line says; only the module of the command that it names is imported."""
     parser = argparse.ArgumentParser(
         prog="ringlab",
-        description="A ring all-reduce you can watch, time, break and mend.",
-        epilog="ringlab COMMAND --help tells more. The lessons: ringlab lab",
+        usage="ringlab [-h] [--version] COMMAND ...",
+        description="\n\n".join(["A teaching lab for ring all-reduce.", *map(_listing, GROUPS)]),
+        epilog="For the options of a command: ringlab COMMAND --help",
+        formatter_class=argparse.RawDescriptionHelpFormatter,
     )
     parser.add_argument("--version", action="version", version=f"ringlab {__version__}")
-    commands = parser.add_subparsers(dest="command", metavar="COMMAND", required=True)
+    commands = parser.add_subparsers(
+        dest="command", metavar="COMMAND", required=True, prog="ringlab", help=argparse.SUPPRESS
+    )
     asked = next((word for word in arguments if not word.startswith("-")), None)
     for name, (module, text) in COMMANDS.items():
-        command = commands.add_parser(name, help=text, description=text[0].upper() + text[1:] + ".")
+        command = commands.add_parser(name, description=text[0].upper() + text[1:] + ".")
         if name == asked:
             subject = importlib.import_module(f".{module}", __package__)
             subject.add_arguments(command)
             command.set_defaults(play=subject.command)
     return parser.parse_args(arguments)
+
+
+def _listing(group: str) -> str:
+    return "\n".join([f"for {group}:", *(f"  {name:15}{text}" for name, (_, text) in GROUPS[group].items())])
 
 
 class Printed(str):

@@ -17,15 +17,17 @@ def add_arguments(parser):
     parser.add_argument(
         "algorithm", nargs="?", default="ring", choices=sorted([AUTO, *ALGORITHMS]), help="default: ring"
     )
-    parser.add_argument("--ranks", type=int, default=4, metavar="P", help="how many processes (default: 4)")
+    parser.add_argument("--ranks", type=int, default=4, metavar="P", help="number of ranks (default: 4)")
     parser.add_argument("--size", type=int, default=8, metavar="N", help="elements per rank (default: 8)")
     parser.add_argument("--wire", default="pipe", choices=WIRES, help="default: pipe")
-    parser.add_argument("--hosts", metavar="FILE", help="for --wire mpi: a machine in each line, as in: node1 slots=4")
-    parser.add_argument("--launcher", metavar="WORDS", help='for --wire mpi: one of your own, as in "srun --mpi=pmix"')
-    parser.add_argument("--show-command", action="store_true", help="for --wire mpi: show what would start, and end")
+    parser.add_argument("--hosts", metavar="FILE", help="for --wire mpi: a hostfile with lines such as: node1 slots=4")
+    parser.add_argument(
+        "--launcher", metavar="WORDS", help='for --wire mpi: a custom launcher, such as "srun --mpi=pmix"'
+    )
+    parser.add_argument("--show-command", action="store_true", help="for --wire mpi: print the launch command and exit")
     parser.add_argument("--round", type=int, metavar="K", help="show only this round")
-    parser.add_argument("--state", action="store_true", help="show whose terms every chunk holds after each round")
-    parser.add_argument("--json", metavar="FILE", help="save the trace; - prints it, here as in other commands")
+    parser.add_argument("--state", action="store_true", help="show whose data each chunk holds after each round")
+    parser.add_argument("--json", metavar="FILE", help="save the trace; - prints it")
     parser.add_argument("--perfetto", metavar="FILE", help="save the trace for ui.perfetto.dev or chrome://tracing")
 
 

@@ -33,8 +33,10 @@ STOPS = 0.05  # share of ranks that are stopped and not killed: each costs a tim
 
 def add_arguments(parser):
     """The options of `ringlab recoverystorm`."""
-    parser.add_argument("--count", type=int, default=200, metavar="N", help="how many faults (default: 200)")
-    parser.add_argument("--seed", type=int, default=1, metavar="S", help="decides who and how, not when (default: 1)")
+    parser.add_argument("--count", type=int, default=200, metavar="N", help="number of faults (default: 200)")
+    parser.add_argument(
+        "--seed", type=int, default=1, metavar="S", help="seed for the victims and fault types (default: 1)"
+    )
 
 
 def command(options):

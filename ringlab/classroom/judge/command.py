@@ -19,12 +19,14 @@ def add_arguments(parser):
         metavar="P,P,...",
         help="numbers of ranks (default: 1,2,3,4,5,8)",
     )
-    parser.add_argument("--what", default="allreduce", choices=WHATS, help="what it must do (default: allreduce)")
+    parser.add_argument(
+        "--what", default="allreduce", choices=WHATS, help="the collective to expect (default: allreduce)"
+    )
     parser.add_argument("--at-most", metavar="NAME", choices=sorted(ALGORITHMS), help="allow no more bytes than NAME")
     parser.add_argument("--same-bits", action="store_true", help="pass only when all ranks end with the same bits")
     parser.add_argument("--wire", default="pipe", help="for the runs with numbers (default: pipe)")
     parser.add_argument("--hints", type=int, default=0, choices=range(4), metavar="0-3", help="number of hints to show")
-    parser.add_argument("--json", action="store_true", help="print the verdict as JSON, with its hints")
+    parser.add_argument("--json", action="store_true", help="print the result as JSON, with its hints")
 
 
 def command(options):

@@ -217,7 +217,7 @@ def numbered(folder, name, number):
 
 
 def add_arguments(parser):
-    parser.add_argument("lesson", nargs="*", help="number or name, such as 03; without one: all that are missing")
+    parser.add_argument("lesson", nargs="*", help="number or name, such as 03; by default, all missing lessons")
 
 
 def command(options):

@@ -208,7 +208,7 @@ def report(findings, quiet=False):
 
 
 def add_arguments(parser):
-    parser.add_argument("--quiet", action="store_true", help="speak only when something is wrong")
+    parser.add_argument("--quiet", action="store_true", help="print only problems")
 
 
 def command(options):

@@ -15,12 +15,12 @@ EVERY = 2  # seconds between two looks
 
 
 def add_arguments(parser):
-    parser.epilog = "Learners join with rl.join_class(FOLDER). Codes lie in any .txt file there, or are given here."
-    parser.add_argument("folder", nargs="?", help="the class's folder, which all can write to")
+    parser.epilog = "Learners join with rl.join_class(FOLDER). Codes are also read from any .txt file in that folder."
+    parser.add_argument("folder", nargs="?", help="the shared class folder")
     parser.add_argument("--question", metavar="03-2", help="lesson and question (default: the one being answered)")
-    parser.add_argument("--codes", nargs="+", default=[], metavar="CODE", help="guesses read out: 03-2B 03-2A")
-    parser.add_argument("--page", metavar="FILE.html", help="write it as a page for the projector, too")
-    parser.add_argument("--watch", action="store_true", help="look again every two seconds, until Ctrl-C")
+    parser.add_argument("--codes", nargs="+", default=[], metavar="CODE", help="predictions as codes: 03-2B 03-2A")
+    parser.add_argument("--page", metavar="FILE.html", help="also write a page for the projector")
+    parser.add_argument("--watch", action="store_true", help="refresh every two seconds until Ctrl-C")
 
 
 def command(options):

@@ -18,8 +18,8 @@ PATIENCE = 60  # seconds for a cell when there is one student; for thirty, thirt
 
 
 def add_arguments(parser):
-    parser.epilog = "Every student is a kernel of its own; all run each cell at the same moment, as told by a teacher."
-    parser.add_argument("--students", type=int, default=30, metavar="N", help="how many at once (default: 30)")
+    parser.epilog = "Each student is a separate kernel, and all of them run each cell at the same moment."
+    parser.add_argument("--students", type=int, default=30, metavar="N", help="number of students (default: 30)")
     parser.add_argument("--lesson", default="03", metavar="NN", help="which lesson (default: 03)")
 
 

@@ -9,7 +9,7 @@ from ..lab import copies
 
 def add_arguments(parser):
     parser.add_argument(
-        "lesson", nargs="?", help="number or name of a lesson, such as 03, or a notebook of your own; without one: all"
+        "lesson", nargs="?", help="number or name of a lesson, such as 03, or a notebook of your own (default: all)"
     )
     parser.add_argument("-o", "--output", help="the folder of the site (default: site), or the file of a lesson")
 

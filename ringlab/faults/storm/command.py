@@ -19,12 +19,12 @@ WIRES = ("pipe", "shm")
 
 def add_arguments(parser):
     """The options of `ringlab faultstorm`."""
-    parser.add_argument("--count", type=int, default=200, metavar="N", help="how many faults (default: 200)")
-    parser.add_argument("--seed", type=int, default=1, metavar="S", help="decides all of them (default: 1)")
+    parser.add_argument("--count", type=int, default=200, metavar="N", help="number of faults (default: 200)")
+    parser.add_argument("--seed", type=int, default=1, metavar="S", help="random seed (default: 1)")
     parser.add_argument("--wires", default=",".join(WIRES), help="comma-separated (default: pipe,shm)")
     parser.add_argument("--start", default=START, choices=STARTS, help=f"how ranks are started (default: {START})")
-    parser.add_argument("--jobs", type=int, default=1, metavar="J", help="storms at the same time (default: 1)")
-    parser.add_argument("--json", metavar="FILE", help="save the history, one JSON object per line, figures last")
+    parser.add_argument("--jobs", type=int, default=1, metavar="J", help="tests to run in parallel (default: 1)")
+    parser.add_argument("--json", metavar="FILE", help="save the history, one JSON object per line, summary last")
 
 
 def command(options):

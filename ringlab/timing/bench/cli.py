@@ -20,7 +20,7 @@ def add_arguments(parser):
     parser.epilog = (
         "KB and MB are 1000 and 1,000,000 bytes, KiB and MiB 1024 and 1,048,576. 'resident' buffers lie in shared\n"
         "memory from the start, 'private' ones are copied in and out, with the copies timed (a pipe needs neither).\n"
-        "Other benches: `ringlab bench interaction` (what a learner waits for), `ringlab bench virtual`."
+        "Other benchmarks: `ringlab bench interaction` (what a learner waits for), `ringlab bench virtual`."
     )
     subjects = parser.add_subparsers(dest="subject", metavar="interaction | virtual")
     for name, text in (
@@ -33,10 +33,10 @@ def add_arguments(parser):
             module.add_arguments(subject)
             subject.set_defaults(play=module.command)
     words = {"metavar": "LIST", "type": _words}
-    parser.add_argument("--ranks", **words, help="how many processes (default: 2,4,8)")
+    parser.add_argument("--ranks", **words, help="number of ranks (default: 2,4,8)")
     parser.add_argument("--sizes", **words, help=f"default: {','.join(SIZES)}")
     parser.add_argument("--wires", **words, help="ours: shm,pipe,mpi (default: shm,pipe)")
-    parser.add_argument("--hosts", metavar="FILE", help="for mpi: a machine in each line, as in: node1 slots=4")
+    parser.add_argument("--hosts", metavar="FILE", help="for mpi: a hostfile with lines such as: node1 slots=4")
     parser.add_argument(
         "--against",
         default=["mpich", "openmpi", "gloo"],
@@ -49,11 +49,11 @@ def add_arguments(parser):
         **words,
         help=f"ours (default: ring); {AUTO}, or some of {', '.join(ALGORITHMS)}",
     )
-    parser.add_argument("--turns", type=int, metavar="N", help="how often each is measured (default: 15 to 5, by size)")
+    parser.add_argument("--turns", type=int, metavar="N", help="repetitions (default: 15 to 5, by size)")
     parser.add_argument("--quick", action="store_true", help="half a minute: 2 ranks, three sizes, shared memory")
-    parser.add_argument("--json", metavar="FILE", help="save the rows")
-    parser.add_argument("--compare", metavar="FILE", help="set them beside rows that were saved before")
-    parser.add_argument("--plot", metavar="FILE.html", help="draw them")
+    parser.add_argument("--json", metavar="FILE", help="save the results")
+    parser.add_argument("--compare", metavar="FILE", help="compare with saved results")
+    parser.add_argument("--plot", metavar="FILE.html", help="plot the results")
 
 
 def _subject(name):

@@ -173,7 +173,7 @@ def text(rows):
 
 def add_arguments(parser):
     """The options of `ringlab bench interaction`."""
-    parser.add_argument("--turns", type=int, default=9, metavar="N", help="how often each is measured (default: 9)")
+    parser.add_argument("--turns", type=int, default=9, metavar="N", help="repetitions (default: 9)")
     parser.add_argument("--json", metavar="FILE", help="save the figures")
 
 

@@ -67,7 +67,7 @@ def add_arguments(parser):
     parser.add_argument("--ranks", default=list(RANKS), **numbers, help=f"default: {','.join(map(str, RANKS))}")
     parser.add_argument("--algorithm", default="ring", metavar="NAME", help="default: ring")
     parser.add_argument("--turns", type=int, default=3, metavar="N", help="how often each is run (default: 3)")
-    parser.add_argument("--json", metavar="FILE", help="save the rows")
+    parser.add_argument("--json", metavar="FILE", help="save the results")
 
 
 def command(options):
