@@ -1,0 +1,136 @@
+"""Process behaviour that must be the same on every system and with both start methods."""
+
+import errno
+import os
+import subprocess
+import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from unittest import mock
+
+import numpy as np
+import psutil
+import pytest
+
+import ringlab as rl
+from ringlab import verdicts
+from ringlab.ranks.supervision.cpu_time import Pulse
+from ringlab.ranks.team import WIRES, Team
+from ringlab.wires.record import EVENTS, PHASE, RECEIVING, own_block
+
+STARTS = ["forkserver", "spawn"] if sys.platform == "linux" else ["spawn"]
+
+
+def total(comm):
+    return int(comm.allreduce(10**comm.rank))
+
+
+def last_rank_dies(comm):
+    if comm.rank < comm.size - 1:
+        comm.recv(comm.size - 1)
+    while own_block().others[0].state[PHASE] != RECEIVING:
+        pass
+    os.kill(os.getpid(), 9)
+
+
+def wait_until(condition):
+    for _ in range(6000):
+        if condition():
+            return
+        threading.Event().wait(0.01)
+    pytest.fail("the condition never became true")
+
+
+@pytest.mark.parametrize("start", STARTS)
+def test_ranks_are_multiprocess_processes_and_start_after_a_reset(start, monkeypatch):
+    monkeypatch.delattr(sys.modules["__main__"], "__spec__")  # as IPython's %reset does
+    with rl.World(1, start=start) as world:
+        kinds = world.launch(lambda comm: type(sys.modules["multiprocess"].current_process()).__name__)
+    assert kinds == ["SpawnProcess" if start == "spawn" else "ForkProcess"]
+
+
+@pytest.mark.parametrize("wire", WIRES)
+@pytest.mark.parametrize("start", STARTS)
+def test_the_last_survivor_continues(start, wire):
+    with Team(2, wire=wire, start=start) as team:
+        with pytest.raises(verdicts.RankKilled, match=r"signal 9 \(SIGKILL\)"):
+            rl.launch(last_rank_dies, world=team)
+        assert team.repair() == [1]
+        team.form([0])
+        assert rl.launch(total, world=team) == [1]
+
+
+def test_a_subgroup_fails_alone():
+    with Team(4) as team:
+        left, right = team.subgroup([0, 1]), team.subgroup([2, 3])
+        with pytest.raises(verdicts.RankKilled):
+            rl.launch(last_rank_dies, world=right)
+        assert rl.launch(total, world=left) == [11, 11]
+        right.form([2])  # also without repair()
+        assert (rl.launch(total, world=right), left.rings, right.rings) == ([1], 1, 2)
+        for places in ([], [2, 2], [7]):
+            with pytest.raises(verdicts.BadInput):
+                right.form(places)
+    with pytest.raises(verdicts.Closed):
+        rl.launch(total, world=left)
+
+
+def test_replace_ends_a_running_call():
+    def forever(comm):
+        while True:
+            comm.barrier()
+
+    with ThreadPoolExecutor() as threads, rl.World(2) as world:
+        blocks = world.ready().blocks
+        call = threads.submit(world.launch, forever)
+        wait_until(lambda: blocks[0].state[EVENTS])
+        world.replace()
+        assert isinstance(call.exception(), verdicts.RankKilled)
+        assert world.launch(total) == [11, 11]
+
+
+@pytest.mark.parametrize("start", STARTS)
+@pytest.mark.parametrize(("number", "remedy"), [(errno.EAGAIN, "ulimit -u"), (errno.EMFILE, "ulimit -n")])
+def test_a_refused_process_names_the_limit(start, number, remedy):
+    rl.close()
+    target = "multiprocess.process.BaseProcess.start" if start == "spawn" else "subprocess.Popen._execute_child"
+    with mock.patch(target, side_effect=OSError(number, os.strerror(number))), rl.World(2, start=start) as world:
+        with pytest.raises(verdicts.NoResource, match=remedy):
+            world.ready()
+
+
+def test_blocking_sends_deadlock_only_when_the_link_is_full():
+    def exchange(comm, size):
+        comm.send(np.zeros(size, np.uint8), 1 - comm.rank)
+        return len(comm.recv(1 - comm.rank))
+
+    assert rl.launch(exchange, 2, "pipe-blocking", args=(1024,)) == [1024] * 2
+    with pytest.raises(verdicts.Deadlock):
+        rl.launch(exchange, 2, "pipe-blocking", args=(2**20,))
+
+
+@pytest.mark.parametrize(("ran", "idle", "counted"), [(1, 0, 1), (1, 20, 10), (0, 0, 10)])
+def test_starvation_is_estimated_without_proc(ran, idle, counted):
+    readings = iter([{"all": ("?", 5, 100)}, {"all": ("?", 5 + ran, 100 + idle)}])
+    assert Pulse(1, iter([0, 10]).__next__, lambda pid: next(readings)).own_seconds() == counted
+
+
+FROZEN = """
+import os, sys, ringlab as rl
+from ringlab.ranks.launching.portable import send_signal
+world = rl.World(1)
+pid = world.ready().ranks[0].process.pid
+send_signal(pid, "SIGSTOP")
+print(pid, flush=True)
+sys.stdin.read()
+os.kill(os.getpid(), 9)
+"""
+
+
+def test_a_frozen_rank_does_not_outlive_its_caller():
+    with subprocess.Popen([sys.executable, "-c", FROZEN], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as caller:
+        rank = psutil.Process(int(caller.stdout.readline()))
+    _, alive = psutil.wait_procs([rank], 30)
+    for process in alive:
+        process.kill()
+    assert not alive
