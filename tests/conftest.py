@@ -20,6 +20,14 @@ signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell's background
 SPAWNED = {"test_traces_left", "test_wires"}
 
 
+def pytest_itemcollected(item):
+    """On Windows, skip the cases of a parametrized test that ask for the shm wire."""
+    if sys.platform == "win32" and hasattr(item, "callspec"):
+        wires = [value.get("wire") if isinstance(value, dict) else value for value in item.callspec.params.values()]
+        if any(isinstance(wire, str) and wire == "shm" for wire in wires):
+            item.add_marker(pytest.mark.skip(reason="the shm wire is not for Windows"))
+
+
 @pytest.fixture(autouse=True)
 def interrupts_are_heard():
     """A test that leaves Ctrl-C to others in another way than it found it fails those that raise it, much later."""

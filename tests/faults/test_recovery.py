@@ -2,7 +2,6 @@
 
 import math
 import re
-import sys
 
 import numpy as np
 import pytest
@@ -12,7 +11,6 @@ from ringlab.faults.recovery import deadlines, intervals
 from ringlab.faults.recovery.policy import Again, Elastic
 from ringlab.verdicts import BadInput
 
-unix = pytest.mark.skipif(sys.platform == "win32", reason="links are handed over by Unix sockets")
 DAY = 24 * 3600
 
 
@@ -78,7 +76,6 @@ def test_a_fixed_limit_is_too_short_or_too_long_and_one_that_learns_is_neither()
     assert learning.waited < long.waited / 5
 
 
-@unix
 def test_death_is_heard_at_once_silence_at_the_limit_and_a_straggler_by_nobody():
     faults = rl.faults
     seen = faults.witness(faults.crash(2, 1), faults.stop(2, 1), faults.delay(1, 2, 0.2), timeout=0.8)
@@ -94,7 +91,6 @@ def test_death_is_heard_at_once_silence_at_the_limit_and_a_straggler_by_nobody()
     assert [trace["name"] for trace in seen.figure().data] == ["crash", "stop", "delay"]
 
 
-@unix
 def test_a_fault_beyond_the_last_round_is_told():
     with pytest.raises(BadInput, match=r"crash\(rank=1, round=6.* would never strike"):
         rl.faults.witness(rl.faults.crash(1, 6))
@@ -108,7 +104,6 @@ def test_a_slow_link_delays_every_message_from_its_round_on():
     assert once.seconds == 6 + 10 and run.seconds == 2 + 4 * 10 + 1
 
 
-@unix
 def test_calls_on_an_elastic_team_count_on_all_ranks_or_on_none():
     def mine(comm):
         return comm.allreduce(np.array([10.0**comm.rank]))[0]

@@ -6,7 +6,6 @@ writes each to the other when it would have arrived. Run as a program it is that
 
 import collections
 import contextlib
-import fcntl
 import os
 import shlex
 import shutil
@@ -43,6 +42,8 @@ def carry(delay, rate, *ends):
 
 
 def _device(namespace, number):
+    import fcntl  # not on Windows, where this file must still be importable
+
     fd = os.open("/dev/net/tun", os.O_RDWR)
     fcntl.ioctl(fd, TUNSETIFF, struct.pack("16sH", f"rl{os.getpid()}{'ab'[number]}".encode(), IFF_TUN | IFF_NO_PI))
     mine, other = f"10.77.0.{number + 1}", f"10.77.0.{2 - number}"

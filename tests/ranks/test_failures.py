@@ -13,6 +13,7 @@ import pytest
 
 import ringlab as rl
 from ringlab import verdicts
+from ringlab.ranks.launching.portable import send_signal
 
 
 @pytest.fixture(autouse=True)
@@ -83,6 +84,7 @@ def test_leaving_names_the_code(leave, code):
         rl.run(leaver)
 
 
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no signals between processes")
 @pytest.mark.parametrize("name", ["SIGSEGV", "SIGTERM", "SIGABRT"])
 def test_signals_are_named(name):
     number = int(getattr(signal, name))
@@ -148,7 +150,7 @@ def test_a_loop_is_a_stall_with_its_line():
 def test_a_stopped_rank_is_a_stall_without_an_answer():
     def stops(chunks, rank, send, recv):
         if rank == 3:
-            os.kill(os.getpid(), signal.SIGSTOP)
+            send_signal(os.getpid(), "SIGSTOP")
         return rl.ring_allreduce(chunks, rank, send, recv)
 
     with pytest.raises(verdicts.Stall, match="rank 3 made no progress"):
@@ -168,7 +170,7 @@ def test_the_first_verdict_in_order_of_precedence_wins():
         if rank == 1:
             raise RuntimeError("one")
         if rank == 3:
-            os.kill(os.getpid(), signal.SIGKILL)
+            send_signal(os.getpid(), "SIGKILL")
         return rl.ring_allreduce(chunks, rank, send, recv)
 
     with pytest.raises(verdicts.RankKilled) as caught:

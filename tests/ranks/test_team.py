@@ -15,6 +15,7 @@ import ringlab as rl
 from ringlab import verdicts
 from ringlab.ranks.launching import launcher
 from ringlab.ranks.launching.forked import Server
+from ringlab.ranks.launching.portable import send_signal
 from ringlab.ranks.launching.process import Worker
 from ringlab.ranks.supervision import supervisor
 from ringlab.ranks.team import Team
@@ -23,18 +24,16 @@ from ringlab.training import members
 from ringlab.training.config import configure
 from ringlab.wires.record import IDLE, PHASE, RECEIVING
 
-pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="links are handed over by Unix sockets")
-
 
 def total(comm):
     """(the sum of 10**rank, this process)"""
     return comm.allreduce(np.full(5, 10.0**comm.rank))[0], os.getpid()
 
 
-def struck(comm, rank, number):
+def struck(comm, rank, name):
     """An all-reduce in which one rank gets a signal."""
     if comm.rank == rank:
-        os.kill(os.getpid(), number)
+        send_signal(os.getpid(), name)
     return comm.allreduce(np.ones(3))
 
 
@@ -55,7 +54,7 @@ def test_the_others_live_on_when_a_rank_dies(wire):
     with Team(4, wire=wire) as team:
         before = rl.launch(total, world=team)
         with pytest.raises(verdicts.RankKilled, match="rank 2 was killed by signal 9"):
-            rl.launch(struck, world=team, args=(2, signal.SIGKILL))
+            rl.launch(struck, world=team, args=(2, "SIGKILL"))
         assert team.repair() == [2]
         assert team.form([0, 1, 3]) == 3
         after = rl.launch(total, world=team)
@@ -84,12 +83,13 @@ def test_a_spare_takes_the_dead_ranks_place_and_a_fresh_one_becomes_the_spare(wi
 def test_a_stopped_rank_is_found_by_the_time_limit_and_never_comes_back(wire):
     with Team(3, wire=wire) as team:
         with pytest.raises(verdicts.Stall) as caught:
-            rl.launch(struck, world=team, args=(1, signal.SIGSTOP), timeout=1)
+            rl.launch(struck, world=team, args=(1, "SIGSTOP"), timeout=1)
         assert team.repair(caught.value.rank) == [1]
         team.form([0, 2])
         assert sums(rl.launch(total, world=team)) == [11.0] * 2
 
 
+@pytest.mark.skipif(sys.platform == "win32", reason="synchronizes through a FIFO")
 def test_who_was_stopped_before_it_read_is_blamed_and_not_the_message(wire, tmp_path):
     """Rank 1 waits, is stopped, and only then rank 0 sends: the message lies before one that does not wake up."""
     gate = tmp_path / "gate"
@@ -107,7 +107,7 @@ def test_who_was_stopped_before_it_read_is_blamed_and_not_the_message(wire, tmp_
             state = team.launcher.blocks[1].state
             while state[PHASE] != RECEIVING:
                 pass
-            os.kill(team.launcher.workers[1].process.pid, signal.SIGSTOP)
+            send_signal(team.launcher.workers[1].process.pid, "SIGSTOP")
             gate.write_text("go")
 
         stopping = threading.Thread(target=stop)
@@ -125,7 +125,7 @@ def test_who_was_stopped_at_rest_costs_a_time_limit_and_no_more(wire):
         rl.launch(members.enter, world=team, args=(recipe, 0, (7.0, 0.0, []), 0, []))
         assert run() == [7.0] * 3
         for place in (1, 3):
-            os.kill(team.launcher.workers[place].process.pid, signal.SIGSTOP)
+            send_signal(team.launcher.workers[place].process.pid, "SIGSTOP")
         with pytest.raises(verdicts.Stall, match="rank 1 made no progress for 1 s") as caught:
             run()
         assert team.repair(caught.value.rank) == [1]
@@ -135,7 +135,7 @@ def test_who_was_stopped_at_rest_costs_a_time_limit_and_no_more(wire):
 def test_who_was_stopped_before_its_first_call_had_time_to_load(monkeypatch):
     monkeypatch.setattr(supervisor, "START_UP", 0.5)
     with Team(2) as team:
-        os.kill(team.launcher.workers[1].process.pid, signal.SIGSTOP)
+        send_signal(team.launcher.workers[1].process.pid, "SIGSTOP")
         with pytest.raises(verdicts.Stall, match=r"for 1 s, its time limit and 0.5 s to load its function"):
             rl.launch(total, world=team, timeout=0.5)
 
@@ -192,7 +192,7 @@ def test_a_late_message_of_the_old_ring_never_reaches_the_new_one(wire):
             if peer != comm.rank:
                 comm.send(np.full(3 * 10**5, -7.0), peer)  # too much for the pipe: some of it is still to be written
         if comm.rank == 0:
-            os.kill(os.getpid(), signal.SIGKILL)
+            send_signal(os.getpid(), "SIGKILL")
         comm.recv(0)
         comm.recv(0)
 
@@ -223,7 +223,7 @@ def test_rings_leave_no_files_behind(wire):
 def test_what_ranks_waited_for_in_the_last_ring_is_forgotten():
     with Team(3) as team:
         with pytest.raises(verdicts.RankKilled):
-            rl.launch(struck, world=team, args=(2, signal.SIGKILL))
+            rl.launch(struck, world=team, args=(2, "SIGKILL"))
         team.repair()
         waited = [block.state[PHASE] for block in team._group.blocks[:2]]
         team.form([0, 1])
@@ -241,7 +241,7 @@ def test_who_is_blamed_is_lost_even_if_it_lives():
 def test_who_does_not_leave_the_old_ring_in_time_is_lost():
     def deaf(comm):
         if comm.rank == 0:
-            os.kill(os.getpid(), signal.SIGKILL)
+            send_signal(os.getpid(), "SIGKILL")
         while comm.rank == 1:
             try:
                 comm.recv(0)

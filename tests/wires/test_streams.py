@@ -153,7 +153,7 @@ def in_mid_stream(do):
         ("os.kill(os.getpid(), 9)", verdicts.RankKilled, r"rank 2 was killed by signal 9 \(SIGKILL\)"),
         ("os._exit(3)", verdicts.RankExited, "rank 2 exited with code 3"),
         ("1 / 0", verdicts.RankException, "rank 2 raised ZeroDivisionError"),
-        (f"os.kill(os.getpid(), {int(signal.SIGSTOP)})", verdicts.Stall, "rank 2 made no progress"),
+        ("import signal; os.kill(os.getpid(), signal.SIGSTOP)", verdicts.Stall, "rank 2 made no progress"),
     ],
 )
 def test_every_end_in_mid_stream(world, do, verdict, says):
@@ -168,7 +168,6 @@ def test_who_waits_in_vain_for_a_reader_does_not_look_busy(world):
 
     def program(comm):
         import os
-        import signal
 
         from ringlab.wires.shm.streams import Streams
 
