@@ -28,6 +28,7 @@ from .algorithms import pass_around_allreduce as pass_around_allreduce
 from .algorithms import pipelined_star_allreduce as pipelined_star_allreduce
 from .algorithms import push as push
 from .algorithms import push_sum as push_sum
+from .algorithms import rabenseifner_allreduce as rabenseifner_allreduce
 from .algorithms import reduce as reduce
 from .algorithms import rabenseifner_allreduce as rabenseifner_allreduce
 from .algorithms import reduce_scatter as reduce_scatter

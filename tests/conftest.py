@@ -10,6 +10,7 @@ import pytest
 from hypothesis import settings
 
 from ringlab.ranks import pool
+from ringlab.verdicts import BadInput
 
 settings.register_profile("ringlab", deadline=None, derandomize=bool(os.environ.get("CI")), print_blob=True)
 settings.load_profile("ringlab")
@@ -26,6 +27,24 @@ def pytest_itemcollected(item):
         wires = [value.get("wire") if isinstance(value, dict) else value for value in item.callspec.params.values()]
         if any(isinstance(wire, str) and wire == "shm" for wire in wires):
             item.add_marker(pytest.mark.skip(reason="the shm wire is not for Windows"))
+
+
+def pytest_runtest_setup(item):
+    if item.get_closest_marker("linux") and sys.platform != "linux":
+        pytest.skip("needs Linux")
+    if item.get_closest_marker("posix") and os.name != "posix":
+        pytest.skip("needs Linux or macOS")
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_call():
+    """Windows has no shm and MPI wires. A test that is refused one there is skipped from that point on."""
+    try:
+        return (yield)
+    except BadInput as error:
+        if os.name == "nt" and re.match("wire='(shm|mpi)' needs Linux or macOS", str(error)):
+            pytest.skip(error.lines[0])
+        raise
 
 
 @pytest.fixture(autouse=True)

@@ -397,7 +397,7 @@ def test_whatever_it_does_the_next_call_works(function, verdict):
 def test_an_endless_loop_is_told_with_its_line():
     verdict = rl.check(wrong.never_ends, ranks=4, timeout=1.0)
     assert (verdict.verdict, verdict.rank) == ("STALL", 1)
-    assert "while rank == 1:" in repr(verdict)
+    assert "while rank == 1:" in repr(verdict) or ": pass" in repr(verdict)  # Python 3.14 stops on the loop's body
 
 
 def test_a_mean_that_is_cut_off_where_it_is_returned_is_rounded_down():

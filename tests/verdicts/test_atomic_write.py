@@ -11,8 +11,6 @@ from ringlab.verdicts import BadInput
 from ringlab.verdicts import atomic_write as writer
 from ringlab.verdicts.atomic_write import atomic_write, save_file
 
-posix = pytest.mark.skipif(os.name != "posix", reason="needs POSIX permissions, links and pipes")
-
 
 @pytest.fixture
 def path(tmp_path):
@@ -57,7 +55,7 @@ def test_simultaneous_saves_do_not_mix(path):
     assert path.read_text() in texts
 
 
-@posix
+@pytest.mark.posix
 def test_links_and_permissions_survive(path):
     path.chmod(0o640)
     link = path.with_name("link")
@@ -66,7 +64,7 @@ def test_links_and_permissions_survive(path):
     assert (link.is_symlink(), path.read_text(), stat.S_IMODE(path.stat().st_mode)) == (True, "new", 0o640)
 
 
-@posix
+@pytest.mark.posix
 def test_a_pipe_is_written_directly():
     reading, writing = os.pipe()
     with open(reading, "rb") as source:
