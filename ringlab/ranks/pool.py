@@ -37,8 +37,6 @@ class Pool:
 
     closed = False
 
-    closed = False  # whether `close` was called
-
     def __init__(self, ranks=4, wire="pipe", start=None, hosts=None):
         if rank.serving:
             raise BadInput("ranks cannot start ranks", "use comm.allreduce here, and rl.run in the notebook")
