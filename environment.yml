@@ -30,6 +30,7 @@ dependencies:
   - plotly>=6.3
   - psutil>=6
   - pytest>=8
+  - python-dateutil>=2.9
   - tinycss2>=1.2
   - tqdm>=4.66
   - traitlets>=5.14

@@ -1,99 +1,144 @@
-"""`ringlab report`: a learner's answers and guesses in one file, for a teacher. No names, no paths, no outputs.
+"""`ringlab report`: a student's code and predictions in one file, without comments, prose, outputs or home paths.
 
-`ringlab grade` reads it as it reads notebooks. Its "predictions" and "exercises" are those of the ledger, so
-`ledger.read` reads it, too.
+`ringlab grade` grades a report exactly as it grades the notebooks. Its "predictions" and "exercises" are those of the
+progress file.
 """
 
+import argparse
 import ast
 import functools
 import io
-import json
+import os
 import re
 import sys
 import tokenize
+from collections.abc import Callable, Iterator
 from pathlib import Path
+from typing import Any
 
-from ..verdicts import BadInput
+from ..verdicts import BadInput, stored_files
 from ..verdicts.wording import plural
 from . import ledger
-from .grading import asked, cells
+from .grading import asked, cells, editions, submission
+from .grading.statements import Statement
 from .lab import copies
 
 FILE = "ringlab-report.json"
+Note = Callable[[str, str], None]
 
 
-def add_arguments(parser):
-    """The options of `ringlab report`."""
-    parser.add_argument("folder", nargs="?", help="of your lessons (default: where `ringlab lab` keeps them)")
-    parser.add_argument("-o", "--output", metavar="FILE", default=FILE, help=f"what to write (default: {FILE})")
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Add the options of `ringlab report`."""
+    parser.add_argument("folder", nargs="?", help="the folder with your lessons (default: that of `ringlab lab`)")
+    parser.add_argument("-o", "--output", metavar="FILE", default=FILE, help=f"the file to write (default: {FILE})")
 
 
-def command(options):
+def command(options: argparse.Namespace) -> int:
     """Write the report, and say what is in it."""
     folder = Path(options.folder) if options.folder else copies.copies_folder()
     if not folder.is_dir():
         raise BadInput(f"there is no folder {folder}", "name the one with your lessons: ringlab report FOLDER")
-    found = report(folder, lambda name, why: print(f"Note: {name} is not in it: {why}", file=sys.stderr))
-    Path(options.output).write_text(json.dumps(found, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
-    lessons, guesses = plural(len(found["lessons"]), "lesson"), plural(len(found["predictions"]), "prediction")
-    print(
-        f"{options.output} holds your answers in {lessons} and {guesses}; no names, no paths. Send it to your teacher."
-    )
+    if options.output.lower().endswith((".ipynb", ledger.FILE)):
+        raise BadInput(f"-o {options.output} could overwrite your work", f"use a name such as {FILE}")
+    found = report(folder, lambda name, text: print(cells.printable(f"Note: {name} {text}"), file=sys.stderr))
+    stored_files.save_json(options.output, found, "report", version=submission.REPORT_VERSION, ensure_ascii=False)
+    notebooks, predictions = plural(len(found["lessons"]), "notebook"), plural(len(found["predictions"]), "prediction")
+    print(f"{options.output} has your code from {notebooks} (no comments or outputs) and {predictions}.")
+    if found["lessons"]:
+        print(f"Included: {', '.join(found['lessons'])}. Send it to your teacher.")
+    else:
+        print(f"No answers were found in {folder}. Save your notebooks, or name their folder, and try again.")
     return 0
 
 
-def report(folder, unreadable=lambda name, why: None):
-    """The report on all lessons of a folder in which an exercise was begun, as a dict. Of two copies both are in.
+def report(folder: str | Path, note: Note = lambda name, text: None) -> dict[str, Any]:
+    """Return the report on every notebook in and below `folder` that has code of the student's own.
 
-    unreadable(name, why) is called for each notebook that cannot be read.
+    ``note(file name, text)`` is called for each problem that the student should know about.
     """
     known = asked.lessons(copies.masters_folder())
-    lessons: dict = {}
-    for path in sorted(Path(folder).glob("*.ipynb")):
-        try:
-            (texts,) = cells.sources(path).values()
-        except cells.Unreadable as error:
-            unreadable(path.name, str(error))
+    lessons: dict[str, list[str]] = {}
+    details = {}
+    for file, notebook in _notebooks(Path(folder), note):
+        edition, broken = editions.recognize(notebook, known), notebook.parsed[1]
+        if edition is None and not any("ringlab" in cell.source for cell in notebook.cells):
+            note(file, "is not included: it is not a lesson, and does not use ringlab")
             continue
-        lesson = asked.recognised(texts, known, [path.stem])
-        if lesson is not None and any(exercise.stub not in texts for exercise in lesson.exercises):
-            name, copy = lesson.name, 1
-            while name in lessons:
-                name, copy = f"{lesson.name}-{copy + 1}", copy + 1
-            lessons[name] = _answers(lesson, texts)
-    return {"lessons": lessons, **ledger.read(Path(folder) / ledger.FILE)}
+        if edition and notebook.fingerprints <= edition.fingerprints and not broken:
+            continue
+        if len(lessons) == submission.MAX_NOTEBOOKS:
+            raise BadInput(f"{folder} has more than {len(lessons)} notebooks", "name the folder with your lessons")
+        for cell, error in broken.items():
+            note(file, f"has a syntax error in cell {cell}: {error.msg}")
+        name = base = edition.name if edition else "notebook"  # a file name might identify the student
+        copy = 1
+        while name in lessons:
+            copy += 1
+            name = f"{base}-{copy}"
+        lessons[name] = _code(notebook, edition.fingerprints if edition else frozenset())
+        details[name] = submission.details(notebook)
+    progress = _progress(Path(folder, ledger.FILE), note)
+    return {"version": submission.REPORT_VERSION, "lessons": lessons, "details": details, **progress}
 
 
-def _answers(lesson, texts):
-    """The cells, with those statements only that an exercise needs, each in its line, and without comments."""
-    every, _ = cells.statements(texts)
-    chosen = set()
-    for exercise in lesson.exercises:
-        own = [names for names in asked.called(exercise, texts) if names != exercise.answers]
-        for names in (exercise.answers, *own):
-            chosen.update(one for some in cells.versions(every, names) for one in some)
-        if own:  # its check says which answer it is
-            chosen.update(one for one in every if asked.called(exercise, [ast.unparse(one.node)]))
-    kept = [""] * len(texts)
-    for number, text in enumerate(texts, 1):
-        nodes = [one.node for one in chosen if one.cell == number]
-        if nodes:
-            lines = enumerate(_anonymous(cells.plain(text)), 1)
-            kept[number - 1] = "\n".join(line if _within(nodes, place) else "" for place, line in lines).rstrip()
-    return kept
+def _notebooks(folder: Path, note: Note) -> Iterator[tuple[str, submission.Notebook]]:
+    for parent, folders, names in os.walk(folder):
+        folders[:] = sorted(name for name in folders if not name.startswith(".") and name != "site-packages")
+        for name in sorted(names):
+            if re.fullmatch(r"(?i)[^.].*\.ipynb(\.json|\.txt)?", name):
+                file = str(Path(parent, name).relative_to(folder))
+                try:
+                    yield from ((file, notebook) for notebook in submission.read(Path(parent, name)))
+                except submission.Unreadable as error:
+                    note(file, f"is not included: {error}")
 
 
-def _within(nodes, line):
-    return any(min([node.lineno, *_decorated(node)]) <= line <= node.end_lineno for node in nodes)
+def _progress(path: Path, note: Note) -> dict[str, Any]:
+    try:
+        if path.exists() and not isinstance(stored_files.read_json(path, "progress file"), dict):
+            raise BadInput("it is damaged")
+        return dict(ledger.read(path))
+    except BadInput as error:
+        note(path.name, f"is not included, so your predictions are missing: {error.lines[0]}")
+        return dict(ledger.read(None))
 
 
-def _decorated(node):
-    return [part.lineno for part in getattr(node, "decorator_list", ())]
+def _code(notebook: submission.Notebook, lesson: frozenset[str]) -> list[str]:
+    """The code of each cell, with its line numbers unchanged."""
+    every, broken = notebook.parsed
+    used = {name for statement in every for name in statement.uses}
+    remarks: set[tuple[int, int]] = set()
+    code: set[tuple[int, int]] = set()
+    for one in every:
+        lines = range(one.node.lineno, (one.node.end_lineno or 0) + 1)
+        is_remark = one.fingerprint not in lesson and _is_unused_text(one, used)
+        (remarks if is_remark else code).update((one.cell, line) for line in lines)
+    remarks -= code
+    sources = []
+    for number, cell in enumerate(notebook.cells, 1):
+        if number in broken:  # the teacher's Python may be able to parse it
+            sources.append(_home().sub("~", re.sub(r"(?m)^([^#'\"\n]*)#.*$", r"\1", cell.source)))
+        else:
+            rows = enumerate(_anonymous(cells.plain(cell.source)), 1)
+            kept = ("" if (number, row) in remarks else line for row, line in rows)
+            sources.append("\n".join(kept).rstrip())
+    return sources
 
 
-def _anonymous(source):
+def _is_unused_text(statement: Statement, used: set[str]) -> bool:
+    """Whether it is like ``NAME = "Ada"`` or ``print("by Ada")``, on which no answer can depend."""
+    match statement.node:
+        case ast.Expr(ast.Constant() | ast.Call(ast.Name("print"), [ast.Constant()], [])):
+            return statement.node.col_offset == 0
+        case ast.Assign([ast.Name(name)], ast.Constant()):
+            return statement.node.col_offset == 0 and name not in used
+    return False
+
+
+def _anonymous(source: str) -> list[str]:
     """The lines of a cell (as `cells.plain` gives it) without comments, and without the learner's home in its texts."""
-    lines, operators, home = source.split("\n"), set(), _home()
+    lines, home = source.split("\n"), _home()
+    operators: set[tuple[int, int]] = set()
     for token in tokenize.generate_tokens(io.StringIO(source).readline):
         row, column = token.start
         if token.type == tokenize.COMMENT:
@@ -101,13 +146,13 @@ def _anonymous(source):
         elif token.type == tokenize.OP:
             operators.update((row, place) for place in range(column, token.end[1]))
 
-    def shown(row, found):  # where home is /root, (a + b)/root is a division all the same
+    def shown(row: int, found: re.Match[str]) -> str:  # where home is /root, (a + b)/root is a division all the same
         return found[0] if (row, found.start()) in operators else "~"
 
     return [home.sub(functools.partial(shown, row), line) for row, line in enumerate(lines, 1)]
 
 
-def _home():
+def _home() -> re.Pattern[str]:
     """A pattern for the path of the learner's home, however Python writes it."""
     home = Path.home()
     if home == Path(home.anchor):  # in some containers it is /, which names nobody

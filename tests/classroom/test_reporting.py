@@ -5,12 +5,12 @@ import shutil
 from pathlib import Path
 
 import pytest
-from bank import submissions
+from bank import handed_in, submissions
 
 import ringlab as rl
 from ringlab import __main__
 from ringlab.classroom import ledger, predicting, progress, reporting
-from ringlab.classroom.grading import asked, cells
+from ringlab.classroom.grading import asked, submission
 from ringlab.classroom.lab import copies
 
 NAME = "03_the_ring_step_by_step"
@@ -24,7 +24,7 @@ def mine(monkeypatch, tmp_path):
     monkeypatch.setenv("RINGLAB_LESSONS", str(folder))
     monkeypatch.delenv("JPY_SESSION_NAME", raising=False)
     text = submissions.RING.replace("    return chunks", f'    "{Path.home()}/x"  # by Ada\n    return chunks')
-    made = submissions.notebook("03", f"# Ada Lovelace\n{text}", "mark = 3  # Ada's")
+    made = submissions.notebook("03", f"# Ada Lovelace\n{text}", "mark = 3  # Ada's\nNAME = 'Ada'")
     (folder / f"{NAME}.ipynb").write_text(json.dumps(made), encoding="utf-8")
     (folder / "04_how_many_bytes_exactly.ipynb").write_text(json.dumps(submissions.notebook("04")), encoding="utf-8")
     (folder / "notes.ipynb").write_text("{", encoding="utf-8")
@@ -41,33 +41,33 @@ def test_a_report_holds_answers_and_guesses_and_no_names_or_paths(mine, tmp_path
     path = tmp_path / "report.json"
     assert __main__.main(["report", "-o", str(path)]) == 0
     said = capsys.readouterr()
-    assert said.out == (
-        f"{path} holds your answers in 1 lesson and 1 prediction; no names, no paths. Send it to your teacher.\n"
-    )
-    assert said.err == "Note: notes.ipynb is not in it: it is no notebook, or damaged: its text is no JSON\n"
+    assert "1 notebook" in said.out and "1 prediction" in said.out and NAME in said.out
+    assert said.err.startswith("Note: notes.ipynb is not included: it is not a valid notebook")
     text = path.read_text(encoding="utf-8")
     assert "Ada" not in text and str(Path.home()) not in text and str(tmp_path) not in text
-    assert ledger.read(path) == ledger.read(mine / ledger.FILE)  # what a class's poll reads
+    assert json.loads(text).items() >= ledger.read(mine / ledger.FILE).items()
     assert list(json.loads(text)["lessons"]) == [NAME]
 
 
-def test_what_a_report_says_is_graded_as_the_notebook_is(mine, tmp_path):
-    path = tmp_path / "report.json"
-    path.write_text(json.dumps(reporting.report(mine)), encoding="utf-8")
-    found = []
-    for file, name in ((path, NAME), (mine / f"{NAME}.ipynb", "")):
-        every, _ = cells.statements(cells.sources(file)[name])
-        found.append([(one.cell, one.node.lineno) for one in cells.needed(every, ["my_ring"], 99)])
-    assert found[0] == found[1] and len(found[0]) == 1
+def test_a_report_loses_no_answer(tmp_path, capsys):
+    work = [
+        handed_in.code("def next(p): return p", "passed", count=4),
+        handed_in.code("def door(p, k) oops"),
+        {"cell_type": "markdown", "source": handed_in.STAR},
+    ]
+    path = handed_in.save(tmp_path / "week 2" / "x.IPYNB", *submissions.notebook("02")["cells"], *work)
+    (tmp_path / ledger.FILE).write_text("{")
+    assert __main__.main(["report", str(tmp_path), "-o", str(tmp_path / "r.json")]) == 0
+    ((sent,), (original,)) = submission.read(tmp_path / "r.json"), submission.read(path)
+    assert sent.cells[-3:] == original.cells[-3:] and sent.fingerprints == original.fingerprints
+    said = capsys.readouterr().err
+    assert "syntax error in cell" in said and "your predictions are missing" in said
 
 
-def test_an_answer_with_a_name_of_its_own_is_sent_with_its_check(mine):
-    path = mine / f"{NAME}.ipynb"
-    path.write_text(path.read_text(encoding="utf-8").replace("my_ring", "mein_ring"), encoding="utf-8")
-    sent = reporting.report(mine)["lessons"][NAME]
-    (lesson,) = (one for one in asked.lessons(copies.masters_folder()) if one.name == NAME)
-    assert asked.called(lesson.exercises[0], sent) == [("mein_ring",)]
-    assert any("def mein_ring" in text for text in sent)
+def test_a_newer_report_is_not_overwritten(tmp_path, capsys):
+    (tmp_path / "r.json").write_text('{"version": 99}')
+    assert __main__.main(["report", str(tmp_path), "-o", str(tmp_path / "r.json")]) == 1
+    assert "newer ringlab" in capsys.readouterr().err and (tmp_path / "r.json").read_text() == '{"version": 99}'
 
 
 def test_a_home_at_the_root_leaves_divisions_as_they_are(mine, monkeypatch):
@@ -84,7 +84,9 @@ def test_a_home_called_root_leaves_divisions_as_they_are(mine, monkeypatch):
     monkeypatch.setattr(Path, "home", lambda: Path("/root"))
     (lesson,) = (cells for name, cells in reporting.report(mine)["lessons"].items() if name.startswith("02"))
     (sent,) = (cell for cell in lesson if "def door" in cell)
-    assert sent == "\ndef door(p, root):\n    '~/x'\n    return 2 * (p + root - 2)/root"
+    assert (
+        sent == "pass\ndef door(p, root):\n    '~/x'\n    return 2 * (p + root - 2)/root\nrl.exercises.star.check(door)"
+    )
 
 
 def test_a_report_of_no_folder(mine, capsys):
@@ -178,7 +180,7 @@ def test_an_exercise_whose_cell_is_gone_comes_back(mine, monkeypatch):
     path.write_text('{"cells": [], "metadata": {}, "nbformat": 4, "nbformat_minor": 5}', encoding="utf-8")
     monkeypatch.setenv("JPY_SESSION_NAME", str(path))
     rl.reset("my_ring")
-    (exercise,) = asked.lesson(copies.masters_folder() / path.name).exercises
+    (exercise,) = (one for one in asked.lesson(copies.masters_folder() / path.name).exercises if one.name == "my_ring")
     assert text_of(path) == exercise.stub
 
 

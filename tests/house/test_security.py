@@ -16,10 +16,12 @@ UNPICKLERS = {"pickle", "_pickle", "dill", "marshal", "shelve", "joblib"}
 # Where a rank, and only a rank, loads the function that its kernel sent.
 LOADS_WHAT_THE_KERNEL_SENT = {"ranks/serialization/arrivals.py"}
 # Where learners' own files are run, on ranks: for `ringlab check FILE.py:NAME`, and, locked, for `ringlab grade`.
-RUNS_A_LEARNERS_FILE = {"classroom/judge/learnerfile.py", "classroom/grading/answer.py"}
+RUNS_A_LEARNERS_FILE = {"classroom/judge/learnerfile.py", "classroom/grading/replay.py"}
+# Where the checks in a teacher's own master notebook are run.
+RUNS_A_MASTER = {"classroom/grading/checks.py"}
 RUNS_A_LEARNERS_FILE |= {"ranks/serialization/user_modules.py"}  # a rank imports the rest of a shipped module
 # Where code is compiled to see which names it uses, and never run.
-LOOKS_AT_CODE = {"classroom/grading/cells.py"}
+LOOKS_AT_CODE = {"classroom/grading/statements.py"}
 
 
 def names_used(path):
@@ -43,7 +45,7 @@ def offences(path):
     found = (imported & UNPICKLERS) | (true & {"allow_pickle"})
     if place not in LOADS_WHAT_THE_KERNEL_SENT:
         found |= {name for name in called if name.endswith((".loads", ".load")) and "pickle" in name}
-    if place not in RUNS_A_LEARNERS_FILE:
+    if place not in RUNS_A_LEARNERS_FILE | RUNS_A_MASTER:
         allowed = {"compile"} if place in LOOKS_AT_CODE else set()
         found |= called & {"eval", "exec", "compile", "os.system", "__import__"} - allowed
     return found

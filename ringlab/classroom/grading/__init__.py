@@ -1,15 +1,15 @@
-"""`ringlab grade`: a class's notebooks, judged anew. The README here says how a teacher uses it, and what is safe.
+"""`ringlab grade`: from an LMS download to grades that can be uploaded. The manual is docs/grading.md.
 
-    lockdown.py    what a learner's code may not do: network, processes, other people's files
-    cells.py       a submission as text: its cells, and those lines that an exercise needs
-    honest.py      what an answer may use, read from its text
-    answer.py      a learner's function, which only ranks execute
-    asked.py       the exercises, as the masters ask them
-    judge.py       one submission: every exercise, with fresh data; a process of its own
-    batch.py       many submissions on all cores; nothing that one of them does stops the others
-    tables.py      marks as tables: per exercise, for Moodle, for Canvas; what is late
-    command.py     the command line
+    teacher's process           judge process, one per core         locked ranks
+    -----------------           ---------------------------         ------------
+    files, identity, roster
+    batch ------- path -------> submission, editions, honest
+                                versions ------ statements -------> replay
+                                         <-- serialized answers ---
+                                checks ----- the same bytes ------> answer
+    gradebook <---- marks ----- judge  <------ plain data ---------
+    decisions, tables
 
-The teacher's process reads text and numbers from the judges. The judges read notebooks as text, and answers as plain
-data. Learner code runs on the judges' ranks only.
+`asked` finds the exercises in the masters, and `assignment` says which of them count. Students' code runs only in the
+third column, under `lockdown`. The other two parse text and read plain data.
 """

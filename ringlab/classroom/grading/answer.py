@@ -1,92 +1,148 @@
-"""A learner's function out of a notebook. The judge holds its text; only ranks execute it, locked."""
+"""A student's function as the checks see it. It is loaded and executed on locked ranks only."""
 
 import ast
-import asyncio
-import contextlib
+import builtins
+import functools
+import inspect
 import os
 import sys
-import types
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from types import FrameType
+from typing import Any
 
+from ...ranks.serialization import arrivals
+from ...ranks.worker.rank import serving
+from ...runs.launch import launch
 from ...trace.source import PACKAGE
-from ..judge.learnerfile import LearnerFunction, signature_of
-from . import cells, lockdown
+from ..judge.learnerfile import LearnerFunction
+from . import lockdown, statements
+from .submission import Notebook
 
-# Rooms that hold what exercises ask for. The others may act while an answer runs: they pass on what it prints, say.
-ROOMS = tuple(PACKAGE + room + os.sep for room in "algorithms classroom faults numerics runs timing training".split())
+# Subpackages that hold what exercises ask for. The others may act while an answer runs: they forward its output, say.
+SOLUTIONS = tuple(
+    PACKAGE + name + os.sep for name in "algorithms classroom faults numerics runs timing training".split()
+)
+MODEL = os.path.join(PACKAGE + "training", "model.py")  # the lessons' data and model solve no exercise
+CALL_TIMEOUT = 10.0
 
 
 class Borrowed(Exception):
     """On a rank: an answer had ringlab do the work."""
 
 
+class Parcel:
+    """The serialized functions of one version, which share their globals."""
+
+    def __init__(self, data: bytes) -> None:
+        self._data = data
+
+    @functools.cached_property
+    def functions(self) -> list[Callable[..., Any]]:
+        """Load them, once the process is locked: unpickling can run any code."""
+        lockdown.lock_if_possible()
+        return list(arrivals.load(self._data))
+
+
 class Answer(LearnerFunction):
-    """`name` as the Statements `chosen` of `texts` (all cells) define it. alone: whether it must do without ringlab.
+    """Function number `index` of a parcel. With `alone`, it must not call into ringlab."""
 
-    Each cell is a file called "cell 16" to Python, so that errors speak of its own lines.
-    """
+    def __init__(
+        self, name: str, parcel: Parcel, index: int, about: dict[str, Any], notebook: Notebook, alone: bool
+    ) -> None:
+        self.cell, self._parcel, self._index, self._alone = int(about["cell"]), parcel, index, alone
+        text, lines = notebook.cells[self.cell - 1].source if self.cell else "", (1, 1)
+        codes = (code for one in notebook.parsed[0] if one.cell == self.cell for code in _functions(one))
+        if code := next((code for code in codes if code.co_firstlineno == about["line"]), None):
+            self.__code__ = code  # compiled from the cell's text, for checks that ask what kind of function it is
+            lines = code.co_firstlineno, max(line or 0 for _, _, line in code.co_lines())
+            name = code.co_name if code.co_name.isidentifier() else name
+        super().__init__(f"cell {self.cell}", name, text, lines, _signature(about["parameters"]))
 
-    def __init__(self, name, chosen, texts, alone=False):
-        home = max(one.cell for one in chosen if name in one.sets)
-        node = next((node for one in reversed(chosen) for node in _definitions(one.node, name)), None)
-        lines = (node.lineno, node.end_lineno) if node else (1, len(texts[home - 1].split("\n")))
-        super().__init__(f"cell {home}", name, texts[home - 1], lines, node and signature_of(node.args))
-        self.alone = alone
-        numbers = sorted({one.cell for one in chosen})
-        self.cells = [
-            (number, texts[number - 1], [one.place for one in chosen if one.cell == number]) for number in numbers
-        ]
+    def __call__(self, *args: Any, **options: Any) -> Any:
+        if not serving:
+            return self._call_on_a_rank(args, options)
+        function = self._parcel.functions[self._index]
+        given = (*args, *options.values())
+        if self._alone and not any(callable(one) or type(one).__module__.startswith("ringlab") for one in given):
+            return _without_ringlab(functools.partial(function, *args, **options))
+        return function(*args, **options)
 
-    def __call__(self, *args):
-        function = self._load()[self.__name__]
-        given = any(callable(thing) or type(thing).__module__.startswith("ringlab") for thing in args)
-        return function(*args) if given or not self.alone else _alone(function, args)
+    def _call_on_a_rank(self, args: tuple[Any, ...], options: dict[str, Any]) -> Any:
+        """Serve a teacher's test that calls the function directly. Only plain data comes back."""
+        ((raised, value),) = launch(_call, 1, args=(self, args, options), timeout=CALL_TIMEOUT, progress=False)
+        if not raised:
+            return value
+        kind = getattr(builtins, raised, None)
+        if isinstance(kind, type) and issubclass(kind, Exception) and not issubclass(kind, UnicodeError):
+            raise kind(str(value))
+        raise RuntimeError(f"{raised}: {value}")
+
+
+@dataclass(frozen=True)
+class Version:
+    """One state of the student's answer."""
+
+    answers: dict[str, Answer]  # by the names that the master gives them
+    as_argument: bool  # captured from a check call, so any wrapper has been applied already
+
+    @classmethod
+    def of(cls, captured: dict[str, Any], names: Sequence[str], notebook: Notebook, alone: bool) -> "Version":
+        """Build it from what a replay captured."""
+        parcel = Parcel(captured["parcel"])
+        answers = {
+            name: Answer(name, parcel, index, about, notebook, alone)
+            for index, (name, about) in enumerate(zip(names, captured["functions"], strict=True))
+        }
+        return cls(answers, bool(captured["as_argument"]))
 
     @property
-    def __code__(self):
-        """That of the function, for those who ask what kind it is; compiled, not executed."""
-        for code in self._compiled():
-            for part in code.co_consts:
-                if isinstance(part, types.CodeType) and part.co_name == self.__name__:
-                    return part
-        raise AttributeError("__code__")
+    def first(self) -> Answer:
+        """The first function; most exercises have only one."""
+        return next(iter(self.answers.values()))
 
-    def _compiled(self):
-        for number, text, chosen in self.cells:
-            body = cells.parsed(text).body
-            yield compile(ast.Module([body[place] for place in chosen], []), f"cell {number}", "exec", cells.AWAITS)
-
-    def _load(self):
-        """On a rank: its globals, after its cells were executed there, once."""
-        if self not in _loaded:
-            with contextlib.suppress(OSError):  # where the system refuses, `command` has told the teacher
-                lockdown.lock()
-            _loaded[self] = known = {"__name__": "__main__"}
-            for code in self._compiled():
-                if awaited := eval(code, known):  # nosec B307
-                    asyncio.run(awaited)
-        return _loaded[self]
+    def definition(self, notebook: Notebook) -> statements.Statement | None:
+        """Return the top-level ``def`` of the first function, if it has one."""
+        place = self.first.cell, self.first.lines[0]
+        found = (one for one in notebook.parsed[0] if (one.cell, one.node.lineno) == place)
+        return next((one for one in found if isinstance(one.node, ast.FunctionDef)), None)
 
 
-def _alone(function, args):
-    """What it gives for plain data; Borrowed when it called a function of ours, by whatever way it came to that."""
+def _functions(statement: statements.Statement) -> list[Any]:
+    codes = statements.code_objects(statement.code)
+    return [code for code in codes if code.co_flags & inspect.CO_NEWLOCALS and code.co_name != "__annotate__"]
+
+
+def _signature(parameters: Sequence[tuple[str, str, bool]] | None) -> inspect.Signature | None:
+    if parameters is None:
+        return None
+    make = inspect.Parameter
+    return inspect.Signature(
+        [make(name, getattr(make, kind), default=None if given else make.empty) for name, kind, given in parameters]
+    )
+
+
+def _call(comm: object, answer: Answer, args: tuple[Any, ...], options: dict[str, Any]) -> tuple[str, Any]:
+    try:
+        return "", answer(*args, **options)
+    except Exception as error:
+        return type(error).__name__, str(error)[:1000]
+
+
+def _without_ringlab(call: Callable[[], Any]) -> Any:
+    """Raise `Borrowed` if the call reaches one of our functions, by whatever route."""
     used = []
 
-    def look(frame, event, _):
-        if event == "call" and frame.f_code.co_filename.startswith(ROOMS):
-            used.append(frame.f_globals["__name__"].removeprefix("ringlab."))
+    def watch(frame: FrameType, event: str, _: object) -> None:
+        if event == "call" and frame.f_code.co_filename.startswith(SOLUTIONS) and frame.f_code.co_filename != MODEL:
+            if frame.f_code.co_name != "<module>":
+                used.append(frame.f_globals["__name__"].removeprefix("ringlab."))
 
-    sys.setprofile(look)
+    sys.setprofile(watch)
     try:
-        answer = function(*args)
+        result = call()
     finally:
         sys.setprofile(None)
     if used:
         raise Borrowed(f"it uses ringlab's own {used[0]}")
-    return answer
-
-
-_loaded: dict = {}  # in a rank: Answer -> its globals
-
-
-def _definitions(node, name):
-    return [part for part in ast.walk(node) if isinstance(part, ast.FunctionDef) and part.name == name]
+    return result

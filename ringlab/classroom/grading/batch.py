@@ -1,16 +1,19 @@
 """Many submissions on all cores, each with a judge that reads it; whatever one of them does, the others go on."""
 
 import contextlib
+import dataclasses
 import json
 import os
 import queue
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 
-from ...verdicts import machine
-from .judge import Mark
+from ...verdicts import StartupFailed, machine
+from .assignment import Assignment
+from .marks import Mark, short
 
 START = 60  # seconds that a judge may take to begin: a busy machine, a cold disk
 PATIENCE = 300  # seconds for one exercise. The checks end endless loops themselves, in about ten
@@ -29,19 +32,30 @@ class _Judge:
     """One judging process, and a thread that reads what it says."""
 
     def __init__(self, about):
-        # a group of its own, so that all of it can be ended; no terminal, and errors go nowhere a learner could fill
+        with tempfile.TemporaryFile() as errors:  # the judge stops writing there before it reads a submission
+            said = self._start(about, errors)
+            self.ready = said == {}
+            if not self.ready:
+                self.close(0)
+                errors.seek(0)
+                last = errors.read().decode(errors="replace").strip().rpartition("\n")[2]
+                cause = said["error"] if said else f"{last or 'its process did not respond'}; try `ringlab doctor`"
+                raise StartupFailed(f"the grader could not start: {short(cause)}")
+
+    def _start(self, about, errors):
+        # a group of its own, so that all of it can be ended; no terminal
         self._process = subprocess.Popen(
             [sys.executable, "-P", "-m", "ringlab.classroom.grading.judge"],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
-            stderr=subprocess.DEVNULL,
+            stderr=errors,
             start_new_session=True,
             env={**os.environ, "RINGLAB_PROGRESS": "off"},
         )
         self._said = queue.Queue()
         threading.Thread(target=self._listen, daemon=True).start()
         self._ask(about)
-        self.ready = self._next(START) == {}
+        return self._next(START)
 
     def marks(self, order):
         """The Marks of one submission. The last says so when it came to no end; then this judge is of no more use."""
@@ -62,7 +76,8 @@ class _Judge:
     def close(self, patience=5):
         """End it, and all that it has started: by itself within `patience` seconds, or by force."""
         self.ready = False
-        self._process.stdin.close()
+        with contextlib.suppress(OSError):  # it is gone already
+            self._process.stdin.close()
         try:
             self._process.wait(patience)
         except subprocess.TimeoutExpired:
@@ -93,16 +108,18 @@ class _Judge:
             return None
 
 
-def grade(paths, masters, seed, jobs=None, memory=10**9, only=None, progress=lambda done: None):
+def grade(paths, masters, seed, jobs=None, memory=10**9, assignment=None, progress=lambda done: None):
     """{path: tuple of Marks}, in the order of `paths`. jobs: judges at a time, as many as there are cores if None.
 
-    masters: the folder of the lessons.  memory: bytes for each process of a judge.  only: names of lessons that count.
-    progress(1) is called after each submission. Raises Stopped for Ctrl-C.
+    masters: the folder of the lessons.  memory: bytes for each process of a judge.  assignment: what counts.
+    progress(1) is called after each submission. Raises Stopped for Ctrl-C, and StartupFailed if no judge ever starts.
     """
     waiting, found, judges = queue.SimpleQueue(), {}, []
     for path in paths:
         waiting.put(path)
-    about = {"masters": str(masters), "memory": memory, "only": only}
+    chosen = dataclasses.asdict(assignment or Assignment())
+    about = {"masters": os.path.abspath(masters), "memory": memory, "assignment": chosen}
+    failures = []
 
     def work():
         judge = None
@@ -112,13 +129,14 @@ def grade(paths, masters, seed, jobs=None, memory=10**9, only=None, progress=lam
             except queue.Empty:
                 break
             if judge is None or not judge.ready:
-                judge = _Judge(about)
+                try:
+                    judge = _Judge(about)
+                except (StartupFailed, OSError) as error:
+                    failures.append(error)
+                    waiting.put(path)  # another judge may still take it
+                    return
                 judges.append(judge)
-            if judge.ready:
-                found[path] = tuple(judge.marks({"path": os.path.abspath(path), "seed": seed}))
-            else:
-                judge.close()
-                found[path] = (Mark("", "", 0.0, "NOT_JUDGED", "no judge could be started: run `ringlab doctor`"),)
+            found[path] = tuple(judge.marks({"path": os.path.abspath(path), "seed": seed}))
             progress(1)
         if judge is not None and judge.ready:
             judge.close()
@@ -141,4 +159,7 @@ def grade(paths, masters, seed, jobs=None, memory=10**9, only=None, progress=lam
         if isinstance(error, KeyboardInterrupt):
             raise Stopped(graded) from None
         raise
-    return {path: found[path] for path in paths}
+    if failures and not found:
+        raise failures[0]
+    missed = Mark.of_file("NOT_JUDGED", str(failures[0]) if failures else "the grader stopped before this file")
+    return {path: found.get(path, (missed,)) for path in paths}

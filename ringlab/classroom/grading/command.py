@@ -1,192 +1,261 @@
-"""`ringlab grade submissions/*.ipynb --csv grades.csv`"""
+"""`ringlab grade submissions.zip --lesson 03 --roster worksheet.csv`"""
 
-import glob
+import argparse
+import datetime
 import os
 import secrets
 import sys
+import tempfile
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from ...verdicts import BadInput, given, machine
 from ...verdicts.wording import plural
 from ..lab import copies
-from . import asked, batch, cells, lockdown, tables
+from . import asked, batch, editions, files, gradebook, identity, lockdown, spreadsheet, tables
+from .assignment import Assignment, choose_exercises, choose_lessons
+from .decisions import Decision, Decisions
+from .gradebook import Grade, Lateness
+from .marks import Mark
+from .roster import CANVAS, CANVAS_COLUMNS, LAYOUTS, MOODLE, MOODLE_COLUMNS, Roster, Student
 
-LOOK = ("LOOK", "NOT_JUDGED", "BORROWED", "UNREADABLE", "NO_LESSON", "TOO_LONG", "KILLED")  # for the teacher's own eyes
-
-HANDED_IN = "*.ipynb", "*.json"
-TABLES = ("csv", "moodle", "canvas")
-UNLOCKED = (
-    "Note: this system cannot lock up learners' code. Grade on Linux, or in WSL, what you would not run yourself."
+OUTPUTS = ("csv", "moodle", "canvas", "decisions")
+UNLOCKED = "Note: this system cannot sandbox students' code. Grade on Linux or in WSL what you would not run yourself."
+NO_GROUPS = (
+    "Without --roster, group work cannot be told from individual work. If this is a group assignment, "
+    "do not upload that file: grade again with --roster."
 )
 
 
-def add_arguments(parser):
-    """The options of `ringlab grade`."""
-    parser.add_argument(
-        "files", nargs="+", metavar="FILE", help="notebooks, what `ringlab report` wrote, or folders of them"
-    )
-    parser.add_argument(
-        "--csv", metavar="FILE", help="write one line per exercise: points, verdict, the learner's line"
-    )
-    parser.add_argument("--moodle", metavar="FILE", help="write a grading worksheet for Moodle")
-    parser.add_argument("--canvas", metavar="FILE", help="write a file for Canvas's gradebook")
-    parser.add_argument("--assignment", default="ringlab", metavar="NAME", help='its column in Canvas: "Rings (1234)"')
-    parser.add_argument(
-        "--out-of",
-        type=float,
-        metavar="N",
-        help="full marks in Moodle and Canvas, for all of --lesson (default: 1 an exercise)",
-    )
-    parser.add_argument(
-        "--lesson", action="append", metavar="NN", help="what was set: only that is graded; may be repeated"
-    )
-    parser.add_argument("--due", metavar="TIME", help='"2026-12-17 18:00"; later files, by their dates, lose --late')
-    parser.add_argument(
-        "--late", type=float, default=10, metavar="PERCENT", help="of the points, for each day begun (default: 10)"
-    )
-    parser.add_argument("--seed", type=int, metavar="N", help="for the same questions again (default: those of --csv)")
-    parser.add_argument("--jobs", type=int, metavar="N", help="submissions at a time (default: one per core)")
-    parser.add_argument("--memory", type=float, default=1, metavar="GB", help="for each process (default: 1)")
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Add the options of `ringlab grade`."""
+    parser.add_argument("files", nargs="+", metavar="FILE", help="the downloaded zip, folders, notebooks or reports")
+    add = parser.add_argument_group("what was assigned").add_argument
+    add("--lesson", action="append", metavar="NN", help="an assigned lesson; repeatable (default: all handed in)")
+    add("--exercise", action="append", metavar="NAME[=POINTS]", help="count only the exercises named; repeatable")
+    add("--optional", action="store_true", help="count optional exercises too")
+    add("--masters", metavar="PATH", help="your own assignment: a notebook with stubs and checks, or a folder of them")
+    add("--allow", action="append", metavar="NAME", help="a module or function that answers may use; repeatable")
+    add("--due", metavar="TIME", help='the deadline, as "2026-12-17 18:00"; submission times come from the LMS')
+    add("--late", type=float, default=10, metavar="PERCENT", help="penalty per day begun after --due (default: 10)")
+    add = parser.add_argument_group("tables").add_argument
+    add("--roster", metavar="FILE", help="the Canvas gradebook or Moodle grading worksheet to fill in")
+    add("--assignment", metavar="NAME", help='the column in the Canvas gradebook, as "Rings (1234)"')
+    add("--groups", metavar="FILE", help="for group work in Canvas: the group set's CSV export")
+    add("--decisions", metavar="FILE", help="your overrides, applied on every run; open cases are appended to it")
+    add("--csv", metavar="FILE", help="write a row per file and exercise: points, verdict and the line at fault")
+    add("--moodle", metavar="FILE", help="write the Moodle worksheet here, and leave --roster unchanged")
+    add("--canvas", metavar="FILE", help="write the Canvas gradebook here, and leave --roster unchanged")
+    add("--out-of", type=float, metavar="N", help="full marks (default: the roster's maximum, or the sum of points)")
+    add = parser.add_argument_group("running").add_argument
+    add("--seed", type=int, metavar="N", help="seed of the test data (default: the one in --csv, or a new one)")
+    add("--jobs", type=int, metavar="N", help="submissions to grade at a time (default: one per core)")
+    add("--memory", type=float, default=1, metavar="GB", help="memory limit per process (default: 1)")
 
 
-def command(options):
-    """Grade, write, and print what is not perfect. Gives 0: bad marks are no error."""
-    due, seed = _checked(options)
-    if not lockdown.works():
-        print(UNLOCKED, file=sys.stderr)
-    try:
-        graded = _grade(options, seed)
-    except batch.Stopped as stopped:
-        _keep(stopped.graded, options, due, seed)
-        return 130
-    rows = tables.rows(graded, due, options.late)
-    count = _count(options.lesson, rows)
-    _print(rows, count, seed)
-    lessons = {row.mark.lesson for row in rows if row.mark.exercise}
-    if len(lessons) > 1 and not options.lesson:
-        print(f"All that is in {len(lessons)} lessons counts. If not all were set, say which were, as in --lesson 03.")
-    _write(options, rows, count, seed)
-    return 0
+def command(options: argparse.Namespace) -> int:
+    """Grade and write the tables. The exit status is 0 whatever the grades, and 1 if the grader itself failed."""
+    with tempfile.TemporaryDirectory(prefix="ringlab-grade-") as scratch:
+        job = _Job(options, Path(scratch))
+        if not lockdown.works():
+            print(UNLOCKED, file=sys.stderr)
+        try:
+            judged = job.judge()
+        except batch.Stopped as stopped:
+            job.save_partial(stopped.graded)
+            return 130
+    job.report(judged)
+    failures = [mark.text for marks in judged.values() for mark in marks if mark.verdict == "NOT_JUDGED"]
+    if failures:
+        print(f"ringlab: {plural(len(failures), 'answer')} could not be graded: {failures[0]}", file=sys.stderr)
+    elif not judged:
+        print("ringlab: none of the files could be graded", file=sys.stderr)
+    return int(bool(failures) or not judged)
 
 
-def _checked(options):
-    """(when it was due, or None; the seed). BadInput for what cannot be used, before an hour of grading."""
-    try:
-        due = tables.moment(options.due) if options.due else None
-    except ValueError:
-        raise BadInput(f"--due {options.due!r} is no time", 'write it as in --due "2026-12-17 18:00"') from None
-    given.number("--late", options.late, "percent", most=100)
-    options.lesson = _lessons(options.lesson)
-    if options.out_of is not None:
-        given.number("--out-of", options.out_of, "points", above=0)
-    if options.out_of and not options.lesson:  # else who hands in one more would make the others' marks lower
-        raise BadInput("--out-of needs to know what was set", "say it as in --lesson 03, or --lesson 03 --lesson 04")
-    given.places_to_write(**{f"--{name}": getattr(options, name) for name in TABLES})
-    options.files = _files(options.files)
-    for path in options.files:
-        if any(os.path.realpath(path) == os.path.realpath(getattr(options, name) or "") for name in TABLES):
-            raise BadInput(f"{path} is a submission, and would be written over", "give the table another name")
-    if options.seed is not None:
-        return due, given.whole("--seed", options.seed, 0)
-    seed = tables.seed_in(options.csv) if options.csv else None
-    return due, secrets.randbelow(10**9) if seed is None else seed
+class _Job:
+    """One run of the grader. Creating it validates all the input, before any time is spent on grading."""
 
+    def __init__(self, options: argparse.Namespace, scratch: Path) -> None:
+        self.options = options
+        due = _deadline(options.due)
+        given.number("--late", options.late, "percent", most=100)
+        self.jobs = given.whole("--jobs", machine.cores() if options.jobs is None else options.jobs, 1)
+        self.memory = int(given.number("--memory", options.memory, "GB", above=0, most=10**6) * 1e9)
+        self.masters = Path(options.masters) if options.masters else copies.masters_folder()
+        self.known = asked.lessons(self.masters)
+        self.assignment = _assignment(options, self.masters, self.known)
+        self.roster = _roster(options)
+        self.maximum = _maximum(options.out_of, self.roster, self.assignment)
+        given.places_to_write(**{f"--{name}": getattr(options, name) for name in OUTPUTS})
+        own = [path for name in (*OUTPUTS, "roster", "groups") if (path := getattr(options, name))]
+        found = files.collect(options.files, scratch, own)
+        self.paths = [file.path for file in found if file.path]
+        seed = tables.saved_seed(options.csv, required=options.seed is None) if options.csv else None
+        seed = seed if options.seed is None else given.whole("--seed", options.seed, 0)
+        self.seed = secrets.randbelow(10**6) if seed is None else seed  # short, or spreadsheets write 4.2E+08
+        self.decisions = Decisions(options.decisions)
+        owners = identity.identify(found, [one.name for one in self.known], self.roster, bool(options.canvas))
+        self.owners = self.decisions.reassign(owners, self.roster)
+        self.handed_in: dict[Student, dict[files.File, Lateness]] = {}
+        self.undated: set[Student] = set()
+        for file, owner in self.owners.items():
+            for student in owner.students:
+                late = gradebook.lateness(student, owner, self.roster, due)
+                self.handed_in.setdefault(student, {})[file] = late or Lateness()
+                self.undated.update([student] if late is None else [])
+        names = [one.name for lesson in (*self.known, *editions.released()) for one in lesson.exercises]
+        self.decided = self.decisions.by_student({*self.handed_in, *(self.roster.rows if self.roster else ())}, names)
+        for student, decision in self.decided.items():
+            if decision.points:
+                self.handed_in.setdefault(student, {})
+            if decision.days_late is not None:
+                self.undated.discard(student)
+        if self.assignment.lessons:
+            self._check_decisions(self.assignment.points(self.known, ()))
 
-def _lessons(given_):
-    """The names of the lessons that were set; None when the teacher does not say."""
-    try:
-        return given_ and list(dict.fromkeys(map(copies.find_lesson, given_)))
-    except ValueError as error:
-        raise BadInput(str(error)) from None
+    def _check_decisions(self, points: Mapping[tuple[str, str], float]) -> None:
+        """Refuse more than full marks, which usually means that points were given on the scale of the LMS."""
+        most = {name: weight for (_, name), weight in points.items()} | {"": sum(points.values())}
+        for student, decision in self.decided.items():
+            for name, value in decision.points.items():
+                if points and value > most.get(name, value) + 1e-9:
+                    raise BadInput(
+                        f"{self.options.decisions} gives {student.name} {value:g} points for {name or 'the total'}",
+                        f"it is worth {most[name]:g} before scaling",
+                    )
 
+    def judge(self) -> dict[str, Sequence[Mark]]:
+        from tqdm.auto import tqdm
 
-def _files(given_):
-    """All files that are meant, each once; BadInput for a name that stands for none."""
-    found: dict[str, None] = {}
-    for name in given_:
-        files = _meant(name)
-        if not files:
-            raise BadInput(
-                f"there is nothing to grade in {name}", "give notebooks, as in submissions/*.ipynb, or a folder"
+        quiet = os.environ.get("RINGLAB_PROGRESS") == "off"
+        with tqdm(total=len(self.paths), desc="grading", unit=" files", disable=quiet) as bar:
+            return dict(
+                batch.grade(self.paths, self.masters, self.seed, self.jobs, self.memory, self.assignment, bar.update)
             )
-        found |= dict.fromkeys(map(str, files))
-    return list(found)
+
+    def _grades(self, judged: Mapping[str, Sequence[Mark]]) -> tuple[list[Grade], dict[tuple[str, str], float]]:
+        stopped = [Mark.of_file("NOT_JUDGED", "grading was interrupted")]
+        marks = {file: [file.skipped] if file.skipped else judged.get(file.path, stopped) for file in self.owners}
+        points = self.assignment.points(self.known, {mark.lesson for some in judged.values() for mark in some})
+        self._check_decisions(points)
+        grades = [
+            gradebook.grade(student, own, marks, points, self.options.late, self.decided.get(student, Decision()))
+            for student, own in self.handed_in.items()
+        ]
+        return grades, points
+
+    def save_partial(self, judged: Mapping[str, Sequence[Mark]]) -> None:
+        """After Ctrl-C, save what was graded in a table of its own, so that no complete one is lost."""
+        message = f"Stopped: {len(self.paths) - len(judged)} of {plural(len(self.paths), 'file')} not graded"
+        if judged and self.options.csv:
+            path = Path(self.options.csv).with_stem(f"{Path(self.options.csv).stem}-partial")
+            grades, points = self._grades(judged)
+            tables.write_grades(str(path), grades, self.owners, sum(points.values()), self.seed)
+            message += f"; the others are in {path}"
+        print(f"\n{message}.", file=sys.stderr)
+
+    def report(self, judged: Mapping[str, Sequence[Mark]]) -> None:
+        options = self.options
+        grades, points = self._grades(judged)
+        full = sum(points.values())
+        lines = [*tables.summary(grades, self.owners, full), *self.decisions.notes]
+        if points:
+            counted = ", ".join(f"{name} ({weight:g})" for (_, name), weight in points.items())
+            lines.append(f"Exercises and points: {counted}. Test data from --seed {self.seed}.")
+        if len({lesson for lesson, _ in points}) > 1 and not self.assignment.lessons:
+            lines.append("Every lesson that anyone handed in counts. To choose, add --lesson 03, for example.")
+        if self.undated:
+            lines.append(
+                f"--due was not applied to {plural(len(self.undated), 'student')} without a submission time. "
+                "File dates are not used: add --roster, or enter the days late in --decisions."
+            )
+        try:
+            if options.csv:
+                tables.write_grades(options.csv, grades, self.owners, full, self.seed)
+            for system, path in ((MOODLE, options.moodle), (CANVAS, options.canvas)):
+                if path:
+                    students = [grade.student for grade in grades if grade.student.system == system]
+                    roster = self.roster or Roster.blank(
+                        system, students, options.assignment or "ringlab", self.maximum
+                    )
+                    lines += tables.write_upload(path, roster, grades, self.maximum or full)
+                    lines += [] if self.roster else [NO_GROUPS]
+            self.decisions.add_open_cases(self._open_cases(grades))
+        finally:
+            print("\n".join(lines))
+
+    def _open_cases(self, grades: Sequence[Grade]) -> list[dict[str, str]]:
+        return [
+            {"learner": grade.student.name, "id": grade.student.id, "exercise": exercise, "reason": reason}
+            for grade in grades
+            for exercise, reason in grade.pending.items()
+        ] + [{"file": file.label, "reason": owner.note} for file, owner in self.owners.items() if owner.note]
 
 
-def _meant(name):
-    """The files of one name: of a folder those that learners hand in, of a pattern those that fit (on Windows)."""
-    path = Path(name)
-    if path.is_dir():
-        return sorted(file for kind in HANDED_IN for file in path.rglob(kind) if _is_submission(file, path))
-    return [path] if path.exists() else sorted(map(Path, glob.glob(name)))
+def _deadline(text: str | None) -> datetime.datetime | None:
+    """Parse ``--due``. A date alone means the end of that day."""
+    if text is None:
+        return None
+    try:
+        moment = datetime.datetime.fromisoformat(text.strip())
+        moment = moment.replace(hour=23, minute=59, second=59) if len(text.strip()) <= 10 else moment
+        moment.timestamp()
+    except (ValueError, OverflowError):
+        raise BadInput(f"--due {text!r} is not a time", 'write it as in --due "2026-12-17 18:00"') from None
+    return moment
 
 
-def _is_submission(file, folder):
-    """Whether somebody handed it in: JupyterLab keeps copies in hidden folders, macOS packs files of its own.
-
-    A learner may give the report any name, and other programs write JSON, too.
-    """
-    if any(part.startswith((".", "__MACOSX")) for part in file.relative_to(folder).parts):
-        return False
-    return file.suffix == ".ipynb" or "report" in file.name or cells.is_report(file)
-
-
-def _grade(options, seed):
-    from tqdm.auto import tqdm
-
-    files = options.files
-    jobs = given.whole("--jobs", machine.cores() if options.jobs is None else options.jobs, 1)
-    memory = int(given.number("--memory", options.memory, "GB", above=0) * 1e9)
-    with tqdm(
-        total=len(files), desc="grading", unit=" files", disable=os.environ.get("RINGLAB_PROGRESS") == "off"
-    ) as bar:
-        return batch.grade(files, copies.masters_folder(), seed, jobs, memory, options.lesson, bar.update)
-
-
-def _keep(graded, options, due, seed):
-    """After Ctrl-C: what was graded goes into a table of its own, so that no whole one is lost."""
-    left = f"{len(options.files) - len(graded)} of {plural(len(options.files), 'file')} not graded"
-    if not graded or not options.csv:
-        print(f"\nStopped: {left}.", file=sys.stderr)
-        return
-    path = Path(options.csv)
-    path = path.with_name(f"{path.stem}-partial{path.suffix}")
-    tables.write_all(path, tables.rows(graded, due, options.late), seed)
-    print(f"\nStopped: {left}; the others are in {path}.", file=sys.stderr)
-
-
-def _count(set_, rows):
-    """How many exercises were set: those of the lessons `set_`, else all that somebody handed in."""
-    if set_:
-        return sum(len(asked.lesson(copies.masters_folder() / f"{name}.ipynb").exercises) for name in set_)
-    return len({(row.mark.lesson, row.mark.exercise) for row in rows if row.mark.exercise})
-
-
-def _write(options, rows, count, seed):
-    if options.csv:
-        tables.write_all(options.csv, rows, seed)
-    written = {}
-    if options.moodle:
-        written[options.moodle] = tables.write_moodle(options.moodle, rows, count, options.out_of), "Moodle"
-    if options.canvas:
-        written[options.canvas] = (
-            tables.write_canvas(options.canvas, rows, options.assignment, count, options.out_of),
-            "Canvas",
+def _assignment(options: argparse.Namespace, masters: Path, known: Sequence[asked.Lesson]) -> Assignment:
+    lessons = choose_lessons(options.lesson or (), masters) or ([known[0].name] if len(known) == 1 else [])
+    chosen = choose_exercises(options.exercise or (), [one for one in known if one.name in lessons or not lessons])
+    lessons = list(dict.fromkeys(exercise.lesson for exercise in chosen)) or lessons
+    weights = {exercise.name: weight for exercise, weight in chosen.items()}
+    assignment = Assignment(lessons, weights, options.optional, options.allow or ())
+    if not assignment.points(known, [lesson.name for lesson in known]):
+        raise BadInput(
+            f"there is no required exercise in {', '.join(lessons) or masters}",
+            "an exercise is a function stub with a check or an assert; optional ones count with --optional",
         )
-    for path, (learners, system) in written.items():
-        print(f"{path}: {plural(learners, 'learner')} with a number of {system} in the names of their files")
+    return assignment
 
 
-def _print(rows, count, seed):
-    points = tables.totals(rows)
-    width = max(len(learner.name) for learner in points)
-    for learner, sum_ in points.items():
-        print(f"{learner.name:<{width}}  {sum_:g} of {count}")
-        for row in rows:
-            if row.learner == learner and row.mark.verdict != "PASSED":
-                name = f"{row.mark.exercise}: " if row.mark.exercise else ""
-                print(f"{'':<{width}}    {name}{row.mark.verdict}: {row.mark.text}"[:160])
-    look = {row.learner.name for row in rows if row.mark.verdict in LOOK}
-    if look:
-        print(f"\nLook yourself at {', '.join(sorted(look))}: what is there was not judged, or is not their own.")
-    print(f"\nThe questions were those of --seed {seed}.")
+def _roster(options: argparse.Namespace) -> Roster | None:
+    """Read the roster, and point ``options.moodle`` or ``options.canvas`` at the file to fill in."""
+    path = options.roster or next(filter(_is_download, (options.moodle, options.canvas)), None)
+    roster = Roster.read(path, options.assignment, options.groups) if path else None
+    if options.groups and (roster is None or roster.system != CANVAS):
+        raise BadInput("--groups needs a Canvas gradebook as --roster", "a Moodle worksheet lists its groups itself")
+    if roster:
+        own, other = ("moodle", "canvas") if roster.system == MOODLE else ("canvas", "moodle")
+        if getattr(options, other):
+            raise BadInput(f"{path} is from {roster.system}, so --{other} cannot be written", f"use --{own}")
+        if options.csv and os.path.realpath(options.csv) == os.path.realpath(roster.table.path):
+            raise BadInput(f"--csv would overwrite the roster, {path}", "give the table another name")
+        setattr(options, own, getattr(options, own) or path)
+    return roster
+
+
+def _is_download(path: str | None) -> bool:
+    """Whether an output file is a roster from the LMS, which has more columns than the tables we make."""
+    if not path or not os.path.isfile(path):
+        return False
+    try:
+        table = spreadsheet.read(path, "roster", *LAYOUTS)
+    except BadInput:
+        return False
+    if table.column("Identifier") is not None:
+        return len(table.header) > len(MOODLE_COLUMNS)
+    return len(table.header) > len(CANVAS_COLUMNS) + 1 or any(table.get(row, "Section") for row in table.rows)
+
+
+def _maximum(out_of: float | None, roster: Roster | None, assignment: Assignment) -> float | None:
+    listed = roster.maximum if roster else None
+    if out_of is not None:
+        given.number("--out-of", out_of, "points", above=0)
+        if listed and out_of > listed:
+            raise BadInput(f"--out-of {out_of:g} exceeds the roster's maximum of {listed:g}", "leave it out")
+    if (out_of or listed) and not assignment.lessons:  # or one student's extra lesson would lower all other grades
+        flag = "--out-of" if out_of else "--roster"
+        raise BadInput(f"{flag} needs to know what was assigned", "add --lesson 03, for example, or --exercise NAME")
+    return out_of or listed

@@ -1,113 +1,176 @@
-"""What an answer may use, read from its text: it is the learner's own work, and needs no way behind the scenes.
+"""Screen a student's statements before they run.
 
-An answer that calls our own functions is BORROWED. One that reaches for Python's insides (files, modules by name,
-frames) is for the teacher to LOOK at: no exercise needs that, and a judge's answers could be found there.
+Code that has ringlab do the work is BORROWED. Code that reaches for files, the operating system or the interpreter's
+internals is for the teacher to LOOK at, since a check's expected values could be found that way. Such a statement is
+not executed, and it affects the grade only if the answer depends on it.
 """
 
 import ast
+from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
 from ... import algorithms
+from .. import exercises
 from ..exercises.hand import CARDS
+from . import asked, statements
+from .statements import Statement
 
-MODULES = frozenset(
-    "abc array bisect cmath collections contextlib copy dataclasses decimal enum fractions functools heapq itertools "
-    "json math numbers numpy operator pprint random re statistics string textwrap time typing warnings "
-    "__future__".split()
+ALLOWED = frozenset(
+    "__future__ abc array bisect cmath collections contextlib copy dataclasses decimal enum fractions functools "
+    "graphlib heapq itertools json math ml_dtypes numbers numpy operator pprint queue random re statistics string "
+    "struct textwrap time typing warnings zlib scipy.linalg scipy.optimize scipy.special scipy.stats "
+    "sys.stderr sys.stdout sys.maxsize sys.float_info sys.version_info sys.getsizeof "
+    "logging.debug logging.info logging.warning logging.error logging.exception logging.getLogger "
+    "logging.basicConfig logging.DEBUG logging.INFO logging.WARNING logging.ERROR "
+    "ringlab.__version__ ringlab.training.model".split()
 )
-RUN = frozenset({"run", "Network", "ALGORITHMS", *algorithms.__all__})  # where a run is allowed, so is what it runs
-EXPERIMENT = RUN | frozenset("launch numerics buckets compression cost scaling".split())
-MAY_USE = {"precision": RUN, **dict.fromkeys(CARDS, EXPERIMENT)}  # exercise -> names of ringlab that its answer needs
-CALLS = frozenset("__import__ compile delattr eval exec globals open setattr vars".split())
+RUN = frozenset(f"ringlab.{name}" for name in ("run", "Network", "ALGORITHMS", *algorithms.__all__))
+EXPERIMENT = RUN | {f"ringlab.{name}" for name in "launch numerics buckets compression cost scaling".split()}
+MAY_USE = {f"{asked.EXERCISES}precision.check": RUN} | {f"{asked.ALLREDUCE_CHECK}:{card}": EXPERIMENT for card in CARDS}
+CALLS = frozenset("__import__ compile delattr eval exec getattr globals locals open setattr vars".split())
 INSIDES = frozenset(
     "ForwardRef builtins code codecs ctypes ctypeslib f2py f_back f_builtins f_globals f_locals frame fromfile gc "
     "genfromtxt get_type_hints gi_frame importlib inspect io load loadtxt memmap modules multiprocess open os pathlib "
     "pickle posix save savetxt savez setprofile settrace signal socket subprocess sys tb_frame testing threading "
     "tofile types attrgetter methodcaller Formatter get_field".split()  # the last ones reach anything by a text
 )
-DUNDERS = frozenset("__init__ __post_init__ __name__ __doc__ __len__ __call__ __version__".split())
+EVERYDAY_WORDS = frozenset("code frame load open save signal types".split())  # fine as one's own attribute names
+HARMLESS = frozenset(
+    "__init__ __post_init__ __name__ __qualname__ __doc__ __len__ __call__ __version__ __debug__ __annotations__ "
+    "_asdict _fields _make _replace".split()
+)
 
 
 class Doubt(NamedTuple):
-    """verdict: BORROWED or LOOK.  text: what was found.  cell, line: where."""
+    """Why a statement is not executed, and where it is."""
 
-    verdict: str
+    verdict: str  # BORROWED or LOOK
     text: str
     cell: int
     line: int
 
 
-def doubt(chosen, exercise):
-    """The first Doubt about an answer's Statements, or None."""
-    ours = {name for one in chosen for name in _names_of_ours(one.node)}
-    allowed = MAY_USE.get(exercise, ())
-    for one in chosen:
-        uses = _Uses(ours, allowed)
-        uses.visit(one.node)
-        if uses.found:
-            verdict, text, line = uses.found[0]
-            return Doubt(verdict, text, one.cell, line)
-    return None
+def may_use(exercise: asked.Exercise) -> frozenset[str]:
+    """Return the dotted names that an exercise allows beyond `ALLOWED`. Its module may list them in ``MAY_USE``."""
+    names = set(exercise.wrappers)
+    for checker in exercise.checkers:
+        names.update(MAY_USE.get(checker, ()))
+        if checker.startswith(asked.EXERCISES):
+            names.update(getattr(getattr(exercises, checker.split(".")[2]), "MAY_USE", ()))
+    return frozenset(names)
 
 
-def _names_of_ours(node):
-    return [
-        alias.asname or alias.name.partition(".")[0]
-        for part in ast.walk(node)
-        if isinstance(part, ast.Import)
-        for alias in part.names
-        if alias.name.partition(".")[0] == "ringlab"
-    ]
+class Screen(ast.NodeVisitor):
+    """The rules for one notebook. `trusted` are the fingerprints of the lesson's own statements."""
 
+    def __init__(self, every: Sequence[Statement], trusted: Collection[str], allowed: Collection[str] = ()) -> None:
+        self._allowed = ALLOWED.union(allowed)
+        self._own_names = {name for one in every for name in one.binds}
+        self._own_attributes = {name for one in every for name in _attributes_defined(one.node)}
+        self._found: list[Doubt] = []
+        # A rejected statement never runs, so the name that it would bind is free for other uses.
+        self._aliases = statements.aliases(every)
+        rejected = {one for one in every if one.fingerprint not in trusted and _is_alias(one) and self.doubt(one)}
+        self._aliases = statements.aliases(one for one in every if one not in rejected)
 
-class _Uses(ast.NodeVisitor):
-    """found: (verdict, text, line) of all that an answer should not use."""
+    def doubt(self, statement: Statement) -> Doubt | None:
+        """Return the first objection to a statement, if there is one."""
+        imports = {name for node in ast.walk(statement.node) for name, _ in statements.imported(node)}
+        self._cell, self._globals, self._found = statement.cell, statement.uses | imports, []
+        self.visit(statement.node)
+        return self._found[0] if self._found else None
 
-    def __init__(self, ours, allowed):
-        self.ours, self.allowed, self.found = ours, allowed, []
+    def _object(self, node: ast.AST, what: str, verb: str = "uses") -> None:
+        verdict, text = "LOOK", f"it {verb} {what}, which the grader does not allow"
+        if what.startswith("ringlab.") and not what.endswith("*"):
+            verdict, text = "BORROWED", f"it uses ringlab's own {what.removeprefix('ringlab.')}"
+        self._found.append(Doubt(verdict, text, self._cell, getattr(node, "lineno", 0)))
 
-    def _note(self, verdict, text, node):
-        self.found.append((verdict, text, node.lineno))
+    def _is_allowed(self, dotted: str) -> bool:
+        parts = dotted.split(".")
+        return any(
+            ".".join(parts[:length]) in self._allowed and not any(map(_is_internal, parts[length:]))
+            for length in range(1, len(parts) + 1)
+        )
 
-    def visit_Import(self, node):
+    def _may_import(self, dotted: str) -> bool:
+        """A module can be imported if part of it is allowed; each use of it is screened."""
+        return self._is_allowed(dotted) or any(name.startswith(f"{dotted}.") for name in self._allowed)
+
+    def visit_Import(self, node: ast.Import) -> None:
         for alias in node.names:
-            top = alias.name.partition(".")[0]
-            if top != "ringlab" and (top not in MODULES or set(alias.name.split(".")) & INSIDES):
-                self._note("LOOK", f"it imports {alias.name}, which no exercise needs", node)
+            if not self._may_import(alias.name):
+                self._object(node, alias.name, "imports")
 
-    def visit_ImportFrom(self, node):
-        top = (node.module or ".").partition(".")[0]
-        for alias in node.names:
-            if top == "ringlab" and alias.name not in self.allowed:
-                self._note("BORROWED", f"it uses ringlab's own {alias.name}", node)
-            elif top != "ringlab" and (top not in MODULES or alias.name[0] == "_" or alias.name in INSIDES):
-                self._note("LOOK", f"it imports {alias.name} from {node.module}, which no exercise needs", node)
+    def visit_ImportFrom(self, node: ast.ImportFrom) -> None:
+        for _, dotted in statements.imported(node):
+            if not self._may_import(dotted):
+                self._object(node, dotted, "imports")
 
-    def visit_Attribute(self, node):
-        name = node.attr
-        if isinstance(node.value, ast.Name) and node.value.id in self.ours:
-            if name not in self.allowed or not isinstance(node.ctx, ast.Load):
-                self._note("BORROWED", f"it uses ringlab's own {name}", node)
-            return
-        own = isinstance(node.value, ast.Name) and node.value.id in ("self", "cls") and not _is_pythons(name)
-        if (name.startswith("_") and name not in DUNDERS and not own) or name.strip("_") in INSIDES:
-            self._note("LOOK", f"it uses .{name}, which no exercise needs", node)
+    def _screen_import(self, node: ast.Name | ast.Attribute) -> bool:
+        """Screen a dotted name that starts with an imported name; False for any other expression."""
+        root: ast.expr = node
+        while isinstance(root, ast.Attribute):
+            root = root.value
+        if not isinstance(root, ast.Name) or root.id not in self._globals or root.id not in self._aliases:
+            return False
+        for dotted in sorted(statements.resolve(node, self._aliases)):
+            patches = dotted.startswith(("ringlab.", "sys.")) and not isinstance(node.ctx, ast.Load)
+            if patches or not self._is_allowed(dotted):
+                self._object(node, dotted)
+        return True
+
+    def visit_Attribute(self, node: ast.Attribute) -> None:
+        if not self._screen_import(node):
+            if _is_internal(node.attr) and node.attr not in self._own_attributes:
+                self._object(node, f".{node.attr}")
+            self.generic_visit(node)
+
+    def visit_Name(self, node: ast.Name) -> None:
+        if isinstance(node.ctx, ast.Del) and node.id in CALLS:  # would uncover the built-in
+            self._object(node, node.id)
+        elif isinstance(node.ctx, ast.Load) and node.id in self._globals and not self._screen_import(node):
+            if node.id in CALLS - self._own_names or (_is_dunder(node.id) and node.id not in HARMLESS):
+                self._object(node, node.id)
+
+    def visit_ExceptHandler(self, node: ast.ExceptHandler) -> None:
+        if node.name in CALLS:  # deleted when the handler ends
+            self._object(node, str(node.name))
         self.generic_visit(node)
 
-    def visit_Call(self, node):
+    def visit_Call(self, node: ast.Call) -> None:
         match node:
-            case ast.Call(ast.Name("getattr"), [_, ast.Constant(str(name)), *_]) if name.strip("_") == name:
-                self.visit_Attribute(ast.copy_location(ast.Attribute(node.args[0], name, ast.Load()), node))
-                return
-        self.generic_visit(node)
-
-    def visit_Name(self, node):
-        if node.id in self.ours and isinstance(node.ctx, ast.Load):
-            self._note("LOOK", f"it passes {node.id} on as a whole", node)
-        elif node.id in CALLS or node.id == "getattr" or (_is_pythons(node.id) and node.id not in DUNDERS):
-            self._note("LOOK", f"it uses {node.id}, which no exercise needs", node)
+            case ast.Call(ast.Name("getattr"), [target, ast.Constant(str(name)), *default], []):
+                for part in (ast.copy_location(ast.Attribute(target, name, ast.Load()), node), *default):
+                    self.visit(part)
+            case _:
+                self.generic_visit(node)
 
 
-def _is_pythons(name):
-    """Whether it is like __this__; `__`, `_x` and `__x` are learners' own names."""
+def _is_alias(statement: Statement) -> bool:
+    node = statement.node
+    return isinstance(node, statements.IMPORTS) or (
+        isinstance(node, ast.Assign) and isinstance(node.value, (ast.Name, ast.Attribute))
+    )
+
+
+def _is_dunder(name: str) -> bool:
     return name.startswith("__") and name.endswith("__") and name.strip("_") != ""
+
+
+def _is_internal(attribute: str) -> bool:
+    return (attribute.startswith("_") and attribute not in HARMLESS) or attribute in INSIDES
+
+
+def _attributes_defined(statement: ast.stmt) -> set[str]:
+    """The attribute names that a statement assigns, or defines in a class, and that may be the student's own."""
+    names = set()
+    for node in ast.walk(statement):
+        if isinstance(node, ast.Attribute) and isinstance(node.ctx, ast.Store):
+            names.add(node.attr)
+        elif isinstance(node, ast.ClassDef):
+            for member in statements.executed_nodes(node):
+                match member:
+                    case ast.FunctionDef(name) | ast.Name(name, ast.Store()):
+                        names.add(name)
+    return {name for name in names if not _is_dunder(name) and name.strip("_") not in INSIDES - EVERYDAY_WORDS}

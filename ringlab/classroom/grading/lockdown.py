@@ -6,6 +6,7 @@ nothing on disk changed, and nothing read there but Python and its libraries. Th
 Python changes nothing. What is left to it: its share of a core, and of memory.
 """
 
+import contextlib
 import ctypes
 import errno
 import os
@@ -77,6 +78,12 @@ def lock():
     if refused or system.syscall(SECCOMP[column], SET_FILTER, ALL_THREADS, head):
         raise OSError(ctypes.get_errno(), "this system does not let a process limit itself")
     _locked.append(True)
+
+
+def lock_if_possible() -> None:
+    """Call `lock`. Where the system refuses, the command has already warned the teacher."""
+    with contextlib.suppress(OSError):
+        lock()
 
 
 def _read_libraries_only(system):

@@ -1,189 +1,125 @@
-"""Marks as tables: one row per exercise, and one per learner for Moodle or Canvas. What is late costs points."""
+"""The grader's output: the detailed table, the upload for the LMS, and the summary in the terminal."""
 
-import csv
-import datetime
-import functools
-import io
-import itertools
-import math
+import html
 import os
-import re
-from pathlib import Path
-from typing import NamedTuple
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
 
-from ...verdicts import BadInput
-from ..jsonfiles import write_whole
-from ..lab import copies
-from .cells import printable
+from ...verdicts import BadInput, stored_files
+from ...verdicts.wording import plural
+from . import spreadsheet
+from .files import File
+from .gradebook import Entry, Grade, Lateness
+from .identity import Owner
+from .marks import NOTABLE
+from .roster import Roster, Student
 
-COLUMNS = ("learner", "file", "lesson", "exercise", "points", "of", "verdict", "text", "line", "days late", "seed")
-MOODLE = re.compile(r"^(?P<name>.+)_(?P<id>\d+)_assignsubmission_")  # what it calls folders and files of submissions
-CANVAS = re.compile(r"^(?P<name>[^_]+)_(?:LATE_)?(?P<id>\d+)_\d+_")
-REPORT = "ringlab-report"  # what `ringlab report` writes, without its ending
-COPY = r"([ -]+(\d+|\(\d+\)|mine|copy\d*))*"  # what the lab, JupyterLab, browsers and systems add for a second one
-DAY = 24 * 3600
-
-
-class Learner(NamedTuple):
-    """name: as the file tells it.  moodle, canvas: the number there, or ''."""
-
-    name: str
-    moodle: str = ""
-    canvas: str = ""
+VERSION = 2
+COLUMNS = (
+    *("learner", "file", "lesson", "exercise", "points", "of", "verdict", "text", "line", "days late", "seed"),
+    *("id", "total", "review", "note", "version"),
+)
 
 
-class Row(NamedTuple):
-    """One Mark with whose it is. points: after what being late costs.  late: started days."""
+def saved_seed(path: str, required: bool = True) -> int | None:
+    """Return the seed in an earlier table, or None if there is no table.
 
-    learner: Learner
-    file: str
-    mark: object
-    points: float
-    late: int
-
-
-def learners(paths):
-    """{path: Learner}: by the names that Moodle and Canvas give, else by where a file is, so that no two are one.
-
-    That is its path below the folder in which they all are, without what the lab itself calls files and folders.
+    Raises `BadInput` if the table is from a newer ringlab or, with `required`, if its seed cannot be read.
     """
-    places = {path: _place(Path(os.path.abspath(path))) for path in paths}
-    folders = zip(*(place.parent.parts for place in places.values()))
-    shared = sum(1 for _ in itertools.takewhile(lambda names: len(set(names)) == 1, folders))
-    return {
-        path: _numbered(path) or Learner(printable("/".join(place.parts[shared:]))) for path, place in places.items()
-    }
-
-
-def _numbered(path):
-    """The Learner whose number Moodle or Canvas put into the name of a file, Moodle also of a folder; None without."""
-    path = Path(printable(os.path.abspath(path)))
-    for part in reversed(path.parts):
-        if found := MOODLE.match(part):
-            return Learner(found["name"], moodle=found["id"])
-    found = CANVAS.match(path.name)
-    return found and Learner(found["name"], canvas=found["id"])
-
-
-def _place(path):
-    """The file without its ending; of one that has the lab's own name, its folder, and so on."""
-    place = path.with_suffix("")
-    while _ours().fullmatch(place.name):
-        place = place.parent
-    return place
-
-
-@functools.cache
-def _ours():
-    """A pattern for the names that the lab gives to files and folders, and for those of their copies."""
-    lessons = [path.stem for path in copies.masters_folder().glob("*.ipynb")]
-    return re.compile(f"({'|'.join([*lessons, REPORT, copies.FOLDER, copies.AT_HOME])}){COPY}", re.I)
-
-
-def days_late(path, due):
-    """Started days between `due` (a datetime, or None) and the file's last change; 0 in time."""
-    if due is None:
-        return 0
-    try:
-        seconds = Path(path).stat().st_mtime - due.timestamp()
-    except OSError:
-        return 0
-    return max(0, math.ceil(seconds / DAY))
-
-
-def rows(graded, due=None, percent=0):
-    """The Rows of `batch.grade`'s answer. percent: what each started day after `due` costs, of the points."""
-    found, whose = [], learners(graded)
-    for path, marks in graded.items():
-        late, learner = days_late(path, due), whose[path]
-        left = max(0.0, 1 - late * percent / 100)
-        found += [Row(learner, printable(str(path)), mark, round(mark.share * left, 3), late) for mark in marks]
-    return found
-
-
-def totals(rows):
-    """{Learner: points}, each exercise once, at its best."""
-    found = {row.learner: {} for row in rows}
-    for row in rows:
-        best, key = found[row.learner], (row.mark.lesson, row.mark.exercise)
-        best[key] = max(best.get(key, 0), row.points)
-    return {learner: round(sum(best.values()), 3) for learner, best in found.items()}
-
-
-def write_all(path, rows, seed):
-    """One line per exercise, for people and spreadsheets."""
-    lines = [
-        (row.learner.name, row.file, row.mark.lesson, row.mark.exercise, f"{row.points:g}", 1)
-        + (row.mark.verdict, row.mark.text, row.mark.line, row.late, seed)
-        for row in rows
-    ]
-    _write(path, [COLUMNS, *lines])
-
-
-def write_moodle(path, rows, count, most=None):
-    """A grading worksheet, as an assignment's "Upload grading worksheet" takes it.
-
-    count: how many exercises were set.  most: full marks, by default one for each of them.
-    """
-    lines = [("Identifier", "Full name", "Grade", "Last modified (grade)", "Feedback comments")]
-    for learner, sum_ in totals(rows).items():
-        if learner.moodle:
-            grade = _scaled(sum_, count, most)
-            lines.append((f"Participant {learner.moodle}", learner.name, grade, "-", _feedback(learner, rows)))
-    _write(path, lines)
-    return len(lines) - 1
-
-
-def write_canvas(path, rows, assignment, count, most=None):
-    """What Canvas's gradebook imports. assignment: its column there, best as Canvas exports it: "Rings (1234)"."""
-    lines = [("Student", "ID", "Section", assignment), ("    Points Possible", "", "", f"{most or count:g}")]
-    for learner, sum_ in totals(rows).items():
-        if learner.canvas:
-            lines.append((learner.name, learner.canvas, "", _scaled(sum_, count, most)))
-    _write(path, lines)
-    return len(lines) - 2
-
-
-def seed_in(path):
-    """The seed of the grades that a file holds already, None when it holds none."""
-    try:
-        with open(path, encoding="utf-8-sig", newline="") as file:
-            return int(next(csv.DictReader(file))["seed"])
-    except (OSError, ValueError, KeyError, StopIteration, TypeError):
+    if not os.path.isfile(path) or not os.path.getsize(path):
         return None
-
-
-def moment(text):
-    """A datetime from '2026-12-17' (its end) or '2026-12-17 18:00', in this machine's time; ValueError else."""
-    found = datetime.datetime.fromisoformat(text)
-    return found + datetime.timedelta(days=1) if len(text.strip()) <= 10 else found
-
-
-def _scaled(points, count, most):
-    return f"{round(points * (most / count if most and count else 1), 2):g}"
-
-
-def _feedback(learner, rows):
-    """A learner's exercises in one cell."""
-    return "; ".join(
-        f"{row.mark.exercise or 'file'}: {row.mark.verdict.lower().replace('_', ' ')}"
-        for row in rows
-        if row.learner == learner
-    )
-
-
-def _write(path, lines):
-    """The lines as a table, whole or not at all; BadInput."""
-    table = io.StringIO()
-    csv.writer(table, lineterminator="\n").writerows([[_harmless(cell) for cell in line] for line in lines])
-    if os.path.exists(path) and not os.path.isfile(path):  # a terminal, or a pipe: nothing that could be replaced
-        Path(path).write_text(table.getvalue(), encoding="utf-8")
-    elif not write_whole(os.path.realpath(path), table.getvalue()):
+    try:
+        table = spreadsheet.read(path, "table of grades", ("seed",), ("version",))
+    except BadInput:
+        table = spreadsheet.Table(path, [], [])
+    versions = [int(spreadsheet.digits(table.get(row, "version")) or 1) for row in table.rows if table.get(row, "file")]
+    stored_files.check_version({"version": max([1, *versions])}, path, "table of grades", VERSION)
+    rows = [row for row in table.rows if table.get(row, "seed") and table.get(row, "verdict", "seed")]
+    seeds = {spreadsheet.digits(table.get(row, "seed")) for row in rows}
+    if len(seeds) == 1 and "" not in seeds:
+        return int(seeds.pop())
+    if required:
         raise BadInput(
-            f"{path} could not be written, and is as it was", "make room on the disk, or name a file elsewhere"
+            f"{path} exists, but its seed cannot be read, so regrading would ask different questions",
+            "give --seed to overwrite it, or choose another file name",
         )
+    return None
 
 
-def _harmless(cell):
-    """A spreadsheet takes a text that begins so for a formula, and runs it."""
-    return f"'{cell}" if isinstance(cell, str) and re.match(r"[=+@\t\r]|-.", cell) else cell
+def write_grades(path: str, grades: Sequence[Grade], owners: Mapping[File, Owner], full: float, seed: int) -> None:
+    """Write one row for each exercise of each file, and one for each file that was not graded."""
+    notes = {file.label: owner.note for file, owner in owners.items()}
+    unowned = [Entry(one.label, one.skipped, Lateness()) for one in owners if one.skipped and not owners[one].students]
+    rows: list[Sequence[object]] = [COLUMNS]
+    for grade in (*grades, Grade(Student(""), unowned)):
+        total = _number(grade.share * full) if grade.student.name and not grade.pending else ""
+        for entry in grade.entries:
+            mark = entry.mark
+            note = [mark.note, notes.get(entry.file), *(grade.remarks if entry.points is not None else ())]
+            rows.append(
+                (grade.student.name, entry.file, mark.lesson, mark.exercise, _number(entry.points), _number(entry.of))
+                + (mark.verdict, mark.text, mark.line, entry.late.days, seed, grade.student.id, total)
+                + (grade.pending.get(mark.exercise, ""), "; ".join(filter(None, note)), VERSION)
+            )
+    spreadsheet.write(path, rows)
+
+
+def write_upload(path: str, roster: Roster, grades: Sequence[Grade], maximum: float) -> list[str]:
+    """Fill in the table for the LMS. Returns the lines to tell the teacher."""
+    listed = [grade for grade in grades if grade.student.system == roster.system]
+    cells = {  # Moodle shows feedback as HTML
+        one.student.id: ("" if one.pending else _number(one.share * maximum, 2), html.escape(one.feedback, quote=False))
+        for one in listed
+    }
+    notes = roster.fill(path, cells)
+    empty = sum(bool(grade.pending) for grade in listed)
+    lines = [f"{path}: {plural(len(listed) - empty, 'grade')} out of {maximum:g}, {empty} left empty for review."]
+    if absent := [student.name for student in roster.rows if student.id not in cells]:
+        lines.append(f"No submission found, row unchanged: {'; '.join(absent)}")
+    if left_out := [grade.student.name for grade in grades if grade.student.system != roster.system]:
+        lines.append(f"Not in {path}, for lack of a {roster.system} id: {'; '.join(left_out)}")
+    return lines + notes
+
+
+def summary(grades: Sequence[Grade], owners: Mapping[File, Owner], full: float) -> Iterator[str]:
+    """Yield the lines for the terminal: each total, everything that is not a plain pass, and what needs attention."""
+    namesakes = Counter(grade.student.name for grade in grades)
+    names = {
+        one: f"{one.name} ({one.id or 'no id'})" if namesakes[one.name] > 1 else one.name
+        for one in (grade.student for grade in grades)
+    }
+    width = min(30, max(map(len, names.values()), default=0))
+    for grade in grades:
+        total = "needs review" if grade.pending else f"{_number(grade.share * full)} of {full:g}"
+        yield f"{names[grade.student]:<{width}}  {total}"
+        for entry in grade.entries:
+            mark = entry.mark
+            if mark.verdict != "PASSED" or mark.note:
+                subject = mark.exercise or os.path.basename(entry.file) or "total"
+                yield f"    {subject}: {mark.verdict}: {mark.text}" + (f" [{mark.note}]" if mark.note else "")
+        yield from (f"    {remark}" for remark in grade.remarks if "" not in grade.pending)
+    entries = [entry for grade in grades for entry in grade.entries if entry.mark.exercise and entry.file]
+    graded = {entry.file for entry in entries if entry.mark.verdict != "SUPERSEDED"}
+    superseded = {entry.file for entry in entries} - graded
+    skipped = len(owners) - len(graded) - len(superseded)
+    hidden = sum(not owner.students for owner in owners.values())
+    yield ""
+    yield f"{plural(len(owners), 'file')}: {len(graded)} graded, {len(superseded)} superseded, {skipped} skipped" + (
+        f" ({hidden} of them hidden or created by a program)." if hidden else "."
+    )
+    uncertain: dict[str, list[str]] = {}
+    for file, owner in owners.items():
+        if owner.note:
+            uncertain.setdefault(owner.note, []).append(file.label)
+    for note, labels in uncertain.items():
+        yield f"Ambiguous owner: {note}:"
+        yield from (f"    {label}" for label in labels)
+    if pending := [names[grade.student] for grade in grades if grade.pending]:
+        yield f"Needs review (no grade until you record one with --decisions): {'; '.join(pending)}"
+    notable = [one for one in grades if not one.pending and any(entry.mark.verdict in NOTABLE for entry in one.entries)]
+    if notable:
+        yield f"No points for a borrowed, missing or broken answer: {'; '.join(names[one.student] for one in notable)}"
+
+
+def _number(value: float | None, places: int = 3) -> str:
+    return "" if value is None else f"{round(value, places):.10g}"

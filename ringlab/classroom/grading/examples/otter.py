@@ -2,6 +2,13 @@
 
 OK_FORMAT = True
 
+# `borrowed` names the built-in algorithms that ran. The lambda makes it cover `my_ring = rl.ring_allreduce` too.
+CASE = """\
+>>> import ringlab as rl
+>>> verdict = rl.check(lambda *args: my_ring(*args), at_most="ring", {})
+>>> verdict.passed and not verdict.borrowed
+True"""
+
 test = {
     "name": "my_ring",
     "points": [1, 2],
@@ -9,8 +16,8 @@ test = {
         {
             "type": "doctest",
             "cases": [
-                {"code": ">>> import ringlab as rl\n>>> bool(rl.check(my_ring, ranks=4))\nTrue", "hidden": False},
-                {"code": ">>> import ringlab as rl\n>>> bool(rl.check(my_ring, seed=2026))\nTrue", "hidden": True},
+                {"code": CASE.format("ranks=4"), "hidden": False},
+                {"code": CASE.format("seed=2026"), "hidden": True},
             ],
         }
     ],

@@ -13,6 +13,7 @@ from bank import submissions
 from ringlab.classroom import grading
 
 EXAMPLES = Path(grading.__file__).with_name("examples")
+ALIAS = "from ringlab import ring_allreduce as my_ring"
 FOR_4 = submissions.RING.replace("len(chunks)", "4")
 
 
@@ -38,7 +39,13 @@ def points_of_nbgrader(answer):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("answer", "points"),
-    [(submissions.RING, [1, 3]), (submissions.HALF, [0, 0.999]), ("def my_ring(chunks, *_): return chunks", [0, 0])],
+    [
+        (submissions.RING, [1, 3]),
+        (submissions.HALF, [0, 0.999]),
+        ("def my_ring(chunks, *_): return chunks", [0, 0]),
+        (submissions.BORROWS, [0, 0]),
+        (ALIAS, [0, 0]),
+    ],
 )
 def test_nbgrader_gives_points(answer, points, monkeypatch):
     monkeypatch.setenv("RINGLAB_PROGRESS", "on")  # and back again: the example switches it off
@@ -55,7 +62,13 @@ def test_nbgrader_finds_its_own_kind_of_cells():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("answer", "passed"), [(submissions.RING, [True, True]), (FOR_4, [True, False]), (submissions.HALF, [False, False])]
+    ("answer", "passed"),
+    [
+        (submissions.RING, [True, True]),
+        (FOR_4, [True, False]),
+        (submissions.BORROWS, [False, False]),
+        (ALIAS, [False, False]),
+    ],
 )
 def test_otter_asks_its_cases(answer, passed):
     test, known = runpy.run_path(str(EXAMPLES / "otter.py"))["test"], {"np": np}

@@ -1,0 +1,119 @@
+"""The teacher's decisions: a small table that overrides the grader each time it runs."""
+
+import os
+import unicodedata
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from ...verdicts import BadInput
+from . import spreadsheet
+from .cells import printable
+from .files import File
+from .identity import Owner
+from .roster import Roster, Student
+
+COLUMNS = ["learner", "id", "exercise", "points", "days late", "file", "comment", "reason"]
+
+
+@dataclass
+class Decision:
+    """What the teacher decided for one student."""
+
+    points: dict[str, float] = field(default_factory=dict)  # by exercise; "" is the whole assignment
+    days_late: int | None = None
+    comments: list[str] = field(default_factory=list)
+
+
+class Decisions:
+    """The table at `path`, which need not exist yet."""
+
+    def __init__(self, path: str | None) -> None:
+        self._path = path
+        self._table = spreadsheet.Table(path or "", list(COLUMNS), [])
+        if path and os.path.isfile(path) and os.path.getsize(path):
+            layouts = [(who, what) for who in ("learner", "id") for what in ("points", "days late", "file")]
+            self._table = spreadsheet.read(path, "table of decisions", *layouts)
+        self.notes: list[str] = []
+
+    def reassign(self, owners: dict[File, Owner], roster: Roster | None) -> dict[File, Owner]:
+        """Apply the rows that say whose a file or folder is. Several rows for one file make a group."""
+        table = self._table
+        known = set(roster.rows) if roster else {one for owner in owners.values() for one in owner.students}
+        assigned: dict[File, dict[Student, None]] = {}
+        for row in table.rows:
+            name, who = table.get(row, "file"), table.get(row, "learner") or table.get(row, "id")
+            if not name or not who:
+                continue
+            student = self._find(row, known)
+            if student is None and roster:
+                raise BadInput(f"{table.path}: {who!r} is not in the roster", "copy the name or the id from there")
+            wanted = "/" + _key(name).replace("\\", "/").strip("/") + "/"
+            paths = {file: _key(f"/{Path(file.label).as_posix()}/") for file in owners if owners[file].students}
+            found = {file: path.partition(wanted)[0] for file, path in paths.items() if wanted in path}
+            if len(set(found.values())) > 1:
+                raise BadInput(f"{table.path}: several files are called {name!r}", "give its folder too")
+            if not found:
+                self.notes.append(f"{table.path}: the file {name!r} is not among the submissions.")
+            for file in found:
+                assigned.setdefault(file, {})[student or Student(printable(who))] = None
+        return owners | {file: Owner(tuple(students), owners[file].late) for file, students in assigned.items()}
+
+    def by_student(self, students: Collection[Student], exercises: Collection[str]) -> dict[Student, Decision]:
+        """Return the decisions on points and lateness. Raises `BadInput` for a row that is unclear."""
+        table, names = self._table, {_key(name): name for name in ("", *exercises)}
+        found: dict[Student, Decision] = {}
+        for row in table.rows:
+            points, days, comment = (
+                table.number(row, "points"),
+                table.number(row, "days late"),
+                table.get(row, "comment"),
+            )
+            if points is None and days is None and not comment:
+                continue
+            student, exercise = self._find(row, students), names.get(_key(table.get(row, "exercise")))
+            if exercise is None:
+                raise BadInput(f"{table.path}: there is no exercise {table.get(row, 'exercise')!r}")
+            if student is None:
+                who = table.get(row, "learner") or table.get(row, "id")
+                self.notes.append(f"{table.path}: the decision for {who!r} matches no student, and was not applied.")
+                continue
+            decision = found.setdefault(student, Decision())
+            if points is not None and decision.points.setdefault(exercise, points) != points:
+                raise BadInput(f"{table.path} has conflicting points for {student.name}", "delete one of the rows")
+            if days is not None:
+                if not days.is_integer():
+                    raise BadInput(f"{table.path}: the days late for {student.name} must be a whole number")
+                decision.days_late = int(days)
+            decision.comments += [comment] if comment else []
+        return found
+
+    def _find(self, row: list[str], students: Iterable[Student]) -> Student | None:
+        name, number = self._table.get(row, "learner"), spreadsheet.digits(self._table.get(row, "id"))
+        found = [
+            one for one in students if (one.id == number if number else name and _key(name) in (_key(one.name), one.id))
+        ]
+        found = [one for one in found if one.name == name] or found
+        if len(found) > 1:
+            raise BadInput(f"{self._table.path}: several students are called {name!r}", "fill in the column 'id'")
+        return found[0] if found else None
+
+    def add_open_cases(self, cases: Iterable[dict[str, str]]) -> None:
+        """Append a row to fill in for each new case. The teacher's own rows are kept."""
+        table = self._table
+
+        def is_listed(case: dict[str, str]) -> bool:
+            keys = case.keys() - {"reason"}
+            return any(all(_key(table.get(row, key)) == _key(case[key]) for key in keys) for row in table.rows)
+
+        if self._path and (new := [case for case in cases if not is_listed(case)]):
+            table = Decisions(self._path)._table  # it may have been edited while the grader ran
+            added = [name for name in COLUMNS if table.column(name) is None]
+            header = table.header + added
+            rows = [row + [""] * len(added) for row in table.rows]
+            rows += [[case.get(name.lower(), "") for name in header] for case in new]
+            spreadsheet.write(self._path, [header, *rows])
+
+
+def _key(text: str) -> str:
+    return unicodedata.normalize("NFC", " ".join(text.split())).casefold()

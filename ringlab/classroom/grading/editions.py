@@ -1,0 +1,102 @@
+"""Recognize which lesson a notebook is a copy of, and of which release.
+
+`released.json` has the statement fingerprints and the exercises of each earlier release. Before changing lessons that
+students already have, record them: ``python -m ringlab.classroom.grading.editions RELEASE notebooks``.
+"""
+
+import ast
+import dataclasses
+import functools
+import json
+import sys
+from collections.abc import Collection, Sequence
+from pathlib import Path
+
+from ...verdicts.atomic_write import atomic_write
+from . import asked, statements
+from .asked import Exercise, Lesson
+from .submission import Notebook
+
+RELEASED = Path(__file__).with_name("released.json")
+MIN_MATCHES = 3  # statements in common that make a notebook a copy, as opposed to a coincidence
+
+
+@functools.cache
+def released() -> tuple[Lesson, ...]:
+    """Return the lessons of earlier releases, newest first."""
+    return tuple(
+        Lesson(
+            entry["name"],
+            frozenset(entry["fingerprints"].split()),
+            tuple(
+                Exercise(name, entry["name"], tuple(answers), program, optional)
+                for name, answers, program, optional in entry["exercises"]
+            ),
+            entry["id"],
+            entry["release"],
+        )
+        for entry in json.loads(RELEASED.read_text(encoding="utf-8"))
+    )
+
+
+def recognize(notebook: Notebook, current: Sequence[Lesson], likely: Collection[str] = ()) -> Lesson | None:
+    """Return the edition that a notebook has most in common with, or None. The `likely` names win a tie."""
+    every = notebook.parsed[0]
+    own = {one.fingerprint for one in every if not isinstance(one.node, statements.IMPORTS)}
+    known = statements.aliases(every)
+    called = {name for one in every for name in asked.checkers_in(one, known)}
+    defined = {one.node.name for one in every if isinstance(one.node, ast.FunctionDef)}
+
+    def evidence(lesson: Lesson) -> tuple[int, ...]:
+        matches = len(own & lesson.fingerprints)
+        return (
+            matches if matches >= MIN_MATCHES else 0,
+            bool(lesson.id) and lesson.id == notebook.lesson_id,
+            sum(set(one.answers) <= defined for one in lesson.exercises),
+            lesson.name in notebook.name,
+            any(one.checkers & called for one in lesson.exercises),
+        )
+
+    names = {lesson.name for lesson in current}
+    earlier = [one for one in released() if one.name in names and notebook.lesson_id in ("", one.id)]
+    named = [one for one in earlier if notebook.excerpt and one.name == notebook.name.partition("-")[0]]
+    if named:
+        return max(named, key=evidence)
+    candidates = [*current, *(lesson for lesson in earlier if evidence(lesson)[0])]
+    best = max(candidates, key=lambda lesson: (*evidence(lesson), lesson.name in likely), default=None)
+    return best if best is not None and any(evidence(best)) else None
+
+
+def exercises_in(notebook: Notebook, edition: Lesson, current: Sequence[Lesson]) -> list[Exercise]:
+    """Return the exercises that a copy has, each filed under the lesson that it belongs to today.
+
+    These are the exercises of its edition, and any whose check was pasted in from another lesson.
+    """
+    today = [exercise for lesson in current for exercise in lesson.exercises]
+    found = []
+    for exercise in edition.exercises:
+        homes = [one.lesson for one in today if one.name == exercise.name]
+        found.append(exercise if edition.name in homes or not homes else dataclasses.replace(exercise, lesson=homes[0]))
+    added = notebook.fingerprints - edition.fingerprints
+    names = {exercise.name for exercise in found}
+    return found + [exercise for exercise in today if exercise.tests & added and exercise.name not in names]
+
+
+def record(release: str, lessons: Sequence[Lesson]) -> None:
+    """Add the lessons of a release to `released.json`."""
+    entries = [
+        {
+            "release": lesson.release or release,
+            "name": lesson.name,
+            "id": lesson.id,
+            "exercises": [(one.name, one.answers, one.program, one.optional) for one in lesson.exercises],
+            "fingerprints": " ".join(sorted(lesson.fingerprints)),
+        }
+        for lesson in (*lessons, *(one for one in released() if one.release != release))
+    ]
+    atomic_write(RELEASED, "[\n" + ",\n".join(map(json.dumps, entries)) + "\n]\n")
+    released.cache_clear()
+
+
+if __name__ == "__main__":
+    record(sys.argv[1], asked.lessons(sys.argv[2]))

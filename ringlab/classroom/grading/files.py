@@ -1,0 +1,171 @@
+"""List everything that was handed in, unpacking zip archives. Each file is either gradable or has a reason why not."""
+
+import glob
+import os
+import re
+import zipfile
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from ...verdicts import BadInput, stored_files
+from .cells import printable
+from .marks import Mark
+from .submission import MAX_FILE_BYTES
+
+MAX_FILES = 50_000
+MAX_MEMBERS = 5_000  # of an archive inside the download
+MAX_UNPACKED_BYTES = 4 * 10**9
+MAX_NESTED_BYTES = 500_000_000  # unpacked from one student's archive
+MAX_ARCHIVE_DEPTH = 3
+SYSTEM_NAMES = frozenset({"__macosx", "__pycache__", "thumbs.db", "desktop.ini"})
+OTHER_ARCHIVES = (".7z", ".rar", ".tar", ".gz", ".tgz", ".bz2", ".xz")
+SYSTEM_FILE = Mark.of_file("SKIPPED", "hidden, or created by a program")
+OTHER_KIND = Mark.of_file("SKIPPED", "not a notebook, a report or a Python file")
+
+
+@dataclass(frozen=True)
+class File:
+    """One file that was handed in."""
+
+    place: Path  # where the teacher finds it; an archive counts as a folder
+    path: str = ""  # where it can be read, if it is gradable
+    skipped: Mark | None = None
+
+    @property
+    def label(self) -> str:
+        """The place as text for tables."""
+        return printable(str(self.place))
+
+
+def collect(names: Sequence[str], scratch: Path, tables: Collection[str] = ()) -> list[File]:
+    """List the files, folders, archives and patterns in `names`, except the teacher's own `tables`."""
+    collector = _Collector(scratch, {os.path.realpath(table) for table in tables})
+    found: dict[str, File] = {}
+    for name in names:
+        paths = [name] if os.path.lexists(name) else sorted(glob.glob(name))  # Windows shells do not expand patterns
+        files = [file for path in paths for file in collector.on_disk(Path(path), named=True)]
+        if not files:
+            raise BadInput(f"there is nothing to grade in {name}", "give the downloaded zip, a folder, or notebooks")
+        found |= {os.path.abspath(file.place): file for file in files}
+    return list(found.values())
+
+
+def _is_system(name: str) -> bool:
+    return (name.startswith(".") and "_assignsubmission_" not in name) or name.lower() in SYSTEM_NAMES
+
+
+def _kind(name: str, head: bytes) -> Mark | str:
+    """Return "zip", "gradable", or the mark of a file to skip, from its name and its first bytes."""
+    name = name.lower()
+    if name.endswith(".zip") or (head.startswith(b"PK\x03\x04") and name.endswith(".ipynb")):
+        return "zip"
+    if name.endswith(OTHER_ARCHIVES):
+        return Mark.of_file("UNREADABLE", "only zip archives are unpacked")
+    if name.endswith((".ipynb", ".json", ".py")) or re.match(r'\s*\{\s*"', stored_files.decode(head)):
+        return "gradable"
+    return OTHER_KIND
+
+
+class _Collector:
+    def __init__(self, scratch: Path, tables: Collection[str]) -> None:
+        self._scratch, self._tables = scratch, tables
+        self._files = self._unpacked = 0
+
+    def _count(self) -> None:
+        self._files += 1
+        if self._files > MAX_FILES:
+            raise BadInput(f"there are more than {MAX_FILES:,} files", "check that this is the folder of submissions")
+
+    def on_disk(self, path: Path, named: bool = False) -> Iterator[File]:
+        self._count()
+        try:
+            if not named and _is_system(path.name):
+                yield File(path, skipped=SYSTEM_FILE)
+            elif path.is_dir() and (named or not path.is_symlink()):
+                for child in sorted(path.iterdir()):
+                    yield from self.on_disk(child)
+            elif not path.is_file():
+                yield File(path, skipped=Mark.of_file("UNREADABLE", "it is not a regular file"))
+            else:
+                with path.open("rb") as file:
+                    kind = _kind(path.name, file.read(64))
+                if os.path.realpath(path) not in self._tables:
+                    yield from self._file(path, path, kind, 0 if named else 1, MAX_UNPACKED_BYTES)
+                elif isinstance(kind, str):
+                    raise BadInput(f"{path} is a submission, and would be overwritten", "give the table another name")
+                else:
+                    yield File(path, skipped=SYSTEM_FILE)
+        except OSError as error:
+            yield File(path, skipped=Mark.of_file("UNREADABLE", f"it cannot be read: {error.strerror}"))
+
+    def _file(self, place: Path, path: Path, kind: Mark | str, depth: int, budget: int) -> Iterator[File]:
+        if isinstance(kind, Mark):
+            yield File(place, skipped=kind)
+        elif kind == "gradable":
+            yield File(place, str(path))
+        else:
+            try:
+                yield from self._archive(place, path, depth, budget)
+            except BadInput:
+                raise
+            except Exception as error:  # zipfile raises many kinds for damaged data
+                yield File(place, skipped=Mark.of_file("UNREADABLE", f"the archive cannot be unpacked: {error}"))
+
+    def _archive(self, place: Path, path: Path, depth: int, budget: int) -> Iterator[File]:
+        if depth >= MAX_ARCHIVE_DEPTH:
+            raise ValueError(f"archives are nested more than {MAX_ARCHIVE_DEPTH} deep")
+        budget = min(budget, self._unpacked + MAX_NESTED_BYTES) if depth else budget
+        with zipfile.ZipFile(path) as archive:
+            members, hidden = {}, set()
+            for member in archive.infolist():
+                parts = [part for part in re.split(r"[/\\]", _member_name(member)) if part.strip(".")]
+                system = next((index for index, part in enumerate(parts, 1) if _is_system(part)), 0)
+                if system:
+                    hidden.add(place.joinpath(*parts[:system]))
+                elif parts and not member.is_dir():
+                    inner = place.joinpath(*parts)
+                    if inner in members:  # an archive can have one name twice
+                        inner = inner.with_stem(f"{inner.stem} ({len(members)})")
+                    members[inner] = member
+            if not members or (depth and len(members) > MAX_MEMBERS):
+                raise ValueError(f"it has more than {MAX_MEMBERS:,} files" if members else "it is empty")
+            yield from (File(inner, skipped=SYSTEM_FILE) for inner in sorted(hidden))
+            for inner, member in sorted(members.items()):
+                self._count()
+                try:
+                    target, kind = self._extract(archive, member, inner.name, budget)
+                except Exception as error:  # damaged, encrypted or too large: the other members are still graded
+                    yield File(inner, skipped=Mark.of_file("UNREADABLE", f"it cannot be unpacked: {error}"))
+                else:
+                    yield from self._file(inner, target, kind, depth + 1, budget)
+
+    def _extract(
+        self, archive: zipfile.ZipFile, member: zipfile.ZipInfo, name: str, budget: int
+    ) -> tuple[Path, Mark | str]:
+        """Unpack a member under a name of our own, so that none can be written outside the scratch folder."""
+        target = self._scratch / (f"{self._files}-" + re.sub(r"[^A-Za-z0-9_.]", "-", name)[-100:])
+        if member.flag_bits & 1:
+            raise ValueError("it needs a password")
+        with archive.open(member) as source:
+            block = source.read(64)
+            kind = _kind(name, block)
+            if isinstance(kind, str):
+                if member.file_size > MAX_FILE_BYTES:  # zipfile reads no more than the declared size
+                    raise ValueError(f"it is larger than {MAX_FILE_BYTES // 10**6} MB")
+                if self._unpacked + member.file_size > budget:
+                    raise ValueError("the archive exceeds the limit on unpacked size")
+                self._unpacked += member.file_size
+                with target.open("xb") as file:
+                    while block:
+                        file.write(block)
+                        block = source.read(stored_files.MIB)
+        return target, kind
+
+
+def _member_name(member: zipfile.ZipInfo) -> str:
+    """Many programs write UTF-8 names without setting the flag that says so."""
+    try:
+        return member.filename if member.flag_bits & 0x800 else member.filename.encode("cp437").decode("utf-8")
+    except UnicodeError:
+        return member.filename

@@ -1,0 +1,156 @@
+"""Combine the marks of a student's files into one grade: best attempt, weights, lateness and decisions."""
+
+import datetime
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from ...verdicts.wording import plural
+from .assignment import Key
+from .decisions import Decision
+from .files import File
+from .identity import Owner
+from .marks import NOT_IN_COPY, Mark
+from .roster import Roster, Student
+
+
+class Lateness(NamedTuple):
+    """How late a file is, and how that is known."""
+
+    days: int = 0
+    evidence: str = ""
+
+
+@dataclass
+class Entry:
+    """One row of the grades table."""
+
+    file: str
+    mark: Mark
+    late: Lateness
+    points: float | None = None  # None if it is ungraded or does not count
+    of: float | None = None
+
+
+@dataclass
+class Grade:
+    """Everything about one student."""
+
+    student: Student
+    entries: list[Entry] = field(default_factory=list)
+    share: float = 0.0  # of full marks
+    pending: dict[str, str] = field(default_factory=dict)  # exercise or "" -> why the teacher must decide
+    remarks: list[str] = field(default_factory=list)  # for the student
+
+    @property
+    def feedback(self) -> str:
+        """The explanation for the student."""
+        if self.pending:
+            return "Not graded yet: awaiting review."
+        lines = []
+        for entry in self.entries:
+            if entry.points is not None and entry.mark.exercise:
+                detail = "" if entry.mark.verdict in ("PASSED", "NOT_WRITTEN") else f" ({entry.mark.text})"
+                lines.append(f"{entry.mark.exercise}: {entry.mark.verdict.lower().replace('_', ' ')}{detail}")
+        return "; ".join(lines + self.remarks)
+
+
+def lateness(student: Student, owner: Owner, roster: Roster | None, due: datetime.datetime | None) -> Lateness | None:
+    """Return how late the LMS says that work is, or None if it does not say. File dates are those of the download."""
+    if due is None:
+        return Lateness()
+    if roster and student in roster.rows and (found := roster.days_late(student, due)):
+        return Lateness(*found)
+    if owner.late is None:
+        return None
+    return Lateness(1, "marked late by Canvas, counted as one day") if owner.late else Lateness()
+
+
+def grade(
+    student: Student,
+    files: Mapping[File, Lateness],
+    marks: Mapping[File, Sequence[Mark]],
+    points: Mapping[Key, float],
+    percent: float,
+    decision: Decision,
+) -> Grade:
+    """Grade one student. `points` are those of the assigned exercises, and `percent` is the penalty per day."""
+    result = Grade(student)
+    attempts: dict[Key, list[Entry]] = {key: [] for key in points}
+    excused = {}
+    for file, late in files.items():
+        if decision.days_late is not None:
+            late = Lateness(decision.days_late, "set by the teacher")
+        own = [mark for mark in marks[file] if mark.verdict != NOT_IN_COPY]
+        excused |= {(mark.lesson, mark.exercise): mark.text for mark in marks[file] if mark.verdict == NOT_IN_COPY}
+        for mark in own or [Mark.of_file("NOT_SET", "this older copy has none of the assigned exercises")]:
+            result.entries.append(Entry(file.label, mark, late))
+            if mark.exercise:
+                attempts.setdefault((mark.lesson, mark.exercise), []).append(result.entries[-1])
+    earned = possible = 0.0
+    settled = True  # whether nothing in an unread file could raise the grade
+    for key, entries in attempts.items():
+        decided = decision.points.get(key[1])
+        # An untouched new copy beside the old one does not make its exercises due.
+        if key in excused and decided is None and all(one.mark.verdict == "NOT_WRITTEN" for one in entries):
+            result.remarks.append(excused[key])
+            continue
+        possible += points.get(key, 1.0)
+        if decided is not None and not entries:
+            late = result.entries[0].late if result.entries else Lateness()
+            entries.append(Entry("", Mark(key[1], key[0], 0.0, "MISSING", "not handed in"), late))
+            result.entries += entries
+        if entries:
+            best = _settle(result, entries, points.get(key, 1.0), percent, decided)
+            earned += best.points or 0.0
+            settled &= best.mark.verdict in ("PASSED", "DECIDED")
+        else:
+            result.remarks.append(f"{key[1]}: not handed in")
+            settled = False
+    result.share = earned / possible if possible else 0.0
+    unread = [one for one in result.entries if not one.mark.exercise and one.mark.ungraded]
+    if unread and not (settled and possible):
+        result.pending[""] = f"{unread[0].file}: {unread[0].mark.text}"
+    elif not possible or not any(attempts.values()):
+        result.pending[""] = "none of the files contains an assigned exercise"
+    if "" in decision.points and points:
+        _override(result, decision.points[""], sum(points.values()))
+    result.remarks = list(dict.fromkeys(result.remarks + decision.comments))
+    return result
+
+
+def _settle(result: Grade, entries: list[Entry], weight: float, percent: float, decided: float | None) -> Entry:
+    """Choose the attempt that counts, and give it its points."""
+
+    def kept(entry: Entry) -> float:
+        return max(0.0, 1 - entry.late.days * percent / 100)
+
+    best = max(
+        entries, key=lambda one: (one.mark.share * kept(one), one.mark.verdict not in ("NOT_WRITTEN", "MISSING"))
+    )
+    if best.mark.verdict != "PASSED":
+        best = next((one for one in (best, *entries) if one.mark.ungraded or one.mark.disputed), best)
+    for entry in entries:
+        if entry is not best:
+            text = f"{best.file} counts instead; this attempt was {entry.mark.verdict} ({entry.mark.share:.0%})"
+            entry.mark = Mark(entry.mark.exercise, entry.mark.lesson, 0.0, "SUPERSEDED", text)
+    mark = best.mark
+    if decided is not None:
+        text, note = f"{decided:g} of {weight:g}, set by the teacher", f"the grader said {mark.verdict}"
+        best.mark = Mark(mark.exercise, mark.lesson, decided / weight, "DECIDED", text, note=note)
+    elif mark.ungraded or mark.disputed:
+        result.pending[mark.exercise] = f"{mark.verdict}: {mark.text}" + (f", but {mark.note}" if mark.note else "")
+    best.of = weight
+    best.points = None if best.mark.ungraded else best.mark.share * weight * kept(best)
+    if kept(best) < 1:
+        days = plural(best.late.days, "day")
+        result.remarks.append(f"{days} late ({best.late.evidence}): {100 * (1 - kept(best)):.4g}% deducted")
+    return best
+
+
+def _override(result: Grade, total: float, full: float) -> None:
+    for entry in result.entries:
+        entry.points = entry.of = None
+    text = f"{total:g} of {full:g}, set by the teacher"
+    result.entries.append(Entry("", Mark.of_file("DECIDED", text), Lateness(), total, full))
+    result.share, result.pending, result.remarks = total / full, {}, [text]

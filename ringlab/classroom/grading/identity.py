@@ -1,0 +1,225 @@
+"""Decide whose each file is: from the names that the LMS gave it, checked against the roster if there is one.
+
+Where that is not certain, the file stays a submission of its own, and the teacher is told why.
+"""
+
+import itertools
+import os
+import re
+import unicodedata
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import NamedTuple
+
+from ..lab import copies
+from .cells import printable
+from .files import SYSTEM_FILE, File
+from .roster import CANVAS, MOODLE, Roster, Student
+
+MOODLE_NAME = re.compile(r"(?P<name>.+?)(?:_(?P<id>\d+))?_assignsubmission_")
+# NAME[_LATE]_USER_ATTACHMENT_ORIGINAL. The name can contain underscores, and can end in a number.
+CANVAS_IDS = re.compile(r"(?=_([1-9]\d*)_(?:([1-9]\d*)_(.+)|(?:text|link)\.html$))")
+COPY_SUFFIX = r"(?:[ -]+(?:\d+|mine|copy\d*)|[ -]*\(\d+\))*"  # what the lab, JupyterLab and browsers add
+EXTENSIONS = re.compile(r"(?i)(?<=.)(\.ipynb)?\.[a-z0-9]{1,5}$")
+
+
+@dataclass(frozen=True)
+class Owner:
+    """The student or group that handed in a file."""
+
+    students: tuple[Student, ...] = ()
+    late: bool | None = None  # Canvas's marker; None if the file is not from Canvas
+    note: str = ""  # what is uncertain about this
+
+
+class _CanvasName(NamedTuple):
+    name: str
+    late: bool
+    id: str
+    attachment: str
+    original: str
+    place: Path  # the file or folder with this name
+
+
+def identify(
+    files: Sequence[File], lessons: Collection[str], roster: Roster | None = None, canvas: bool = False
+) -> dict[File, Owner]:
+    """Return the owner of each file. Names are read as Canvas's only if `canvas` says that they are."""
+    places = {file: Path(os.path.abspath(file.place)) for file in files if file.skipped is not SYSTEM_FILE}
+    shared = _shared_depth(places.values())
+    readings = {file: _canvas_names(place, shared, lessons) for file, place in places.items()}
+    users: defaultdict[str, set[_CanvasName]] = defaultdict(set)
+    for reading in itertools.chain.from_iterable(readings.values()):
+        users[reading.id].add(reading)
+    moodle = {file: next(filter(None, map(MOODLE_NAME.match, place.parts)), None) for file, place in places.items()}
+    prefixes = {(found["name"], found["id"]) for found in moodle.values() if found}
+    owners = {}
+    for file in places:
+        if found := moodle[file]:
+            owners[file] = _moodle_owner(found["name"], found["id"] or "", roster, prefixes)
+        elif canvas and readings[file]:
+            owners[file] = _canvas_owner(readings[file], users, roster)
+        else:
+            owners[file] = Owner()
+    rest = {file: place for file, place in places.items() if not owners[file].students}
+    for file, owner in _by_location(rest, lessons, shared).items():
+        if owners[file].note:
+            owner = replace(owner, late=owners[file].late, note=owners[file].note)
+        elif roster:
+            owner = _by_name(owner, roster)
+        elif any(len(users[reading.id]) > 1 for reading in readings[file]) and not owner.note:
+            owner = replace(owner, note="graded separately; if the names are from Canvas, add --roster or --canvas")
+        owners[file] = owner
+    first: dict[tuple[str, str], Student] = {}  # one id is one student, even if the name changed between downloads
+    for file, owner in owners.items():
+        students = tuple(first.setdefault((one.system, one.id), one) if one.id else one for one in owner.students)
+        owners[file] = replace(owner, students=students)
+    return {file: owners.get(file, Owner()) for file in files}
+
+
+def _words(name: str) -> list[str]:
+    letters = "".join(one for one in unicodedata.normalize("NFKD", name.casefold()) if not unicodedata.combining(one))
+    return re.findall(r"[^\W_]+", letters)
+
+
+def _same_name(written: str, name: str) -> bool:
+    """Whether a name in a file name is this name, given name first or last, and without regard to punctuation."""
+    words = _words(name)
+    return "".join(_words(written)) in {"".join(words[turn:] + words[:turn]) for turn in range(len(words))}
+
+
+def _moodle_owner(name: str, number: str, roster: Roster | None, prefixes: Collection[tuple[str, str]]) -> Owner:
+    unknown = (Student(printable(f"{name}_{number}" if number else name)),)
+    if roster is None:
+        if not number or sum(other == number for _, other in prefixes) > 1:
+            return Owner(unknown, note="its name has no participant number of its own; for groups, add --roster")
+        return Owner((Student(printable(name), number, MOODLE),))
+    if roster.system != MOODLE:
+        return Owner(unknown, note="the file is from Moodle, but the roster is from Canvas")
+    groups = [group for group in roster.groups if group == name]
+    groups = groups or [group for group in roster.groups if "".join(_words(group)) == "".join(_words(name))]
+    if len(groups) > 1 or (groups and sum(other == name for other, _ in prefixes) > 1):
+        return Owner(unknown, note="several groups have this name")
+    if groups:  # the number is then the group's, and may well equal some participant's
+        return Owner(tuple(roster.groups[groups[0]]))
+    student = roster.by_id.get(number)
+    if student is None:
+        return Owner(unknown, note="the roster has no such participant or group")
+    written, listed = "".join(_words(name)), _words(student.name)
+    # Blind marking hides the name, and some sites add the user name to it.
+    if written == "participant" or listed[:1] == ["participant"] or all(word in written for word in listed):
+        return Owner((student,))
+    return Owner(unknown, note=f"participant {number} is {student.name} in the roster; this may be a group")
+
+
+def _canvas_names(place: Path, shared: int, lessons: Collection[str]) -> list[_CanvasName]:
+    """All the ways to read the outermost part of a path that looks like a Canvas file name."""
+    for depth, part in enumerate(place.parts):
+        if depth < shared and (not part.lower().endswith(".zip") or CANVAS_IDS.search(place.parts[shared])):
+            continue  # above the submissions, unless the only submission is an archive
+        found = []
+        for ids in CANVAS_IDS.finditer(part):
+            prefix = part[: ids.start()]
+            name = re.sub(r"_(LATE|late)$", "", prefix)
+            if not re.search(r"_\d+_|_(LATE|late)_|^(LATE_)?anon(_|$)", name):  # Canvas removes _12_ from names
+                here = Path(*place.parts[: depth + 1])
+                found.append(_CanvasName(name, name != prefix, ids[1], ids[2] or "", ids[3] or "", here))
+        if found:
+            return [one for one in found if one.original.startswith(tuple(lessons))] or found
+    return []
+
+
+def _canvas_owner(readings: list[_CanvasName], users: dict[str, set[_CanvasName]], roster: Roster | None) -> Owner:
+    late, ids = any(one.late for one in readings), " or ".join(one.id for one in readings)
+    if roster:
+        readings = [one for one in readings if one.id in roster.by_id]
+        if not readings:
+            return Owner(late=late, note=f"the roster has no student with the id {ids}")
+        for one in readings:
+            student = roster.by_id[one.id]
+            for group, members in roster.groups.items():  # the file has the group's name and one member's id
+                if student in members and _same_name(one.name, group):
+                    return Owner(tuple(members), one.late)
+            if _same_name(one.name, student.name):
+                return Owner((student,), one.late)
+    if len(readings) > 1:
+        return Owner(late=late, note=f"the Canvas id could be {ids}; add {'--groups' if roster else '--roster'}")
+    (one,) = readings
+    for other in users[one.id]:
+        same_upload = other.attachment == one.attachment and _stem(other.place.name) != _stem(one.place.name)
+        if other.place.parent != one.place.parent or other.name != one.name or (one.attachment and same_upload):
+            return Owner(
+                late=late, note=f"unrelated files share the number {one.id}, so it is not taken as a Canvas id"
+            )
+    if roster is None:
+        return Owner((Student(printable(one.name), one.id, CANVAS),), one.late)
+    student = roster.by_id[one.id]
+    return Owner((student,), one.late, f"matched to {student.name} by id alone; if it is group work, add --groups")
+
+
+def _by_name(owner: Owner, roster: Roster) -> Owner:
+    """Match a file or folder that is named exactly after one student or one login."""
+    parts = owner.students[0].name.split("/")
+    found = [
+        student
+        for student in roster.rows
+        if any(_same_name(part, student.name) for part in parts)
+        or {login.casefold() for login in roster.logins(student)}.intersection(map(str.casefold, parts))
+    ]
+    if len(found) == 1:
+        return Owner((found[0],))
+    return replace(owner, note=f"its name matches {'several students' if found else 'nobody'} in the roster")
+
+
+def _stem(name: str) -> str:
+    return EXTENSIONS.sub("", name)
+
+
+def _shared_depth(places: Collection[Path]) -> int:
+    levels = zip(*(place.parent.parts for place in places))
+    return sum(1 for _ in itertools.takewhile(lambda names: len(set(names)) == 1, levels))
+
+
+def _by_location(places: dict[File, Path], lessons: Collection[str], shared: int) -> dict[File, Owner]:
+    """Name students after their files, or after the folder of a file that still has the name we gave it."""
+    names = "|".join(map(re.escape, [*lessons, "ringlab-report", copies.FOLDER, copies.AT_HOME]))
+    ours = re.compile(f"({names}){COPY_SUFFIX}", re.I)
+    homes, notes = {}, {}
+    loose: defaultdict[str, set[str]] = defaultdict(set)  # our names, directly in the folder of all submissions
+    for file, place in places.items():
+        home = Path(*(re.sub(r"(?i)(?<=.)\.zip$", "", part) for part in place.parent.parts), _stem(place.name))
+        homes[file] = home
+        if file.path and (found := ours.fullmatch(home.parts[shared])):
+            loose[found[1].lower()].add(home.parts[shared])
+    own_folder = all(ours.fullmatch(home.parts[shared - 1]) for home in homes.values())
+    mixed = not own_folder and (
+        any(len(versions) > 1 for versions in loose.values())
+        or any(file.path and not ours.fullmatch(home.parts[shared]) for file, home in homes.items())
+    )
+    for file, home in homes.items():
+        while ours.fullmatch(home.name) and not (mixed and len(home.parts) == shared + 1):
+            home = home.parent
+        if ours.fullmatch(home.name):
+            notes[file] = "nothing says whose it is, so it is graded separately; put it in a folder named after them"
+        homes[file] = home
+    neighbours: defaultdict[str, set[Path]] = defaultdict(set)
+    keys = {
+        file: place.parts[shared] if len(place.parts) > shared + 1 else re.sub(r" ?\(\d+\)$", "", homes[file].name)
+        for file, place in places.items()
+    }
+    for file, home in homes.items():
+        if file.path:
+            neighbours[keys[file]].add(home)
+    for file in homes:
+        near = neighbours[keys[file]]
+        if not file.path and len(near) == 1:  # a PDF beside a notebook is not another student
+            (homes[file],) = near
+        elif len(near) > 1:
+            notes.setdefault(file, f"the files in or named {printable(keys[file])} are graded as separate students")
+    depth = min(shared, _shared_depth(homes.values()))
+    return {
+        file: Owner((Student(printable("/".join(home.parts[depth:]))),), note=notes.get(file, ""))
+        for file, home in homes.items()
+    }

@@ -1,0 +1,41 @@
+"""The result for one exercise of one file, as a judge process reports it."""
+
+from typing import NamedTuple
+
+from .cells import printable
+
+MAX_TEXT = 300
+# The work has not been graded, so no grade is exported until the teacher decides.
+UNGRADED = frozenset({"LOOK", "NOT_JUDGED", "UNREADABLE", "TOO_LONG"})
+# Zero points, but the teacher should know.
+NOTABLE = frozenset({"BORROWED", "KILLED", "MISSING", "NO_PYTHON"})
+NOT_IN_COPY = "NOT_IN_COPY"
+
+
+class Mark(NamedTuple):
+    """A result. One that concerns the whole file has an empty `exercise`."""
+
+    exercise: str
+    lesson: str
+    share: float  # of the exercise's points, from 0 to 1
+    verdict: str
+    text: str = ""
+    line: str = ""  # the student's line, with its number
+    note: str = ""
+    disputed: bool = False  # there is evidence that the answer worked for the student
+
+    @classmethod
+    def of_file(cls, verdict: str, text: str) -> "Mark":
+        """Return a mark about a whole file."""
+        return cls("", "", 0.0, verdict, short(text))
+
+    @property
+    def ungraded(self) -> bool:
+        """Whether the checks did not get to see the work."""
+        return self.verdict in UNGRADED or (self.verdict == "KILLED" and not self.exercise)
+
+
+def short(text: object) -> str:
+    """Make a student's text safe for a terminal or a table: one line, of limited length, without control codes."""
+    line = printable(" ".join(str(text).split()))
+    return line if len(line) <= MAX_TEXT else line[: MAX_TEXT - 4] + " ..."

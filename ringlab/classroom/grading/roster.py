@@ -1,0 +1,154 @@
+"""A Canvas gradebook or a Moodle grading worksheet: who is in the class, and where their grades go."""
+
+import datetime
+import math
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from ...verdicts import BadInput
+from . import spreadsheet
+from .cells import printable
+from .spreadsheet import Table, normalized
+
+MOODLE, CANVAS = "Moodle", "Canvas"
+LAYOUTS = ("Identifier", "Grade"), ("Student", "ID"), ("LastName", "FirstName", "ID")
+MOODLE_COLUMNS = ["Identifier", "Full name", "Grade", "Last modified (grade)", "Feedback comments"]
+CANVAS_COLUMNS = ["Student", "ID", "Section"]
+LOGINS = "SIS User ID", "SIS Login ID", "Integration ID", "ID number", "Email address", "Username"
+POINTS_POSSIBLE = "    Points Possible"
+
+
+@dataclass(frozen=True)
+class Student:
+    """A student. Without an `id` from the LMS, no grade can be exported."""
+
+    name: str
+    id: str = ""
+    system: str = ""
+
+
+class Roster:
+    """The downloaded table. `column` names the assignment in Canvas, and `groups` is a Canvas group export."""
+
+    def __init__(self, table: Table, column: str | None = None, groups: str | None = None) -> None:
+        self.table = table
+        self.system = MOODLE if table.column("Identifier") is not None else CANVAS
+        # The importers are case-sensitive.
+        exact = {normalized(name): name for name in (*MOODLE_COLUMNS, *CANVAS_COLUMNS, *LOGINS, *LAYOUTS[2])}
+        table.header = [exact.get(normalized(name), name) for name in table.header]
+        self.column = "Grade" if self.system == MOODLE else self._assignment(column)
+        self.rows: dict[Student, list[str]] = {}
+        self.by_id: dict[str, Student] = {}
+        self.groups: dict[str, list[Student]] = {}
+        self.maximum: float | None = None
+        for row in table.rows:
+            self._read(row)
+        if groups:
+            self._read_groups(groups)
+
+    @classmethod
+    def read(cls, path: str, column: str | None = None, groups: str | None = None) -> "Roster":
+        """Read a roster. Raises `BadInput` if it is of neither kind."""
+        roster = cls(spreadsheet.read(path, "Canvas gradebook or English Moodle worksheet", *LAYOUTS), column, groups)
+        if not roster.rows:
+            raise BadInput(f"{path} lists no students")
+        return roster
+
+    @classmethod
+    def blank(cls, system: str, students: list[Student], column: str, maximum: float | None) -> "Roster":
+        """Make the smallest table that the LMS imports, for when no roster was given."""
+        if system == MOODLE:
+            rows = [[f"Participant {one.id}", one.name, "", "-", ""] for one in students]
+            return cls(Table("", list(MOODLE_COLUMNS), rows))
+        # Canvas would take any number here for the assignment's new maximum.
+        rows = [[POINTS_POSSIBLE, "", "", f"{maximum:g}" if maximum else ""]]
+        return cls(
+            Table("", [*CANVAS_COLUMNS, column], rows + [[one.name, one.id, "", ""] for one in students]), column
+        )
+
+    def _assignment(self, wanted: str | None) -> str:
+        header = self.table.header
+        columns = [found for name in header if (found := re.fullmatch(r"(.*)\((\d+)\)", name))]
+        matches = [name for name in header if wanted and normalized(name) == normalized(wanted)]
+        matches = matches or [
+            one[0] for one in columns if not wanted or normalized(wanted) in (normalized(one[1]), one[2])
+        ]
+        if len(matches) != 1:
+            raise BadInput(
+                f"{self.table.path} has {len(matches) or 'no'} assignments" + (f" called {wanted!r}" if wanted else ""),
+                f"choose one with --assignment: {', '.join(repr(one[0]) for one in columns) or 'create one first'}",
+            )
+        return matches[0]
+
+    def _read(self, row: list[str]) -> None:
+        table = self.table
+        name = table.get(row, "Full name", "Student", "LastName", "Identifier")
+        name += f", {first}" if self.system == CANVAS and (first := table.get(row, "FirstName")) else ""
+        identifier = table.get(row, "Identifier", "ID")
+        number = spreadsheet.digits(re.sub(r"(?i)^participant\s*", "", identifier))
+        if normalized(name) == normalized(POINTS_POSSIBLE):
+            row[table.column("Student", "LastName") or 0] = POINTS_POSSIBLE
+            self.maximum = table.number(row, self.column)
+        elif number in self.by_id:
+            if row != self.rows[self.by_id[number]]:
+                raise BadInput(f"{table.path} has two different rows for the id {number}", "download it again")
+            row.clear()
+        elif number:
+            if table.get(row, "Scale"):
+                raise BadInput(f"{table.path} is graded on a scale", "set the assignment's grade type to Point")
+            row[table.column("Identifier", "ID") or 0] = f"Participant {number}" if self.system == MOODLE else number
+            student = self.by_id[number] = Student(printable(" ".join(name.split())), number, self.system)
+            self.rows[student] = row
+            self.maximum = table.number(row, "Maximum grade") or self.maximum
+            if group := table.get(row, "Group"):
+                self.groups.setdefault(group, []).append(student)
+        elif re.search(r"\d", identifier) and sum(bool(cell.strip()) for cell in row) > 1:
+            raise BadInput(f"{table.path}: {identifier[:40]!r} is not a valid id", "use the file as it was downloaded")
+
+    def _read_groups(self, path: str) -> None:
+        table = spreadsheet.read(path, "Canvas group export", ("canvas_user_id", "group_name"))
+        for row in table.rows:
+            student = self.by_id.get(spreadsheet.digits(table.get(row, "canvas_user_id")))
+            if student and (group := table.get(row, "group_name")):
+                self.groups.setdefault(group, []).append(student)
+
+    def logins(self, student: Student) -> list[str]:
+        """Return a student's user names, e-mail address and institutional ids."""
+        found = [self.table.get(self.rows[student], column) for column in LOGINS]
+        return [login for text in found for login in (text, text.partition("@")[0]) if login]
+
+    def days_late(self, student: Student, due: datetime.datetime) -> tuple[int, str] | None:
+        """Return the days begun since the student's deadline and the evidence, or None without a submission time."""
+        row, source = self.rows[student], f"{self.table.path}, {student.name}"
+        text = self.table.get(row, "Last modified (submission)").strip("-")
+        if not text:
+            return None
+        submitted = spreadsheet.moment(text, source)
+        extensions = re.findall(r"(?i)extension granted until:? *(.+?)(?= -|$)", self.table.get(row, "Status"))
+        # Moodle adds the column "Due date" when some students have an override.
+        own = [one for one in (*extensions, self.table.get(row, "Due date").strip("-")) if one]
+        due = max([due, *(spreadsheet.moment(one, source) for one in own)], key=datetime.datetime.timestamp)
+        days = math.ceil((submitted.timestamp() - due.timestamp()) / (24 * 3600))
+        return max(0, days), f"submitted {submitted:%Y-%m-%d %H:%M}, due {due:%Y-%m-%d %H:%M}"
+
+    def fill(self, path: str, grades: Mapping[str, tuple[str, str]]) -> list[str]:
+        """Save the table with a grade and feedback for each id in `grades`. Returns notes for the teacher."""
+        table, notes = self.table, []
+        grade_column, feedback_column = table.header.index(self.column), table.column("Feedback comments")
+        for student, row in self.rows.items():
+            if student.id not in grades:
+                continue
+            (grade, feedback), before = grades[student.id], row[grade_column].strip()
+            if before.upper() == "EX" or table.get(row, "Grade can be changed").lower() == "no":
+                notes.append(f"{student.name} is excused or locked in {self.system}, so that row is unchanged.")
+                continue
+            if before and not grade:
+                notes.append(f"{student.name} had the grade {printable(before)}, which is now empty pending review.")
+            if table.get(row, "Status").lower().startswith("draft"):
+                notes.append(f"{student.name}'s work was graded, but is still a draft in Moodle.")
+            row[grade_column] = grade
+            if feedback_column is not None:
+                row[feedback_column] = feedback
+        spreadsheet.write(path, [table.header, *filter(None, table.rows)])
+        return notes

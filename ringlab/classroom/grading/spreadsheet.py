@@ -1,0 +1,118 @@
+"""CSV tables that survive a spreadsheet: any delimiter, encoding and letter case, title rows and decimal commas."""
+
+import csv
+import datetime
+import io
+import itertools
+import re
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+
+from dateutil import parser as date_parser
+
+from ...verdicts import BadInput, stored_files
+from ...verdicts.atomic_write import save_file
+
+MAX_TABLE_BYTES = 64 * stored_files.MIB
+MAX_TITLE_ROWS = 50
+MAX_TABLE_CELLS = 10_000_000
+FORMULA = re.compile(r"[\t\r]|\s*(?:[=+@]|-(?![\d.,]*%?$))")  # a spreadsheet would evaluate such a cell
+
+
+def normalized(text: str) -> str:
+    """Return a column name without differences in case and spacing."""
+    return re.sub(r"[\s_\ufeff-]", "", text).casefold()
+
+
+@dataclass
+class Table:
+    """A header and rows of equal length. Every cell is text, so ids keep their leading zeros."""
+
+    path: str
+    header: list[str]
+    rows: list[list[str]]
+
+    def column(self, *names: str) -> int | None:
+        """Return the index of the first of these columns that exists."""
+        keys = [normalized(name) for name in self.header]
+        return next((keys.index(normalized(name)) for name in names if normalized(name) in keys), None)
+
+    def get(self, row: Sequence[str], *names: str) -> str:
+        """Return a cell, or "" if there is no such column."""
+        index = self.column(*names)
+        return "" if index is None else row[index].strip()
+
+    def number(self, row: Sequence[str], name: str) -> float | None:
+        """Return a number that has a decimal point or comma, or None for an empty cell."""
+        text = self.get(row, name)
+        if text and not re.fullmatch(r"\+?(\d{1,9}[.,]?|\d{0,9}[.,]\d{1,20})", text):
+            raise BadInput(f"{self.path}: {text[:40]!r} in the column {name!r} is not a number of 0 or more")
+        return float(text.replace(",", ".")) if text else None
+
+
+def read(path: str, what: str, *layouts: Sequence[str]) -> Table:
+    """Read the table whose header has all the columns of one of the `layouts`."""
+    text = stored_files.read_text(path, what, max_bytes=MAX_TABLE_BYTES)
+    if text.startswith("PK\x03\x04"):
+        raise BadInput(f"{path} is a workbook or an archive, not a CSV file", "save it as CSV")
+    csv.field_size_limit(MAX_TABLE_BYTES)  # Moodle puts whole online submissions into one cell
+    for delimiter in ",;\t|":
+        reader = csv.reader(io.StringIO(text), delimiter=delimiter, skipinitialspace=True)
+        try:
+            for header in itertools.islice(reader, MAX_TITLE_ROWS):
+                keys = set(map(normalized, header))
+                if any(keys.issuperset(map(normalized, layout)) for layout in layouts):
+                    return _table(path, header, reader)
+        except csv.Error as error:
+            raise BadInput(f"{path}, line {reader.line_num}: {error}") from None
+    expected = " or ".join(", ".join(map(repr, layout)) for layout in layouts)
+    raise BadInput(f"{path} is not a {what}", f"expected a header row with the columns {expected}")
+
+
+def _table(path: str, header: list[str], lines: Iterable[list[str]]) -> Table:
+    named = [index for index, name in enumerate(header) if name.strip()]
+    start, end = named[0], named[-1] + 1
+    rows: list[list[str]] = []
+    for line in lines:
+        if any(cell.strip() for cell in line[len(header) :]):
+            raise BadInput(
+                f"{path}: the row that starts with {line[0][:40]!r} has more cells than the header",
+                "put quotes around cells that contain the delimiter",
+            )
+        if len(rows) * end > MAX_TABLE_CELLS:
+            raise BadInput(f"{path} has more than {MAX_TABLE_CELLS:,} cells")
+        if line != header and any(cell.strip() for cell in line):
+            cells = (line + [""] * end)[start:end]
+            rows.append([cell[1:] if cell.startswith("'") and FORMULA.match(cell, 1) else cell for cell in cells])
+    return Table(path, [name.strip() for name in header[start:end]], rows)
+
+
+def write(path: str, rows: Iterable[Sequence[object]]) -> None:
+    """Save comma-separated UTF-8 atomically, with the byte order mark that Excel needs for accents."""
+    text = io.StringIO()
+    writer = csv.writer(text, lineterminator="\n")
+    writer.writerows([f"'{cell}" if FORMULA.match(str(cell)) else cell for cell in row] for row in rows)
+    save_file(path, "\ufeff" + text.getvalue())
+
+
+def digits(text: str) -> str:
+    """Return the digits of a whole number however a spreadsheet formatted it (1,234 or 1234.00), else ""."""
+    found = re.fullmatch(r"""['+]?(?:=")?(\d{1,3}(?:[,.'’\s]\d{2,3})*[,.'’\s]\d{3}|\d{1,100})(?:[.,]00?)?"?""", text)
+    return re.sub(r"\D", "", found[1]) if found else ""
+
+
+def moment(text: str, source: str) -> datetime.datetime:
+    """Parse a date and time. Raises `BadInput` if part of it is missing, or the day and month could be swapped."""
+    orders = (False, False) if re.match(r"\d{4}", text) else (bool(re.match(r"\d+\.\d+\.", text)), True)
+    defaults = datetime.datetime(2000, 1, 1, 0), datetime.datetime(2004, 3, 2, 1)
+    try:
+        readings = {date_parser.parse(text[:100], default=one, dayfirst=order) for one, order in zip(defaults, orders)}
+    except (ValueError, OverflowError):
+        readings = set()
+    if len(readings) != 1:
+        raise BadInput(
+            f"{source}: {text[:60]!r} is not an unambiguous date and time",
+            "use the worksheet as downloaded, in English, or write it as 2026-12-17 18:00",
+        )
+    found: datetime.datetime = readings.pop()
+    return found

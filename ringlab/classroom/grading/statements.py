@@ -1,0 +1,175 @@
+"""The top-level statements of a notebook and the names that they use. Code is compiled here, never executed."""
+
+import __future__
+
+import ast
+import dis
+import hashlib
+import warnings
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from types import CodeType
+
+from . import cells
+
+FLAGS = ast.PyCF_ALLOW_TOP_LEVEL_AWAIT | __future__.annotations.compiler_flag
+FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
+IMPORTS = (ast.Import, ast.ImportFrom)
+DEFINITIONS = (*FUNCTIONS, *IMPORTS, ast.ClassDef)
+Aliases = dict[str, set[str]]  # name -> the dotted names that it stands for anywhere in the notebook
+
+
+@dataclass(frozen=True, eq=False)
+class Statement:
+    """A statement of cell number `cell` (from 1), with the global names that it and its functions bind and use."""
+
+    cell: int
+    node: ast.stmt
+    code: CodeType
+    binds: frozenset[str]
+    uses: frozenset[str]
+    fingerprint: str  # independent of comments and layout
+
+    @classmethod
+    def of(cls, node: ast.stmt, cell: int) -> "Statement":
+        """Compile a statement. Its file name is "cell 16", so that errors refer to lines of that cell."""
+        code = compile(ast.fix_missing_locations(ast.Module([node], [])), f"cell {cell}", "exec", FLAGS)
+        binds, uses = set(), set()
+        for part in code_objects(code):
+            for step in dis.get_instructions(part):
+                if step.opname in ("STORE_NAME", "STORE_GLOBAL") and part is code:
+                    binds.add(step.argval)
+                elif step.opname in ("LOAD_NAME", "LOAD_GLOBAL", "LOAD_FROM_DICT_OR_GLOBALS"):
+                    uses.add(step.argval)
+        text = ast.unparse(node).replace('"', "'")  # Python versions quote f-strings differently
+        digest = hashlib.sha256(text.encode("utf-8", "replace")).hexdigest()[:16]
+        return cls(cell, node, code, frozenset(binds), frozenset(uses), digest)
+
+    @property
+    def modifies(self) -> set[str]:
+        """The names of objects that it appears to change in place, as ``x[0] = 1`` and ``x.append(1)`` do."""
+        found = set()
+        for part in executed_nodes(self.node):
+            match part:
+                case (
+                    ast.Attribute(target, _, ast.Store())
+                    | ast.Subscript(target, _, ast.Store())
+                    | ast.Expr(ast.Call(ast.Attribute(target)))
+                ):
+                    while isinstance(target, (ast.Attribute, ast.Subscript)):
+                        target = target.value
+                    if isinstance(target, ast.Name):
+                        found.add(target.id)
+        return found
+
+
+def parse(sources: Iterable[str]) -> tuple[list[Statement], dict[int, SyntaxError]]:
+    """Return the statements of all cells, and the error of each cell that is not valid Python."""
+    found: list[Statement] = []
+    broken = {}
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore")  # invalid escape sequences and the like
+        for cell, source in enumerate(sources, 1):
+            try:
+                found += [Statement.of(part, cell) for node in cells.parsed(source).body for part in _split(node)]
+            except SyntaxError as error:
+                broken[cell] = error
+            except (RecursionError, ValueError):
+                broken[cell] = SyntaxError("it is nested too deeply, or has too large a number")
+    return found, broken
+
+
+def _split(node: ast.stmt) -> list[ast.stmt]:
+    """One statement per imported name, so that ``import os, numpy`` can be executed in part."""
+    match node:
+        case ast.Import(names):
+            return [ast.copy_location(ast.Import([name]), node) for name in names]
+        case ast.ImportFrom(module, names, level):
+            return [ast.copy_location(ast.ImportFrom(module, [name], level), node) for name in names]
+        case ast.If(test, body) if ast.unparse(test) == "__name__ == '__main__'":
+            return [part for inner in body for part in _split(inner)]
+    return [node]
+
+
+def code_objects(code: CodeType) -> Iterator[CodeType]:
+    """Yield `code` and all the code nested in it."""
+    yield code
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from code_objects(constant)
+
+
+def executed_nodes(node: ast.AST) -> Iterator[ast.AST]:
+    """Walk a statement without entering function bodies."""
+    yield node
+    if not isinstance(node, (*FUNCTIONS, ast.Lambda)):
+        for child in ast.iter_child_nodes(node):
+            yield from executed_nodes(child)
+
+
+def imported(node: ast.AST) -> Iterator[tuple[str, str]]:
+    """Yield each name that an import binds, with the dotted name that it stands for."""
+    if isinstance(node, ast.Import):
+        for alias in node.names:
+            package = alias.name.partition(".")[0]
+            yield (alias.asname, alias.name) if alias.asname else (package, package)
+    elif isinstance(node, ast.ImportFrom):
+        for alias in node.names:
+            yield alias.asname or alias.name, f"{node.module}.{alias.name}"
+
+
+def aliases(statements: Iterable[Statement]) -> Aliases:
+    """Collect the names bound by imports and by assignments such as ``cures = rl.exercises.deadlock``."""
+    found: Aliases = {"rl": {"ringlab"}}  # even if the cell that imports it was deleted
+    for statement in statements:
+        for node in ast.walk(statement.node):
+            for name, target in imported(node):
+                found.setdefault(name, set()).add(target)
+        match statement.node:
+            case ast.Assign([ast.Name(name)], value) if targets := resolve(value, found):
+                found.setdefault(name, set()).add(min(targets))
+            case ast.ImportFrom("ringlab", [ast.alias("*")]):
+                for name in ("check", "exercises"):
+                    found.setdefault(name, set()).add(f"ringlab.{name}")
+    return found
+
+
+def resolve(node: ast.AST, known: Aliases) -> set[str]:
+    """Return what an expression such as ``rl.check`` may stand for: ``{"ringlab.check"}``."""
+    if isinstance(node, ast.Attribute):
+        return {f"{base}.{node.attr}" for base in resolve(node.value, known)}
+    return known.get(node.id, set()) if isinstance(node, ast.Name) else set()
+
+
+def with_dependencies(
+    statements: Sequence[Statement], wanted: Iterable[Statement], leaves: Collection[Statement] = ()
+) -> list[Statement]:
+    """Return `wanted` and the statements that set up the names they use, in notebook order.
+
+    This selects the parts of a *lesson* that have to run. What the `leaves` use is not followed.
+    """
+    position = {statement: index for index, statement in enumerate(statements)}
+    modules = aliases(statements).keys()
+    writers: dict[str, list[Statement]] = {}
+    for statement in statements:
+        for name in statement.binds | (statement.modifies - modules):
+            writers.setdefault(name, []).append(statement)
+    chosen = set(wanted)
+    pending = [(name, position[statement]) for statement in chosen for name in statement.uses]
+    seen = set()
+    while pending:
+        name, before = request = pending.pop()
+        if request in seen:
+            continue
+        seen.add(request)
+        every = writers.get(name, [])
+        for writer in [one for one in reversed(every) if position[one] < before] or every:
+            chosen.add(writer)
+            if writer not in leaves:
+                # A function looks up its globals when it is called, not when it is defined.
+                deferred = any(isinstance(constant, CodeType) for constant in writer.code.co_consts)
+                moments = {position[writer], before} if deferred else {position[writer]}
+                pending += [(used, moment) for used in writer.uses for moment in moments]
+            if name in writer.binds and isinstance(writer.node, (*DEFINITIONS, ast.Assign)):
+                break
+    return sorted(chosen, key=position.__getitem__)

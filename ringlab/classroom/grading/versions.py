@@ -1,0 +1,142 @@
+"""Plan the replays of a notebook, run them on a locked rank, and collect the versions of an answer."""
+
+import ast
+import copy
+from collections.abc import Collection, Iterator
+from typing import Any
+
+from ...runs.launch import launch
+from ...verdicts import NoResource, RinglabError, StartupFailed
+from . import asked, honest, replay, statements
+from .answer import Version
+from .asked import Exercise, Lesson
+from .honest import Doubt
+from .statements import Aliases, Statement
+from .submission import Notebook
+
+MAX_VERSIONS = 10  # per replay: each one that loops forever takes seconds to check
+
+
+class _HookChecks(ast.NodeTransformer):
+    """Replace check calls by calls of the replay's hook, without arguments if they are for another exercise."""
+
+    def __init__(self, exercise: Exercise, known: Aliases) -> None:
+        self._exercise, self._known = exercise, known
+        self.calls: list[ast.Call] = []
+
+    def visit_Call(self, node: ast.Call) -> ast.AST:
+        name = asked.checker(node, self._known)
+        if name not in self._exercise.checkers and not name.startswith("ringlab."):
+            return self.generic_visit(node)
+        given = [*node.args, *(keyword.value for keyword in node.keywords)]
+        arguments = given[: len(self._exercise.answers)] if name in self._exercise.checkers else []
+        call = ast.copy_location(ast.Call(ast.Name(replay.HOOK, ast.Load()), arguments, []), node)
+        self.calls.append(call)
+        return call
+
+
+class Versions:
+    """Iterates over the versions of an answer in a notebook, the most likely first.
+
+    Afterwards, `doubts` says why other versions could not be run, and `untried` counts those beyond the limit.
+    """
+
+    def __init__(
+        self, notebook: Notebook, edition: Lesson, exercise: Exercise, allowed: Collection[str], timeout: float
+    ) -> None:
+        self.doubts: list[Doubt] = []
+        self.untried = 0
+        self._notebook, self._exercise, self._timeout = notebook, exercise, timeout
+        self._others = [name for one in edition.exercises for name in one.answers if name not in exercise.answers]
+        self._alone = not any(name.startswith("ringlab") for name in allowed)
+        self._steps: dict[Statement, replay.Step] = {}
+        self._essential: list[Statement] = []  # those that define or check the answer
+        self._troubled = False
+        every = notebook.parsed[0]
+        self._screen = honest.Screen(every, edition.fingerprints, allowed)
+        known = statements.aliases(every)
+        for statement in every:
+            self._plan(statement, statement.fingerprint in edition.fingerprints, known)
+
+    def _plan(self, statement: Statement, from_lesson: bool, known: Aliases) -> None:
+        tests = statement.fingerprint in self._exercise.tests
+        hooks = _HookChecks(self._exercise, known)
+        if any(asked.checker(node, known) for node in ast.walk(statement.node)):
+            statement = Statement.of(hooks.visit(copy.deepcopy(statement.node)), statement.cell)
+        checks = [call for call in hooks.calls if call.args]
+        if tests and not checks:  # the master's assertions are run by the judge; here they only mark the moment
+            names: list[ast.expr] = [ast.Name(name, ast.Load()) for name in self._exercise.answers]
+            mention = ast.copy_location(ast.Expr(ast.Tuple(names, ast.Load())), statement.node)
+            statement = Statement.of(mention, statement.cell)
+        step = self._add(statement, from_lesson, tests)
+        binds_answer = not statement.binds.isdisjoint(self._exercise.answers)
+        if tests or (binds_answer and step.defines) or (not from_lesson and (binds_answer or checks)):
+            self._essential.append(statement)
+        for call in checks if step.doubt else ():  # as in rl.show(rl.check(f))
+            alone = Statement.of(ast.copy_location(ast.Expr(call), call), statement.cell)
+            self._add(alone, False, False)
+            self._essential.append(alone)
+
+    def _add(self, statement: Statement, from_lesson: bool, tests: bool) -> replay.Step:
+        node, binds = statement.node, statement.binds
+        defines = isinstance(node, statements.DEFINITIONS) or (
+            isinstance(node, ast.Assign) and isinstance(node.value, (ast.Lambda, ast.Attribute))
+        )
+        doubt = None if from_lesson else self._screen.doubt(statement)
+        if doubt and not defines and binds.isdisjoint(self._exercise.answers):
+            doubt = doubt._replace(verdict="LOOK")  # using a number from a run is not necessarily borrowing
+        if doubt and any(name == "*" for name, _ in statements.imported(node)):
+            self.doubts.append(doubt)  # there is no telling which names it would have bound
+        first = min(part.lineno for part in (node, *getattr(node, "decorator_list", ())))
+        lines = range(first, (node.end_lineno or first) + 1)
+        modifies = frozenset(statement.modifies)
+        step = replay.Step(statement.cell, lines, statement.code, binds, modifies, doubt, defines, tests, from_lesson)
+        self._steps[statement] = step
+        return step
+
+    def __iter__(self) -> Iterator[Version]:
+        seen = set()
+        for found in self._replays():
+            self.doubts[:0] = [Doubt(*doubt) for doubt in reversed(found["doubts"])]
+            fresh = [one for one in reversed(found["versions"]) if one["parcel"] not in seen]
+            seen.update(one["parcel"] for one in fresh)
+            self.untried += max(0, len(fresh) - MAX_VERSIONS)
+            first = fresh[-1:]  # usually the one in the exercise's own cell
+            fresh.sort(key=lambda one: not one["checked"])
+            if first and first[0] not in fresh[:MAX_VERSIONS]:
+                fresh[MAX_VERSIONS - 1] = first[0]
+            for one in fresh[:MAX_VERSIONS]:
+                yield Version.of(one, self._exercise.answers, self._notebook, self._alone)
+
+    def _replays(self) -> Iterator[dict[str, Any]]:
+        """Replay from top to bottom, then in the order of execution, then with cells that were turned into text."""
+        cells = self._notebook.cells
+        active = [one for one in self._steps if not cells[one.cell - 1].disabled]
+        found = self._replay(active)
+        yield found
+        executed = [one for one in active if cells[one.cell - 1].count is not None]
+        executed = sorted(executed, key=lambda one: cells[one.cell - 1].count or 0) or active
+        if executed != active or found["errors"]:
+            yield self._replay(executed, stop_at_errors=True)
+        if len(active) < len(self._steps):
+            yield self._replay(list(self._steps))
+
+    def _replay(self, order: list[Statement], stop_at_errors: bool = False) -> dict[str, Any]:
+        """Run all of the student's statements or, if that hangs or crashes, those that the answer refers to."""
+        steps, essential = self._steps, set(self._essential)
+        own = set() if self._troubled else {one for one in order if not steps[one].from_lesson}
+        skipped = {one for one in order if steps[one].doubt}
+        wanted = (own | essential).intersection(order)
+        chosen = wanted.union(statements.with_dependencies(order, wanted - skipped, skipped))
+        args = [steps[one] for one in order if one in chosen], self._exercise.answers, self._others, stop_at_errors
+        try:
+            found: dict[str, Any] = launch(replay.replay, 1, args=args, timeout=self._timeout, progress=False)[0]
+            return found
+        except (NoResource, StartupFailed):
+            raise
+        except RinglabError as error:
+            if self._troubled:
+                return {"versions": [], "doubts": [], "errors": False}
+            self._troubled = True
+            self.doubts.append(Doubt("LOOK", f"the notebook's cells did not run to the end ({error.verdict})", 0, 0))
+            return self._replay(order, stop_at_errors)

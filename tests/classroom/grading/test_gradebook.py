@@ -1,0 +1,291 @@
+"""From downloads to uploads. The judges are replaced: a file's text lists its marks, as in "a=1 b=LOOK"."""
+
+import csv
+import io
+import zipfile
+from pathlib import Path
+
+import pytest
+from bank.handed_in import code, rows, save
+
+from ringlab import __main__
+from ringlab.classroom.grading import batch, files, identity, lockdown, spreadsheet
+from ringlab.classroom.grading.marks import Mark
+from ringlab.verdicts import BadInput
+
+ALL, HALF = "a=1 b=1", "a=1 b=0"
+WORKSHEET = """\
+Identifier,Full name,ID number,Status,Group,Grade,Maximum Grade,Last modified (submission),Feedback comments
+Participant 3,Zoë O'Neil,007,Submitted for grading,Red,,10.00,"Monday, 2 March 2026, 6:00 PM",
+Participant 4,Sam Lee,008,Submitted for grading,Team_Blue,,10.00,"Tuesday, 3 March 2026, 6:01 PM",
+Participant 5,Sam Lee,009,"Submitted - Extension granted until: 6 March 2026, 1:00 PM",Team_Blue,,10.00,4.3.2026 9:00,
+Participant 6,Kim Roy,010,No submission,,,10.00,-,
+"""
+GRADEBOOK = """\
+Student,ID,SIS Login ID,Section,Quiz (6),Rings (7),Current Score
+,,,,Manual Posting,,
+    Points Possible,,,,5.00,20.00,(read only)
+"de_Wit, Jan",103,jan,A,-1.5,,1
+"Park, Ada",104,ada,A,2,,2
+"Roy, Kim",105,kim,A,3,,3
+"Lee, Sam",4,sam,A,4,EX,4
+"""
+ZOE, SAM, OTHER_SAM = (f"{who}_assignsubmission_file/x.ipynb" for who in ("Zoë ONeil_3", "Sam Lee_4", "Sam Lee_5"))
+
+
+def marks_of(path):
+    for name, _, value in (word.partition("=") for word in Path(path).read_text().split()):
+        share = float(value) if value[0].isdigit() else 0.0
+        verdict = "PASSED" if share == 1 else "WRONG" if value[0].isdigit() or value == "disputed" else value
+        yield Mark(name, name and "hw", share, verdict, "=1+1 <b>", disputed=value == "disputed")
+
+
+def zipped(contents):
+    data = io.BytesIO()
+    with zipfile.ZipFile(data, "w") as archive:
+        for name, content in contents.items():
+            archive.writestr(name, content)
+    return data.getvalue()
+
+
+def column(path, name):
+    return [row[name] for row in rows(path)]
+
+
+@pytest.fixture
+def grade(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("RINGLAB_PROGRESS", "off")
+    monkeypatch.setattr(lockdown, "works", lambda: True)
+    monkeypatch.setattr(batch, "grade", lambda paths, *_: {path: tuple(marks_of(path)) for path in paths})
+    stubs = [code(f"def {name}(): pass\nassert {name}()", tags=["optional"] * (name == "c")) for name in "abc"]
+    save(tmp_path / "hw.ipynb", *stubs)
+    Path("m.csv").write_text(WORKSHEET, encoding="utf-8")
+    Path("c.csv").write_text(GRADEBOOK, encoding="utf-8")
+
+    def run(contents, flags="", status=0):
+        Path("in.zip").write_bytes(zipped(contents))
+        found = __main__.main(["grade", "in.zip", "--masters", "hw.ipynb", "--csv", "g.csv", *flags.split()])
+        said = "".join(capsys.readouterr())
+        assert found == status, said
+        return said
+
+    return run
+
+
+@pytest.mark.parametrize("flag", ["--roster", "--moodle"])
+def test_the_worksheet_is_filled_in_with_penalties_explained(grade, flag):
+    said = grade({ZOE: HALF, SAM: ALL, OTHER_SAM: ALL}, f"{flag} m.csv --due 2026-03-02T18:00")
+    assert column("m.csv", "Grade") == ["5", "8", "10", ""]
+    assert column("m.csv", "ID number") == ["007", "008", "009", "010"]
+    why = "2 days late (submitted 2026-03-03 18:01, due 2026-03-02 18:00): 20% deducted"
+    feedback = column("m.csv", "Feedback comments")
+    assert feedback[:2] == ["a: passed; b: wrong (=1+1 &lt;b&gt;)", f"a: passed; b: passed; {why}"]
+    assert why in said and "row unchanged: Kim Roy" in said
+
+
+def test_a_moodle_groups_id_is_not_a_participants(grade):
+    groups = {"Team Blue_3_assignsubmission_file_x.ipynb": ALL, "Green_6_assignsubmission_file/x.ipynb": ALL}
+    assert "participant 6 is Kim Roy" in grade(groups, "--roster m.csv")
+    assert column("m.csv", "Grade") == ["", "10", "10", ""]
+
+
+def test_the_gradebook_is_filled_in_and_nothing_else_changes(grade):
+    Path("teams.csv").write_text("name,canvas_user_id,group_name\nAda,104,Team_4\nKim,105,Team_4\n")
+    before = rows("c.csv")
+    work = {"de_witjan_LATE_103_9_x.ipynb": ALL, "team_4_104_8_x.ipynb": HALF, "leesam_4_7_x.py": ALL}
+    said = grade(work | {"who_99_6_x.py": ALL}, "--roster c.csv --assignment rings --groups teams.csv --due 2020-01-01")
+    grades = ["", "20.00", "18", "10", "10", "EX"]
+    assert rows("c.csv") == [row | {"Rings (7)": one} for row, one in zip(before, grades, strict=True)]
+    assert "no student with the id 99" in said
+
+
+def test_without_a_roster_only_certain_ids_are_exported(grade):
+    names = "de_wit_103_9_x", "team_4_104_8_x", "anon_12345_7_1_x", "a/hw_12_2026_x", "b/hw_12_2026_x", "ada_5_6_03_x"
+    said = grade({f"{name}.ipynb": ALL for name in names}, "--canvas new.csv")
+    assert {row["ID"]: row["ringlab"] for row in rows("new.csv")} == {"": "", "103": "2", "5": "2"}
+    assert "could be 4 or 104" in said and len(set(column("g.csv", "learner"))) == len(names)
+
+
+def test_file_dates_are_no_submission_times(grade):
+    assert "--due was not applied to 1 student" in grade({ZOE: ALL}, "--moodle new.csv --due 2020-01-01 --out-of 7")
+    assert column("new.csv", "Grade") == ["7"]
+
+
+@pytest.mark.parametrize(
+    ("paths", "names", "ambiguous"),
+    [
+        ("ada.ipynb ada.pdf bob.ipynb.json", "ada ada bob", False),
+        ("ada/hw.ipynb", "ada", False),
+        ("ada/my-lessons/hw.ipynb ada/my-lessons/hw-2.ipynb", "ada ada", False),
+        ("ada/hw.ipynb ada/hw-Copy1.ipynb ada/notes.pdf bob/my-lessons/ringlab-report.json", "ada ada ada bob", False),
+        ("ada.zip/hw.ipynb bob.zip/hw.ipynb", "ada bob", False),
+        ("a/hw_12_2026_x.ipynb b/hw_12_2027_x.ipynb", "a/hw_12_2026_x b/hw_12_2027_x", True),
+        ("ring_2026_12_ines.ipynb ring_2026_12_otto.ipynb", "ring_2026_12_ines ring_2026_12_otto", True),
+        ("mail/hw.ipynb mail/hw(1).ipynb", "hw hw(1)", True),
+        ("ada/one.ipynb ada/two.ipynb bob/one.ipynb", "ada/one ada/two bob/one", True),
+        ("a\x1b[2Jda.ipynb", r"a\x1b[2Jda", False),
+    ],
+)
+def test_students_are_not_merged_on_a_guess(paths, names, ambiguous):
+    found = [files.File(Path(path), "" if path.endswith("pdf") else path) for path in paths.split(" ")]
+    owners = identity.identify(found, ["hw"]).values()
+    assert [owner.students[0].name for owner in owners] == names.split()
+    assert any(owner.note for owner in owners) == ambiguous
+
+
+def test_a_file_from_outside_the_lms_is_matched_only_by_a_unique_name(grade):
+    grade({"roy_kim.ipynb": ALL, "007/hw.ipynb": HALF, "Sam Lee.ipynb": ALL}, "--roster m.csv")
+    assert column("m.csv", "Grade") == ["5", "", "", "10"]
+
+
+def test_every_file_is_accounted_for(grade):
+    inner = zipped({"../../hw.ipynb": ALL, ".ipynb_checkpoints/hw.ipynb": ALL})
+    work = {"ada/hw.ipynb": "a=0 b=0", "ada/my-lessons.zip": inner, "ada/x.pdf": "%PDF", "bob.zip": "PK", "cy.7z": ""}
+    assert "6 files: 1 graded, 1 superseded, 4 skipped" in grade(work)
+    assert {(row["learner"], row["verdict"], row["total"]) for row in rows("g.csv")} == {
+        *(("ada", verdict, "2") for verdict in ("PASSED", "SUPERSEDED", "SKIPPED")),
+        *(("bob", "UNREADABLE", ""), ("cy", "UNREADABLE", ""), ("", "SKIPPED", "")),
+    }
+
+
+def test_a_submission_may_have_any_name(tmp_path):
+    (tmp_path / "download").write_text('{"lessons": {}}', encoding="utf-16")
+    assert [file.skipped for file in files.collect([str(tmp_path)], tmp_path)] == [None]
+
+
+@pytest.mark.parametrize(("limit", "value"), [("MAX_NESTED_BYTES", 3), ("MAX_MEMBERS", 0), ("MAX_ARCHIVE_DEPTH", 1)])
+def test_an_archive_beyond_a_limit_costs_only_its_owner(grade, monkeypatch, limit, value):
+    monkeypatch.setattr(files, limit, value)
+    grade({"ada.zip": zipped({"hw.ipynb": ALL}), "bob.ipynb": ALL})
+    assert column("g.csv", "verdict") == ["UNREADABLE", "PASSED", "PASSED"]
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "expected"),
+    [
+        ("a=1 b=LOOK", HALF, ""),
+        ("a=1 b=disputed", HALF, ""),
+        ("=UNREADABLE", HALF, ""),
+        ("=NOT_SET", "=SKIPPED", ""),
+        ("a=NOT_IN_COPY b=NOT_IN_COPY", "=SKIPPED", ""),
+        ("=UNREADABLE", ALL, "10"),
+        ("a=LOOK b=1", HALF, "10"),
+        ("a=BORROWED b=NOT_WRITTEN", "=SKIPPED", "0"),
+        ("a=0.5 b=NOT_IN_COPY", "=SKIPPED", "5"),
+        ("a=1 b=NOT_IN_COPY", "a=NOT_WRITTEN b=NOT_WRITTEN", "10"),
+        ("a=1 retired=0 b=NOT_IN_COPY", "=SKIPPED", "5"),
+    ],
+)
+def test_two_files_make_one_grade_which_is_empty_if_in_doubt(grade, first, second, expected):
+    grade({ZOE: first, ZOE.replace("x.", "y."): second}, "--roster m.csv")
+    assert column("m.csv", "Grade")[0] == expected
+
+
+def test_a_failure_of_the_grader_is_an_error(grade):
+    assert "could not be graded" in grade({ZOE: "=NOT_JUDGED", SAM: ALL}, "--roster m.csv", status=1)
+    assert column("m.csv", "Grade")[:2] == ["", "10"]
+
+
+@pytest.mark.parametrize(
+    ("flags", "marks", "expected"),
+    [("", ALL, "10"), ("--optional", ALL, "6.67"), ("--exercise a=3 --exercise c", "a=1 c=0", "7.5")],
+)
+def test_exercises_and_weights_can_be_chosen(grade, flags, marks, expected):
+    grade({ZOE: marks}, f"--roster m.csv {flags}")
+    assert column("m.csv", "Grade")[0] == expected
+
+
+def test_decisions_survive_regrading(grade):
+    work, flags = {ZOE: "a=1 b=LOOK", SAM: ALL, "mail.ipynb": HALF}, "--roster m.csv --decisions d.csv --due 2026-03-02"
+    for _ in range(2):
+        grade(work, flags)
+        assert [(row["id"], row["exercise"]) for row in rows("d.csv")] == [("3", "b"), ("", "")]
+    text = (
+        "Learner;ID;Exercise;Points;Days late;File\nzoë o'neil;;b;0,5\nSam Lee;4;;;0\n;5;;;;mail.ipynb\nKim Roy;;;2\n"
+    )
+    Path("d.csv").write_text(text, encoding="cp1252")
+    for _ in range(2):
+        grade(work, flags)
+        assert column("m.csv", "Grade") == ["7.5", "10", "5", "10"]
+
+
+@pytest.mark.parametrize(
+    ("row", "says"),
+    [("Sam Lee,a,1", "several students"), ("3,z,1", "no exercise"), ("3,a,ok", "not a number"), ("3,,9", "worth 2")],
+)
+def test_an_unclear_decision_is_refused(grade, row, says):
+    Path("d.csv").write_text(f"learner,exercise,points\n{row}\n")
+    assert says in grade({ZOE: ALL}, "--roster m.csv --decisions d.csv", status=1)
+
+
+@pytest.mark.parametrize(("delimiter", "encoding"), [(";", "cp1252"), ("\t", "utf-16"), (",", "utf-8-sig")])
+def test_tables_survive_a_spreadsheet(grade, delimiter, encoding):
+    grade({ZOE: HALF}, "--roster m.csv --seed 424242")
+    assert column("g.csv", "text")[0] == "'=1+1 <b>" and Path("g.csv").read_bytes().startswith(b"\xef\xbb\xbf")
+    for name in ("g.csv", "m.csv"):
+        table = rows(name)
+        cells = [[{"10.00": "10,00", "424242": "424.242"}.get(one, one) for one in row.values()] for row in table]
+        with open(name, "w", encoding=encoding, newline="") as file:
+            csv.writer(file, delimiter=delimiter).writerows(
+                [["Week 3"], [], map(str.upper, table[0]), *cells, ["", ""]]
+            )
+    grade({ZOE: ALL}, "--roster m.csv")
+    assert set(column("g.csv", "seed")) == {"424242"} and column("m.csv", "Grade") == ["10", "", "", ""]
+
+
+@pytest.mark.parametrize(
+    ("text", "flags", "says"),
+    [
+        ("file,seed\nx,4.2E+08\n", "", "seed cannot be read"),
+        ("file,seed,version\nx,1,3\n", "--seed 1", "newer ringlab"),
+    ],
+)
+def test_a_table_that_is_not_understood_is_not_overwritten(grade, text, flags, says):
+    Path("g.csv").write_text(text)
+    assert says in grade({ZOE: ALL}, flags, status=1)
+    assert Path("g.csv").read_text() == text
+
+
+@pytest.mark.parametrize("text", ["03/02/2026 18:00", "2026-03-02", "46083.75", "Montag, 2. März 2026, 18:00"])
+def test_an_uncertain_time_is_refused(text):
+    with pytest.raises(BadInput, match="unambiguous"):
+        spreadsheet.moment(text, "m.csv")
+
+
+def test_ctrl_c_keeps_both_the_old_table_and_the_new_results(grade, monkeypatch):
+    grade({ZOE: HALF})
+    before = Path("g.csv").read_bytes()
+
+    def stop(paths, *_):
+        raise batch.Stopped({paths[0]: tuple(marks_of(paths[0]))})
+
+    monkeypatch.setattr(batch, "grade", stop)
+    assert "1 of 2 files not graded" in grade({ZOE: ALL, SAM: ALL}, status=130)
+    assert Path("g.csv").read_bytes() == before and column("g-partial.csv", "total") == ["2", "2", ""]
+
+
+def test_the_teacher_is_told_when_there_is_no_sandbox(grade, monkeypatch):
+    monkeypatch.setattr(lockdown, "works", lambda: False)
+    assert "cannot sandbox" in grade({ZOE: ALL})
+
+
+@pytest.mark.parametrize(
+    ("flags", "says"),
+    [
+        ("--due soon", "is not a time"),
+        ("--lesson 99", "'99'"),
+        ("--exercise z", "choose from a, b, c"),
+        ("--exercise a=x", "not a number"),
+        ("--csv in.zip", "would be overwritten"),
+        ("--late -3", "--late"),
+        ("--jobs 0", "--jobs"),
+        ("--roster c.csv", "'Quiz (6)', 'Rings (7)'"),
+        ("--roster hw.ipynb", "expected a header row"),
+        ("--roster m.csv --canvas x.csv", "is from Moodle"),
+        ("--roster m.csv --out-of 20", "exceeds"),
+        ("--groups m.csv", "needs a Canvas gradebook"),
+    ],
+)
+def test_bad_options_are_named(grade, flags, says):
+    assert says in grade({ZOE: ALL}, flags, status=1)
