@@ -60,6 +60,7 @@ from .timing import bench as bench
 from .timing import cost as cost
 from .timing.cards import card as card
 from .timing.circle import in_a_circle as in_a_circle
+from .timing.cluster_fit import fit_cluster as fit_cluster
 from .timing.comparison import compare as compare
 from .timing.comparison import winners as winners
 from .timing.curves import curves as curves

@@ -1,52 +1,43 @@
-"""`rl.read_nccl`: times of a real cluster, from a log or a JSON file of nccl-tests (`all_reduce_perf` and its kin).
+"""`rl.read_nccl`: measured times of a cluster, from nccl-tests, rccl-tests or the OSU micro-benchmarks.
 
-    log = rl.read_nccl("my_cluster.log")
-    print(log, log.fit())                             # alpha and beta of a ring that would take as long
-    rl.curves(log.network(), "bytes", points=log)     # the points over the model
-
-A line of the log that begins with a number is a measurement; one that cannot be read is left out and named with its
-number. What the test's programs and their launchers print around the table does not matter. The columns are those of
-nccl-tests' `doc/PERFORMANCE.md`; the JSON is that of its option -J. rccl-tests, for AMD's cards, writes the same.
+The parsers are in `logs/`; `docs/cost-model.md` lists the formats and limits.
 """
 
-import json
-import math
-import re
+from collections.abc import Iterable
 from pathlib import Path
 from typing import NamedTuple
 
 from ..verdicts import BadInput, given
+from ..verdicts.atomic_write import StrPath
+from ..verdicts.stored_files import read_text
 from ..verdicts.wording import listed, plural
 from ..wires.network import Network
 from . import cost
-from .fit import fit_allreduce
+from .fit import Fit, fit_allreduce
+from .logs import structured, text
+from .logs.identify import Identity, bus_factor, candidates, identify
+from .logs.section import MAX_LOG_BYTES, Section
 
 A100 = Path(__file__).with_name("data") / "a100_allreduce.json"  # 8 A100 in one machine; see data/README.md
-PROGRAMS = {
-    "all_reduce_perf": "allreduce",
-    "reduce_scatter_perf": "reduce_scatter",
-    "all_gather_perf": "all_gather",
-    "alltoall_perf": "all_to_all",
-    "broadcast_perf": "broadcast",
-    "reduce_perf": "reduce",
-    "sendrecv_perf": "sendrecv",
-    "gather_perf": "gather",
-    "scatter_perf": "scatter",
-    "hypercube_perf": "hypercube",
-}
-PROGRAM = re.compile(r"\b(\w+?_perf)(?:_mpi)?(?![\w/])")  # and no folder of such a name
-ANNOUNCED = "# Collective test"  # so newer versions begin the lines that name the program for certain
-MEASUREMENT = re.compile(r"\s*[-+]?\d+\s")
-TAG = re.compile(r"^\s*(\[\d+,\d+\]<std(out|err)>:|\[\d+\]|\d+:) ?")  # Open MPI, MPICH and srun name the rank so
-RANK = re.compile(r"#\s+Rank\s+(\d+)\b")
-SIZES = (0, 2**60)  # bytes that a line may speak of
-LONGEST = 3600e6  # microseconds
+OSU_SIZE_PER_RANK = ("all_gather", "all_to_all", "gather", "scatter")  # nccl-tests gives the total instead
+SHOWN = 10  # line numbers in a summary
+
+BadLine = tuple[int, str, str]
 
 
 class Row(NamedTuple):
-    """One size: bytes, seconds (the better of out of place and in place), number of wrong elements (None: unchecked).
+    """One measurement.
 
-    line: where it stands: a line of the log, or a number of the JSON's results.
+    Attributes
+    ----------
+    nbytes
+        The message size.
+    seconds
+        The shorter of the out-of-place and in-place times.
+    wrong
+        The number of wrong elements, or None if they were not counted.
+    line
+        The line of the log, or the position among the results of a JSON file.
     """
 
     nbytes: int
@@ -56,25 +47,52 @@ class Row(NamedTuple):
 
 
 class Log:
-    """What a file of nccl-tests says.
+    """The measurements of one collective on one set of ranks.
 
-    rows: `Row`s.  collective: "allreduce" and so on.  ranks: how many.  bad: ((line number, text, why), ...), left out.
+    Attributes
+    ----------
+    rows
+        The measurements, as `Row` tuples in the order of the file.
+    collective
+        "allreduce", "all_gather" and so on.
+    ranks, per_host
+        The number of ranks in total and on each host. `per_host` is None if the log does not show it.
+    bad
+        (line number, text, reason) for each row that was left out.
+    notes
+        What was inferred, assumed or skipped while reading.
     """
 
-    def __init__(self, name, rows, bad, collective, ranks):
+    def __init__(
+        self,
+        name: str,
+        rows: Iterable[Row],
+        bad: Iterable[BadLine],
+        collective: str,
+        ranks: int,
+        per_host: int | None = None,
+        notes: Iterable[str] = (),
+    ) -> None:
         self.name, self.rows, self.bad, self.collective, self.ranks = name, tuple(rows), tuple(bad), collective, ranks
+        self.per_host, self.notes = per_host and min(per_host, ranks), tuple(dict.fromkeys(notes))
 
-    def __repr__(self):
-        sizes = [row.nbytes for row in self.rows]
+    @property
+    def hosts(self) -> int | None:
+        """The number of hosts, or None if the log does not show it."""
+        return -(-self.ranks // self.per_host) if self.per_host else None
+
+    def __repr__(self) -> str:
+        sizes = {row.nbytes for row in self.rows}
         span = f"{plural(len(sizes), 'size')} from {min(sizes):,} to {max(sizes):,} bytes"
-        lines = [f"{self.name}: {self.collective} over {plural(self.ranks, 'rank')}, {span}"]
-        wrong = [row.line for row in self.rows if row.wrong]
-        if wrong:
-            lines.append(f"wrong results in line{'s' * (len(wrong) > 1)} {', '.join(map(str, wrong))}")
-        lines += [f"left out: {_bad_line(*one)}" for one in self.bad]
-        return "\n".join(lines)
+        lines = [f"{self.name}: {self.collective} over {_placement(self)}, {span}"]
+        if wrong := [str(row.line) for row in self.rows if row.wrong]:
+            more = ", ..." * (len(wrong) > SHOWN)
+            lines.append(f"wrong results in line{'s' * (len(wrong) > 1)} {', '.join(wrong[:SHOWN])}{more}")
+        lines += [f"left out: {_bad_line(*one)}" for one in self.bad[:SHOWN]]
+        lines += [f"left out: {len(self.bad) - SHOWN:,} more (see .bad)"] * (len(self.bad) > SHOWN)
+        return "\n".join([*lines, *(f"note: {note}" for note in self.notes[:SHOWN])])
 
-    def table(self):
+    def table(self) -> str:
         """Text: size, time, algbw and busbw, in the units of nccl-tests (microseconds, GB/s)."""
         lines = [f"{'bytes':>14} {'time us':>11} {'algbw':>8} {'busbw':>8}"]
         for row in self.rows:
@@ -83,168 +101,153 @@ class Log:
             lines.append(f"{row.nbytes:>14,} {1e6 * row.seconds:>11.2f} {alg / 1e9:>8.2f} {bus / 1e9:>8.2f}")
         return "\n".join(lines)
 
-    def need_allreduce(self):
+    def need_allreduce(self) -> None:
         """BadInput when another collective was timed, of which the models of all-reduces say nothing."""
         if self.collective != "allreduce":
             raise BadInput(f"{self.name} is about {self.collective}", "give a log of all_reduce_perf")
 
-    def fit(self, algorithm="ring", relative=True):
+    def fit(self, algorithm: str = "ring", relative: bool = True) -> Fit:
         """The `fitting.Fit` (alpha, beta) of an all-reduce by `algorithm` that would have taken these times."""
         self.need_allreduce()
         used = [row for row in self.rows if row.nbytes]
         return fit_allreduce(algorithm, self.ranks, [r.nbytes for r in used], [r.seconds for r in used], relative)
 
-    def network(self, algorithm="ring"):
+    def network(self, algorithm: str = "ring") -> Network:
         """A Network with the alpha and beta of `fit`; adding is in beta."""
         alpha, beta = self.fit(algorithm).values
         return Network(alpha, beta, source=f"fitted to {self.name}, {self.ranks} ranks, as if by {algorithm}")
 
 
-def read_nccl(path, ranks=None, collective=None):
-    """The `Log` of an nccl-tests log (text) or JSON file.
+def read_nccl(
+    path: StrPath, ranks: int | None = None, collective: str | None = None, per_host: int | None = None
+) -> Log:
+    """Read the output of nccl-tests, rccl-tests or an OSU collective benchmark.
 
-    ranks, collective ("allreduce", "all_gather", ...): only where the file does not say. BadInput for a file with no
-    measurement in it, with the numbers of the lines that could not be read, and for one with runs of several programs
-    or numbers of ranks.
+    The collective and the number of ranks are checked against the log's own busbw column.
+
+    Parameters
+    ----------
+    path
+        A text log of up to 128 MiB, or a JSON or CSV report. Launcher prefixes and debug output may stay in it.
+    ranks
+        The number of ranks, if the file does not show it or has runs of several sizes.
+    collective
+        "allreduce", "all_gather", "reduce_scatter" and so on, if the file does not show it or has runs of several
+        programs. From several programs, the all-reduce is taken by default.
+    per_host
+        The number of ranks on each host, if the file does not show it or has runs with several placements.
+
+    Raises
+    ------
+    BadInput
+        If the file has no measurements, is ambiguous, contradicts itself or the arguments, or exceeds a limit.
+
+    Examples
+    --------
+    >>> log = read_nccl(A100)
+    >>> log.collective, log.ranks, log.rows[0].nbytes
+    ('allreduce', 8, 32768)
     """
-    path = Path(given.place(path))
-    try:
-        text = path.read_text(encoding="utf-8", errors="replace")
-    except OSError as error:
-        raise BadInput(f"path={str(path)!r} cannot be read: {error.strerror}") from None
-    if not text.strip():
-        raise BadInput(f"{path.name} is empty", "give the output of all_reduce_perf, or its JSON")
-    read = _from_json if text.lstrip().startswith("{") else _from_log
-    rows, bad, counts, programs = read(text, path.name)
+    first, *others = logs = read_runs(path, ranks, collective, per_host)
+    if others:
+        choice = "ranks=" if any(log.ranks != first.ranks for log in others) else "per_host="
+        runs = listed([_placement(log) for log in logs[:SHOWN]])
+        raise BadInput(f"{first.name} has runs of {runs}", f"choose one with {choice}")
+    return first
+
+
+def read_runs(
+    path: StrPath, ranks: int | None = None, collective: str | None = None, per_host: int | None = None
+) -> list[Log]:
+    """Like `read_nccl`, but return one `Log` for each rank count and placement in the file."""
+    ranks = None if ranks is None else given.whole("ranks", ranks, 1, given.MOST_RANKS)
+    per_host = None if per_host is None else given.whole("per_host", per_host, 1, given.MOST_RANKS)
+    if collective is not None:
+        given.choice("collective", collective, cost.BUS_FACTORS)
+    name = Path(given.place(path)).name
+    content = read_text(path, "benchmark log", max_bytes=MAX_LOG_BYTES)
+    if not content or content.isspace():
+        raise BadInput(f"{name} is empty", "give the output of all_reduce_perf, or its JSON")
+    sections = (structured if structured.START.match(content) else text).parse(content, name)
+    stray = [one for section in sections if not section.records for one in section.bad]
+    sections = [section for section in sections if section.records]
+    if not sections:
+        raise _no_measurement(name, stray)
+
+    runs = _select(sections, name, ranks, collective)
+    runs = [run for run in runs if per_host and run[1].per_host == per_host] or runs
+    notes = [f"{len(sections) - len(runs)} of the file's {len(sections)} runs skipped"] * (len(runs) < len(sections))
+    alike: dict[tuple[int, int | None], list[tuple[Section, Identity]]] = {}
+    for section, identity in runs:
+        alike.setdefault((identity.ranks, per_host or identity.per_host), []).append((section, identity))
+    return [_merge(name, group, key[1], [] if i else stray, notes) for i, (key, group) in enumerate(alike.items())]
+
+
+def _select(
+    sections: list[Section], name: str, ranks: int | None, collective: str | None
+) -> list[tuple[Section, Identity]]:
+    """The runs of one collective that match the arguments."""
+    if ranks is not None:
+        sections = [one for one in sections if (one.layout or one.devices.layout).ranks == ranks] or sections
+    runs, failures = [], []
+    for section in sections:
+        try:
+            runs.append((section, identify(section, name, ranks, None)))
+        except BadInput as error:
+            failures.append((section, error))
+    found = sorted({identity.collective for _, identity in runs})
+    wanted = collective or (found[0] if len(found) == 1 and not failures else "allreduce")
+    if wanted in found:
+        return [run for run in runs if run[1].collective == wanted]
+    if collective is None:
+        if failures:
+            raise failures[0][1]
+        raise BadInput(f"{name} has runs of {listed(found)}", "choose one with collective=")
+    # The user's word settles a table that is ambiguous by itself, but not which of several such tables is meant.
+    undecided = [one for one in sections if collective in (candidates(one) or [collective])]
+    if not undecided:
+        found = found or candidates(sections[0])
+        raise BadInput(f"{name} is about {listed(found)}, not {collective}", f"give a log of {collective}")
+    runs = [(section, identify(section, name, ranks, collective)) for section in undecided]
+    if len(runs) > 1:
+        raise BadInput(f"{name} has {len(runs)} tables that could be {collective}", "save each in its own file")
+    return runs
+
+
+def _merge(
+    name: str, runs: list[tuple[Section, Identity]], per_host: int | None, bad: list[BadLine], notes: list[str]
+) -> Log:
+    """Join repeated runs, leaving out timings that disagree with their own busbw."""
+    collective, ranks = runs[0][1][:2]
+    rows, bad, notes, factor = [], list(bad), list(notes), bus_factor(collective, ranks)
+    for section, identity in runs:
+        bad += section.bad
+        notes += identity.notes
+        notes += ["the log has CPU time (-C 1), so times are computed from algbw"] * section.cpu_time
+        scale = ranks if section.osu and collective in OSU_SIZE_PER_RANK else 1
+        known = bool(candidates(section))
+        for record in section.records:
+            good = [one for one in record.timings if not known or one.agrees_with(factor)]
+            if good:
+                wrong = max((one.wrong for one in record.timings if one.wrong is not None), default=None)
+                rows.append(Row(scale * record.nbytes, min(one.seconds for one in good), wrong, record.line))
+            else:
+                bad.append((record.line, f"{record.nbytes} bytes", "size, time and busbw disagree"))
     if not rows:
-        raise BadInput(
-            f"{path.name} has no measurement in it",
-            *[_bad_line(*one) for one in bad[:2]] or ["a line of nccl-tests begins with a number of bytes"],
-        )
-    program, count = _only(programs, "", path.name), _only(counts, " ranks", path.name)
-    collective = _collective(program, path.name) if collective is None else collective
-    given.choice("collective", collective, cost.BUS_FACTORS)
-    ranks = count if ranks is None else ranks
-    if ranks is None:
-        raise BadInput(f"{path.name} does not say how many ranks there were", "give ranks=")
-    return Log(path.name, rows, bad, collective, given.whole("ranks", ranks))
+        raise _no_measurement(name, bad)
+    if len({(record.dtype, record.redop) for section, _ in runs for record in section.records}) > 1:
+        notes.append("the rows mix several data types or reduction operators")
+    return Log(name, rows, sorted(bad), collective, ranks, per_host, notes)
 
 
-def _only(found, unit, name):
-    """What all runs of a file have in common, None where it does not say; BadInput when they differ."""
-    if len(found) > 1:
-        raise BadInput(f"{name} has runs of {listed(sorted(found))}{unit}", "give each a file of its own")
-    return next(iter(found), None)
+def _placement(log: Log) -> str:
+    return f"{plural(log.ranks, 'rank')}" + (f" on {log.hosts:,} hosts" if (log.hosts or 1) > 1 else "")
 
 
-def _collective(program, name):
-    """What a program measures; most logs that name none are of all-reduces."""
-    if program is None:
-        return "allreduce"
-    if program not in PROGRAMS:
-        raise BadInput(f"{name} is about {program}, which is not known here", "say with collective= what it measures")
-    return PROGRAMS[program]
+def _no_measurement(name: str, bad: list[BadLine]) -> BadInput:
+    reasons = [_bad_line(*one) for one in bad[:2]] or ["no table rows were found; check whether the job ran that far"]
+    return BadInput(f"{name} has no measurement in it", *reasons)
 
 
-def _programs(lines):
-    """The names of programs in some lines, the first of each."""
-    return {found[1] for line in lines if (found := PROGRAM.search(line))}
-
-
-def _bad_line(number, text, why):
-    return f"line {number}: {why}: {text.strip()[:60]!r}"
-
-
-def _from_log(text, name):
-    rows, bad, devices, with_root, lines = [], [], [set()], True, text.splitlines()
-    for number, line in enumerate(lines, 1):
-        line = TAG.sub("", line, count=1)
-        if found := RANK.match(line):
-            if found[1] in devices[-1]:
-                devices.append(set())  # the next run lists its own
-            devices[-1].add(found[1])
-        words = line.split()
-        if line.startswith("#") and "size" in words and "count" in words:
-            with_root = "root" in words  # older versions have no such column
-        if not MEASUREMENT.match(line + " "):
-            continue
-        try:
-            rows.append(_row(words, number, with_root))
-        except ValueError as error:
-            bad.append((number, line, str(error)))
-    programs = _programs(line for line in lines if ANNOUNCED in line) or _programs(lines)
-    return rows, bad, {len(ranks) for ranks in devices if ranks}, programs
-
-
-def _row(words, number, with_root):
-    """size count type redop root, then time algbw busbw #wrong, out of place and in place."""
-    first = 5 if with_root else 4
-    if len(words) < first + 3:
-        raise ValueError(f"{len(words)} columns where {first + 3} or more are needed")
-    times = [_seconds(words[first])]
-    wrong = [_wrong(words[first + 3])] if len(words) > first + 3 else []
-    if len(words) > first + 4:
-        times.append(_seconds(words[first + 4]))
-        wrong += [_wrong(words[first + 7])] if len(words) > first + 7 else []
-    return Row(_size(words[0]), min(times), max((w for w in wrong if w is not None), default=None), number)
-
-
-def _from_json(text, name):
-    try:
-        content = json.loads(text)
-        results = content["results"]
-        if not isinstance(results, list):
-            raise TypeError
-    except json.JSONDecodeError as error:
-        raise BadInput(f"{name} is no JSON from line {error.lineno} on: {error.msg}") from None
-    except (KeyError, TypeError):
-        raise BadInput(f"{name} has no list 'results'", "give what nccl-tests wrote with -J") from None
-    rows, bad = [], []
-    for number, result in enumerate(results, 1):
-        try:
-            rows.append(_result(result, number))
-        except (ValueError, TypeError, KeyError) as error:
-            bad.append((number, json.dumps(result), f"{type(error).__name__} {error}".removeprefix("ValueError ")))
-    programs = _programs([" ".join(map(str, content.get("args") or []))])
-    programs = programs or _programs(str(result.get("experiment_name")) for result in results if type(result) is dict)
-    config = content.get("config") or {}
-    devices = config.get("devices") if isinstance(config, dict) else None
-    return rows, bad, {len(devices)} if isinstance(devices, list) and devices else set(), programs
-
-
-def _result(result, number):
-    """One of the JSON's results: a size, and a time out of place, in place, or both (microseconds)."""
-    if not isinstance(result, dict):
-        raise ValueError("no object")
-    sides = [side for side in (result.get("out_of_place"), result.get("in_place")) if side] or [result]
-    times = [_seconds(side["time"]) for side in sides]
-    wrong = [side["nwrong"] for side in sides if side.get("nwrong") is not None]
-    return Row(_size(result["size"]), min(times), max(map(_wrong, wrong), default=None), number)
-
-
-def _seconds(word):
-    try:
-        value = float(word)
-    except (TypeError, ValueError):
-        raise ValueError(f"time {word!r} is no number") from None
-    if not 0 < value < LONGEST:
-        raise ValueError(f"time {word} is no number of microseconds from 0 to an hour")
-    return value / 1e6
-
-
-def _wrong(word):
-    """Elements that were wrong; None for 'N/A'. Old versions print the largest error instead, which is no count."""
-    try:
-        value = float(word)
-    except ValueError:
-        return None
-    return int(value) if math.isfinite(value) and value == int(value) else None
-
-
-def _size(word):
-    value = int(word) if isinstance(word, str) else word
-    if type(value) is not int:
-        raise ValueError(f"size {word!r} is no whole number")
-    if not SIZES[0] <= value <= SIZES[1]:
-        raise ValueError(f"size {word} is no number of bytes")
-    return value
+def _bad_line(number: int, line: str, reason: str) -> str:
+    return f"line {number}: {reason}: {' '.join(line.split())[:60]!r}"
