@@ -8,7 +8,9 @@ import subprocess
 import sys
 from typing import NamedTuple
 
-from ..verdicts import BadInput, NoResource, StartupFailed, given
+from ..verdicts import NoResource, StartupFailed
+from .hostfile import Host as Host
+from .hostfile import hosts_of as hosts_of
 
 OWN = "RINGLAB_MPIEXEC"  # the environment variable for a launcher of one's own, such as "srun --mpi=pmix"
 WORDS = ("mpiexec", "mpiexec.hydra", "mpiexec.mpich", "mpiexec.openmpi", "mpirun", "mpirun.openmpi")
@@ -98,54 +100,6 @@ def environment(launcher):
     if launcher.kind == "openmpi":
         env |= {"OMPI_ALLOW_RUN_AS_ROOT": "1", "OMPI_ALLOW_RUN_AS_ROOT_CONFIRM": "1"}
     return env
-
-
-class Host(NamedTuple):
-    """A machine for ranks, and for how many; None: as many as come."""
-
-    name: str
-    slots: int | None = None
-
-
-def hosts_of(given_hosts, ranks):
-    """The Hosts of a file, or of a list of names such as "node1" or "node1:4"; BadInput when they cannot be.
-
-    A line of the file is `node1`, `node1:4` or `node1 slots=4`; what follows a # is for people.
-    """
-    if given_hosts is None or (isinstance(given_hosts, tuple) and all(isinstance(one, Host) for one in given_hosts)):
-        return given_hosts or ()
-    if isinstance(given_hosts, (str, os.PathLike)):
-        lines, where = given.text_of(given_hosts, "hosts").splitlines(), f"the hosts file {os.fspath(given_hosts)}"
-    else:
-        lines, where = given.several("hosts", given_hosts, "names of hosts"), "hosts"
-    hosts = [_host(line, where, number) for number, line in enumerate(lines, 1) if _plain(line, where)]
-    if not hosts:
-        raise BadInput(f"{where} names no host", "write one per line, as in: node1 slots=4")
-    slots = [host.slots for host in hosts]
-    if None not in slots and sum(slots) < ranks:
-        raise BadInput(
-            f"{where} has room for {sum(slots)} ranks, and {ranks} are asked for",
-            "ask for fewer, or raise the numbers of slots: ranks may share a core",
-        )
-    return tuple(hosts)
-
-
-def _plain(line, where):
-    if not isinstance(line, str):
-        raise BadInput(f"{where} has {given.shown(line)}, which is no name of a host", 'write "node1" or "node1:4"')
-    return line.partition("#")[0].strip()
-
-
-def _host(line, where, number):
-    words = _plain(line, where).replace(":", " slots=").split()
-    name, *options = words
-    slots = [option.partition("=")[2] for option in options if option.startswith("slots=")]
-    wrong = name.startswith("-") or len(slots) != len(options) or len(slots) > 1
-    if wrong or not all(one.isdecimal() and int(one) for one in slots):
-        raise BadInput(
-            f"{where} has {given.shown(line.strip())} in line {number}, which is no host", "write: node1 slots=4"
-        )
-    return Host(name, int(slots[0]) if slots else None)
 
 
 def command(launcher, ranks, hosts, program, folder):

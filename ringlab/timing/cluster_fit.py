@@ -102,6 +102,11 @@ class ClusterFit:
         """
         return fastest(self.candidates(ranks, nbytes, per_host))
 
+    def errors_on(self, log: Log) -> Errors:
+        """The errors of the predictions for another run on the same cluster."""
+        sweep = _sweep(log, self.cluster.per_host)
+        return Errors.of(self._model(sweep), sweep.seconds)
+
     def __repr__(self) -> str:
         lines = [f"{log!r}\nerror factor of the model: {errors}" for log, errors in zip(self.logs, self.errors)]
         cluster, measured = self.cluster, {sweep.hosts > 1 for sweep in self.sweeps}
@@ -160,6 +165,9 @@ class ClusterFit:
         for log, sweep, errors in zip(self.logs, self.sweeps, self.errors, strict=True):
             if errors.poor:
                 yield f"poor fit to {log.name} ({errors}); do not rely on its predictions"
+            elif errors.worst > 2:
+                size = message_size(sweep.nbytes[np.abs(np.log(self._model(sweep) / sweep.seconds)).argmax()])
+                yield f"the model misses {size} in {log.name} by a factor of {errors.worst:.1f}"
             if log.per_host is None:
                 yield f"{log.name} does not show its hosts; {sweep.per_host} per host assumed (per_host=, --per-host)"
             if any(row.wrong for row in log.rows):

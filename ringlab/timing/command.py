@@ -1,15 +1,24 @@
 """`ringlab fit`: alpha, beta and gamma of this machine, or of a cluster whose nccl-tests log is given."""
 
-import json
 import math
 
+from ..verdicts import BadInput
+from ..verdicts.stored_files import save_json
+from .cluster_fit import Errors, fit_cluster
 from .measuring import WIRES, measure
-from .nccl import read_nccl
+from .nccl import read_runs
+
+FORMAT_VERSION = 1
 
 
 def add_arguments(parser):
     """The options of `ringlab fit`."""
-    parser.add_argument("log", nargs="?", help="fit this log or JSON of nccl-tests instead of measuring here")
+    parser.add_argument(
+        "log", nargs="*", help="all-reduce logs of one cluster (nccl-tests, rccl-tests, OSU); without any, measure here"
+    )
+    parser.add_argument("--against", nargs="+", default=[], metavar="LOG", help="test the fit on these other logs")
+    parser.add_argument("--per-host", type=int, metavar="N", help="ranks per host, if the logs do not show it")
+    parser.add_argument("--nics", type=int, metavar="N", help="NICs per host in the logs (default: one per rank)")
     parser.add_argument("--wire", default="pipe", choices=WIRES, help="what carries the messages (default: pipe)")
     parser.add_argument("--hosts", metavar="FILE", help="for --wire mpi: a machine in each line, as in: node1 slots=4")
     parser.add_argument("--ranks", type=int, metavar="P", help="how many at once (default: 2; of a log: what it says)")
@@ -17,27 +26,32 @@ def add_arguments(parser):
     parser.add_argument(
         "--json", nargs="?", const="-", metavar="FILE", help="the fit and its points as JSON, printed or saved"
     )
-    parser.add_argument("--plot", metavar="FILE.html", help="draw them")
+    parser.add_argument("--plot", metavar="FILE.html", help="plot the measurements against the model")
 
 
 def command(options):
     """Measure or read, fit, print, and save when asked."""
     text, content, figure = _of_log(options) if options.log else _of_machine(options)
     print(text)
+    save_outputs(options, "fit", FORMAT_VERSION, content, figure)
+    return 0
+
+
+def save_outputs(options, what, version, content, figure):
+    """Write the files that --json and --plot ask for. `figure` is called only if it is needed."""
     if options.json:
-        with open(options.json, "w", encoding="utf-8") as file:
-            json.dump(content, file, indent=1)
-            file.write("\n")
-        print(f"fit saved in {options.json}")
+        save_json(options.json, content, what, version=version)
+        print(f"{what} saved in {options.json}")
     if options.plot:
         from ..views.figures.fitted import save_page
 
         save_page(figure(), options.plot)
         print(f"drawing saved in {options.plot}")
-    return 0
 
 
 def _of_machine(options):
+    if options.against:
+        raise BadInput("--against needs a log to fit", "for example: ringlab fit small.log --against large.log")
     ranks = 2 if options.ranks is None else options.ranks
     found = measure(options.wire, ranks, options.seconds, hosts=options.hosts)
 
@@ -50,28 +64,26 @@ def _of_machine(options):
 
 
 def _of_log(options):
-    log = read_nccl(options.log, ranks=options.ranks)
-    fit = log.fit()
-    alpha, beta = fit.values
-    rate = 1e-9 / beta if beta else math.inf
-    lines = [repr(log), f"as if by a ring: alpha {1e6 * alpha:.3g} us per message, beta {rate:.4g} GB/s"]
-    used = [row for row in log.rows if row.nbytes]
-    for row, residual in zip(used, fit.residuals, strict=True):
-        lines.append(f"{row.nbytes:>16,} bytes {1e6 * row.seconds:>12.2f} us   fit/measured {1 + residual:.2f}")
+    logs = [log for path in options.log for log in read_runs(path, options.ranks, per_host=options.per_host)]
+    model, first = fit_cluster(logs, nics=options.nics), logs[0]
+    lines = [model.table(), ""]
     content = {
-        "file": log.name,
-        "ranks": log.ranks,
-        "alpha": alpha,
-        "beta": beta,
-        "intervals": {"alpha": list(fit.intervals[0]), "beta": list(fit.intervals[1])},
-        "residuals": list(fit.residuals),
-        "points": [row._asdict() for row in used],
-        "left_out": [list(one) for one in log.bad],
+        "file": first.name,
+        "ranks": first.ranks,
+        "points": [row._asdict() for row in first.rows if row.nbytes],
+        "left_out": [list(one) for one in first.bad],
     }
-
-    def figure():
-        from .curves import curves
-
-        return curves(log.network(), "bytes", ranks=log.ranks, points=log)
-
-    return "\n".join(lines), content, figure
+    if len(model.sweeps[0].nbytes) > 1:  # the plain alpha-beta model, for comparison
+        ring = first.fit()
+        alpha, beta = ring.values
+        rate = 1e-9 / beta if beta else math.inf
+        lines.append(f"{first.name} as a single ring: alpha {1e6 * alpha:.3g} us, 1/beta {rate:.4g} GB/s")
+        lines += [f"error factor of that: {Errors.of([1 + residual for residual in ring.residuals], 1)}", ""]
+        content |= {"alpha": alpha, "beta": beta, "residuals": list(ring.residuals)}
+        content["intervals"] = {"alpha": list(ring.intervals[0]), "beta": list(ring.intervals[1])}
+    lines.append(repr(model))
+    for log in (log for path in options.against for log in read_runs(path, per_host=options.per_host)):
+        errors = model.errors_on(log)
+        lines.append(f"error factor on {log.name} ({log.ranks:,} ranks, not fitted): {errors}")
+        content.setdefault("against", []).append({"file": log.name, "ranks": log.ranks, **errors._asdict()})
+    return "\n".join(lines), content | model.to_dict(), model.figure

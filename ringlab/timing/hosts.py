@@ -12,14 +12,21 @@ from numbers import Rational
 
 import numpy as np
 
-from ..algorithms import doubling_allreduce, halving_allreduce, hierarchical_allreduce, leader_allreduce, ring_allreduce
+from ..algorithms import (
+    doubling_allreduce,
+    halving_allreduce,
+    hierarchical_allreduce,
+    leader_allreduce,
+    rabenseifner_allreduce,
+    ring_allreduce,
+)
 from ..runs.simulate import simulate
 from ..verdicts import BadInput, given
 from ..wires.network import need
 from . import cost
 from .comparison import scaled
 
-POWERS_ONLY = ("halving", "doubling")  # here; for other numbers of ranks their forms are estimates
+POWERS_ONLY = ("halving", "rabenseifner", "doubling")  # here; for other numbers of ranks their forms are estimates
 
 
 def ring(p, nbytes, group, near, far):
@@ -43,6 +50,11 @@ def halving(p, nbytes, group, near, far):
     return 2 * sum(_message(far if away >= group else near, nbytes * away / p) for away in _distances(p))
 
 
+def rabenseifner(p, nbytes, group, near, far):
+    """Halving with the nearest partner first, as in MPICH: the large messages stay within a host."""
+    return 2 * sum(_message(far if away >= group else near, nbytes / (2 * away)) for away in _distances(p))
+
+
 def doubling(p, nbytes, group, near, far):
     """The whole buffer with the next rank, with one 2 away, 4 away, and so on."""
     return sum(_message(far if away >= group else near, nbytes) for away in _distances(p))
@@ -52,6 +64,7 @@ FORMS = {
     "hierarchical": (hierarchical, hierarchical_allreduce),
     "ring": (ring, ring_allreduce),
     "halving": (halving, halving_allreduce),
+    "rabenseifner": (rabenseifner, rabenseifner_allreduce),
     "doubling": (doubling, doubling_allreduce),
     "leader": (leader, leader_allreduce),
 }

@@ -44,6 +44,11 @@ class Chip(NamedTuple):
 CHIPS = {
     "TPU v5p": Chip(4.59e14, 1.8e11, "scaling book, training.md: bf16, both directions of one axis of the torus", 95e9),
     "H100": Chip(9.89e14, 5e10, "vendor's data sheet: bf16 without sparsity, one 400 Gbit/s port", 80e9),
+    "H200": Chip(9.89e14, 5e10, "vendor's data sheet: bf16 without sparsity, one 400 Gbit/s port", 141e9),
+    "B200": Chip(2.25e15, 5e10, "vendor's data sheet (HGX): bf16 without sparsity, one 400 Gbit/s port", 180e9),
+    "A100": Chip(3.12e14, 2.5e10, "vendor's data sheet: bf16 without sparsity, one 200 Gbit/s port", 80e9),
+    "A100-40GB": Chip(3.12e14, 2.5e10, "vendor's data sheet: bf16 without sparsity, one 200 Gbit/s port", 40e9),
+    "V100": Chip(1.25e14, 1.25e10, "vendor's data sheet (SXM2): fp16, one 100 Gbit/s port", 32e9),
 }
 
 # DP -> tokens per second and GPU: Ultra-Scale Playbook, sweep over data parallelism

@@ -1410,7 +1410,7 @@ BUGS = [
     ),
     Bug(
         "a plan takes twice as many buckets for the usual ones",
-        "training/planning/plan.py",
+        "training/planning/estimate.py",
         "exposed(USUAL), best",
         "exposed(USUAL / 2), best",
         "training/test_planning.py::test_with_small_buckets_messages_take_over",

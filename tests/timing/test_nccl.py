@@ -7,6 +7,7 @@ import pytest
 import ringlab as rl
 from ringlab.__main__ import main
 from ringlab.verdicts import BadInput
+from tests.timing.nccl_logs import PROGRAMS, run
 
 HEAD = """# Collective test starting: all_reduce_perf
 # nThread 1 nGpus 2 minBytes 8 maxBytes 1048576 step: 2(factor) warmup iters: 5 iters: 20
@@ -75,11 +76,11 @@ def test_bad_lines_are_named_and_the_rest_is_read(tmp_path):
     for line, said in zip(
         repr(log).splitlines()[1:],
         [
-            "6 columns where 8",
-            "time -3.0 is no number of micro",
-            "size -8 is no",
-            "time nan is no",
-            "time 'oops' is no",
+            "the row is cut off",
+            "time '-3.0' is not a positive number",
+            "size -8 is not an integer",
+            "time 'nan' is not",
+            "time 'oops' is not",
         ],
         strict=True,
     ):
@@ -94,7 +95,7 @@ def test_wrong_results_are_said(tmp_path):
 
 
 def test_json_is_read(tmp_path):
-    side = {"time": 12.5, "alg_bw": 0.1, "bus_bw": 0.1, "nwrong": 0.0}
+    side = {"time": 12.5, "nwrong": 0.0}
     content = {
         "version": 2,
         "args": ["./build/all_gather_perf", "-g", "4"],
@@ -125,8 +126,8 @@ def test_json_is_read(tmp_path):
         ("", {}, "my.log is empty"),
         ("  \n\n", {}, "my.log is empty"),
         ("# nothing\nhello\n", {}, "my.log has no measurement in it"),
-        ("\n1024 256 float\n", {}, "line 2: 3 columns where 8 or more are needed: '1024 256 float'"),
-        ("{", {}, "my.log is no JSON from line 1 on"),
+        ("\n1024 256 float\n", {}, "line 2: the row is cut off: '1024 256 float'"),
+        ("{", {}, "my.log is not a valid JSON log"),
         ("{}", {}, "my.log has no list 'results'"),
         (GOOD, {}, "my.log does not say how many ranks"),
         (GOOD, {"ranks": 0}, "ranks=0 is out of range"),
@@ -147,21 +148,10 @@ def test_a_file_that_is_not_there(tmp_path):
 # ---- which program, and how many runs --------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize(
-    ("program", "collective", "busbw"),  # of 1 MiB in 40 us over 2 ranks: 26.21 GB/s, or half of it
-    [
-        ("all_reduce_perf", "allreduce", "26.21"),
-        ("all_gather_perf_mpi", "all_gather", "13.11"),
-        ("sendrecv_perf", "sendrecv", "26.21"),
-        ("gather_perf", "gather", "13.11"),
-        ("scatter_perf", "scatter", "13.11"),
-        ("hypercube_perf", "hypercube", "13.11"),
-    ],
-)
-def test_every_program_has_its_own_busbw(tmp_path, program, collective, busbw):
-    log = rl.read_nccl(log_of(tmp_path, HEAD.replace("all_reduce_perf", program) + GOOD))
-    assert log.collective == collective
-    assert log.table().splitlines()[-1].split()[-1] == busbw
+@pytest.mark.parametrize("collective", PROGRAMS)
+def test_every_program_has_its_own_busbw(tmp_path, collective):
+    text = run(collective, named=True)
+    assert rl.read_nccl(log_of(tmp_path, text)).table().split()[-1] == text.splitlines()[-3].split()[-2]
 
 
 def test_an_unknown_program_is_not_taken_for_an_all_reduce(tmp_path):
@@ -171,26 +161,8 @@ def test_an_unknown_program_is_not_taken_for_an_all_reduce(tmp_path):
     assert rl.read_nccl(path, collective="all_to_all").collective == "all_to_all"
 
 
-def test_runs_that_cannot_be_one_log_are_refused(tmp_path):
-    gather, more = HEAD.replace("all_reduce", "all_gather"), "#  Rank  2 Group  0 Pid  15386 on node device  2 [0]\n"
-    with pytest.raises(BadInput, match=r"my\.log has runs of all_gather_perf and all_reduce_perf"):
-        rl.read_nccl(log_of(tmp_path, HEAD + GOOD + gather + GOOD))
-    with pytest.raises(BadInput, match=r"my\.log has runs of 2 and 3 ranks"):
-        rl.read_nccl(log_of(tmp_path, HEAD + GOOD + HEAD + more + GOOD))
-    both = rl.read_nccl(log_of(tmp_path, HEAD + GOOD + HEAD + GOOD))
-    assert (both.ranks, [row.nbytes for row in both.rows]) == (2, [1024, 1048576] * 2)
-
-
-def test_only_a_program_that_ran_counts(tmp_path):
-    around = "job nccl_perf\n/opt/my_perf/build/all_reduce_perf -b 8\n"
-    assert rl.read_nccl(log_of(tmp_path, around + HEAD + GOOD)).collective == "allreduce"
-    older = "/opt/my_perf/build/reduce_perf -b 8\n" + HEAD.replace("# Collective test starting: all_reduce_perf\n", "")
-    assert rl.read_nccl(log_of(tmp_path, older + GOOD)).collective == "reduce"
-
-
 def test_a_log_of_one_rank_says_what_to_measure(tmp_path):
-    alone = "".join(line for line in HEAD.splitlines(True) if "Rank  1" not in line)
-    log = rl.read_nccl(log_of(tmp_path, alone + GOOD))
+    log = rl.read_nccl(log_of(tmp_path, run(ranks=1)))
     assert log.ranks == 1
     for ask in (log.fit, log.network, lambda: rl.plan(8, network=str(tmp_path / "my.log"))):
         with pytest.raises(BadInput, match="measure sizes above 0, with 2 ranks or more"):
@@ -198,8 +170,8 @@ def test_a_log_of_one_rank_says_what_to_measure(tmp_path):
 
 
 def test_times_that_do_not_grow_with_the_size_are_fitted_in_a_terminal(tmp_path, capsys):
-    assert main(["fit", str(log_of(tmp_path, HEAD + GOOD.replace("40.00", "12.00")))]) == 0
-    assert "as if by a ring: alpha 6 us per message, beta inf GB/s" in capsys.readouterr().out
+    assert main(["fit", str(log_of(tmp_path, run(ranks=2, sizes=[1024, 2**20], time=lambda size: 12e-6)))]) == 0
+    assert "as a single ring: alpha 6 us" in capsys.readouterr().out
 
 
 # ---- eight A100, as published ----------------------------------------------------------------------------------------

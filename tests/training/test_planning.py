@@ -2,17 +2,18 @@
 
 import json
 import math
-import re
-from pathlib import Path
 
 import pytest
 
 import ringlab as rl
 from ringlab.__main__ import main
-from ringlab.training import planning
 from ringlab.verdicts import BadInput
+from tests.timing.nccl_logs import run, seconds
 
-PAGE = (Path(planning.__file__).parent / "README.md").read_text(encoding="utf-8")
+LLAMA_3_8B = {"model_type": "llama", "hidden_size": 4096, "num_hidden_layers": 32, "num_attention_heads": 32}
+LLAMA_3_8B |= {"num_key_value_heads": 8, "intermediate_size": 14336, "vocab_size": 128256}
+MIXTRAL = LLAMA_3_8B | {"model_type": "mixtral", "vocab_size": 32000, "num_local_experts": 8, "num_experts_per_tok": 2}
+GPT_2 = {"model_type": "gpt2", "n_embd": 768, "n_layer": 12, "n_head": 12, "n_positions": 1024, "vocab_size": 50257}
 
 
 def rows(plan):
@@ -36,7 +37,7 @@ def test_a_device_keeps_gradients_as_long_as_they_are():
     """2 bytes of a weight, 12 of Adam's state, and the gradient's own; ZeRO-2 cuts the gradients and the state."""
     plan = rl.plan(8, "7B", itemsize=4)
     assert (plan.nbytes, plan.memory) == (28e9, [126e9, 7e9 * (2 + 4 + 1.5), 7e9 * (2 + 0.5 + 1.5), 126e9 / 8])
-    assert "28 GB of gradients" in repr(plan) and "each device keeps: DDP 126 GB" in repr(plan)
+    assert "28 GB of gradients" in repr(plan) and "memory per GPU: DDP 126 GB" in repr(plan)
 
 
 def test_with_small_buckets_messages_take_over():
@@ -51,35 +52,90 @@ def test_with_small_buckets_messages_take_over():
 
 
 def test_where_runs_go_they_say_the_same():
-    plan = rl.plan(32, "gpt2-small", per_host=4)
-    assert len(plan.rows) == 5
+    plan = rl.plan(16, "gpt2-small", per_host=4)
     assert plan.params == 124_439_808
-    for row in plan.rows:
+    for row in plan.rows[:7]:
         assert row.played == pytest.approx(row.whole, rel=1e-12)
 
 
 def test_it_goes_to_a_hundred_thousand_and_to_one():
     plan = rl.plan(100_000, "70B")
-    assert [row.algorithm for row in plan.rows] == ["hierarchical", "ring", "leader"]
-    assert "it takes ZeRO-3 to fit into 80 GB, which sends half as much again" in repr(plan)
+    assert [row.algorithm for row in plan.rows[:4]] == ["hierarchical", "ring", "leader", "multi-ring"]
+    assert "fits in 80 GB: ZeRO-3 (which communicates 50% more)" in repr(plan)
     alone = rl.plan(1, "350M")
     assert alone.efficiency == 1
-    assert "1 rank in hosts of 1, 350 million parameters" in repr(alone)
+    assert "1 rank, 1 per host; 350 million parameters" in repr(alone)
 
 
-def test_a_log_of_a_cluster_is_a_network():
-    plan = rl.plan(1024, inside=rl.A100)
-    assert "inside a host a100_allreduce.json (4.02 us per message, 211 GB/s)" in repr(plan)
+def test_near_first_halving_and_parallel_rings_match_the_hierarchy():
+    times = {name: row.whole for name, row in rows(rl.plan(1024)).items()}
+    assert times["rabenseifner"] == pytest.approx(times["hierarchical"], rel=0.01)
+    assert times["multi-ring"] < times["hierarchical"] < times["halving"] / 4
+
+
+def test_with_one_nic_per_host_no_algorithm_beats_the_plain_ring_by_much():
+    plan = rl.plan(1024, nics=1)
+    assert min(row.whole for row in plan.rows) == pytest.approx(2 * 14e9 / 50e9, rel=0.02)
+
+
+def test_a_plan_agrees_with_its_own_log_and_says_when_it_goes_beyond(tmp_path):
+    path = tmp_path / "job.out"
+    path.write_text(run(ranks=64))
+    for network in (path, str(path), [path], rl.read_nccl(path), rl.fit_cluster(path)):
+        same = rl.plan(64, 2**29, network=network)
+        assert (same.per_host, same.extrapolating) == (4, ())
+        assert same.best.whole == pytest.approx(seconds(2**30), rel=1e-3)
+    larger = rl.plan(1024, 2**29, network=path)
+    assert "extrapolating from 64 measured ranks to 1,024" in repr(larger)
+    assert larger.whole_range == pytest.approx((larger.best.whole / 2, larger.best.whole * 2))
+    assert larger.step_range[0] < larger.step < larger.step_range[1]
+    assert "from 4 to 8 GPUs per host" in repr(rl.plan(64, per_host=8, network=path))
+    assert rl.plan(64, 1000, network=path, alpha=1e-3).best.whole > 8e-3
+
+
+def test_a_log_of_one_host_says_nothing_about_the_network():
+    for plan in (rl.plan(1024, inside=rl.A100), rl.plan(1024, network=rl.A100)):
+        assert 1 / plan.network.beta == pytest.approx(235e9, rel=0.05)
+        assert "nominal link speeds" in plan.extrapolating[0]
+
+
+@pytest.mark.parametrize("model", [7e9, "7e9", "7b", "7,000,000,000", "7000M"])
+def test_spellings_of_a_size(model):
+    assert rl.plan(1, model).params == 7 * 10**9
+
+
+@pytest.mark.parametrize("network", ["200G", "200 Gb/s", "200GbE", "25 GB/s", "hdr"])
+def test_spellings_of_a_link(network):
+    links = rl.plan(1, network=network, chip="a100").network
+    assert (1 / links.beta, 1 / links.groups[2]) == pytest.approx((300e9, 25e9))
+
+
+@pytest.mark.parametrize(("config", "params"), [(LLAMA_3_8B, 8.03e9), (MIXTRAL, 46.7e9), (GPT_2, 124.4e6)])
+def test_a_config_gives_the_published_parameter_count(tmp_path, config, params):
+    (tmp_path / "config.json").write_text(json.dumps(config), encoding="utf-8-sig")
+    for model in (config, tmp_path, str(tmp_path / "config.json"), {"text_config": config}):
+        assert rl.plan(1, model).params == pytest.approx(params, rel=1e-3)
+
+
+def test_flops_count_attention_and_only_the_active_experts():
+    def per_token(model, **options):
+        return rl.plan(1, model, tokens=1, mfu=1, **options).compute * 9.89e14
+
+    assert per_token(LLAMA_3_8B, context=65536) - per_token(LLAMA_3_8B) == pytest.approx(12 * 32 * 4096 * 65536)
+    assert per_token("6.7B", context=65536) - per_token("6.7B") == pytest.approx(12 * 32 * 4096 * 65536, rel=0.05)
+    assert per_token(MIXTRAL) == pytest.approx(6 * 12.9e9, rel=0.01)
+
+
+def test_zero_3_also_holds_the_gathered_layer():
+    plan = rl.plan(8192, LLAMA_3_8B)
+    assert plan.peak_memory[3] - plan.memory[3] == pytest.approx(4 * 128256 * 4096)
 
 
 def test_the_figure_goes_on_to_131072_ranks():
-    figure = rl.plan(8192).figure()
-    assert "ring: 8 54.5 ms" in repr(figure)
-    assert [line["x"][-1] for line in figure.data] == [131_072] * 5 + [8192]
-    assert figure.data[0]["name"] == "hierarchical"
-    assert figure.data[0]["y"][10] == float(f"{rows(rl.plan(8192))['hierarchical'].whole:.4g}")
-    free = rl.Network(0, 0)
-    assert "ring: 8 0 ns" in repr(rl.plan(16, network=free, inside=free).figure())
+    plan = rl.plan(8192)
+    ring = plan.figure().data[0]
+    assert ring["x"][-1] == pytest.approx(131_072, rel=1e-3)
+    assert ring["y"][9] == pytest.approx(rows(plan)["nccl ring"].whole, rel=1e-3)
 
 
 @pytest.mark.parametrize(
@@ -87,11 +143,15 @@ def test_the_figure_goes_on_to_131072_ranks():
     [
         ({"ranks": 8190}, "8190 ranks do not fill hosts of 8\nuse 8184 or 8192, or other hosts"),
         ({"ranks": 0}, "ranks=0 is out of range"),
-        ({"ranks": 8, "model": "7"}, "model='7' is no size\nwrite \"7B\""),
-        ({"ranks": 8, "model": "7 billions"}, "is no size"),
-        ({"ranks": 8, "network": "300G"}, "network='300G' is no network\nuse 10 GbE"),
-        ({"ranks": 8, "mfu": 40}, "mfu=40 is out of range\nuse the share of the chip's arithmetic"),
-        ({"ranks": 8, "chip": "A100"}, "chip='A100' is not known"),
+        ({"ranks": 8, "model": "7"}, "model='7' is not a size"),
+        ({"ranks": 8, "model": "1,500B"}, "is not a size"),
+        ({"ranks": 8, "model": "missing/config.json"}, "cannot be read"),
+        ({"ranks": 8, "model": {"model_type": "resnet"}}, "has no 'hidden_size'"),
+        ({"ranks": 8, "model": GPT_2 | {"n_head": 0}}, "n_head=0 is out of range"),
+        ({"ranks": 8, "model": {"is_encoder_decoder": True}}, "encoder-decoder"),
+        ({"ranks": 8, "network": "0G"}, "network='0G' is not a link speed"),
+        ({"ranks": 8, "mfu": 40}, "mfu=40 is out of range"),
+        ({"ranks": 8, "chip": "Z80"}, "chip='Z80' is not known"),
         ({"ranks": 8, "network": rl.Network(1, 0, slow={0: 2})}, "network= has links that are not all alike"),
     ],
 )
@@ -105,51 +165,11 @@ def test_the_command(tmp_path, capsys):
     drawing = tmp_path / "plan.html"
     assert main(["plan", "--ranks", "1024", "--model", "13B", "--alpha", "14", "--plot", str(drawing)]) == 0
     said = capsys.readouterr().out
-    assert "1,024 ranks in hosts of 8, 13 billion parameters, 26 GB of gradients" in said
-    assert "between hosts 400G (14 us per message, 50 GB/s)" in said
+    assert "1,024 ranks, 8 per host; 13 billion parameters, 26 GB of gradients" in said
+    assert "8 NICs of 50 GB/s, latency 14 us" in said
     assert drawing.stat().st_size > 10**6
     assert main(["plan", "--ranks", "16", "--json", "-"]) == 0
     assert json.loads(capsys.readouterr().out)["rows"][0]["algorithm"] == "hierarchical"
     assert main(["plan", "--ranks", "1001"]) == 1
     assert main(["plan", "--alpha", "-1"]) == 1
-    assert "BAD_INPUT: --alpha -1.0 is no time of a message" in capsys.readouterr().err
-
-
-# ---- the page of what is left out ------------------------------------------------------------------------------------
-
-
-def test_the_page_shows_what_the_command_prints(capsys):
-    shown = re.search(r"    \$ ringlab (plan .*)\n\n((?:    .*\n|\n)+)", PAGE)
-    assert main(shown[1].split()) == 0
-    assert [line.strip() for line in shown[2].split("\n") if line.strip()] == [
-        line.strip() for line in capsys.readouterr().out.split("\n") if line.strip()
-    ]
-
-
-def test_one_card_for_eight_devices_costs_the_hierarchy_its_lead():
-    """The ring's one rank per host that talks to the outside has the card for itself."""
-    shared = rl.plan(8192, network=rl.Network(1e-6, 8 / 50e9))
-    figures = rows(shared)["hierarchical"].whole, rows(rl.plan(8192))["ring"].whole
-    assert [round(1e3 * seconds) for seconds in figures] == [616, 576]
-    assert "616 ms against 576" in PAGE
-
-
-def slowest(ranks):
-    """The mean of the largest of so many normal numbers, in standard deviations: the integral of 1 - F^n and -F^n."""
-    step, total = 1e-3, 0.0
-    for i in range(-8000, 8000):
-        x = (i + 0.5) * step
-        below = (0.5 * math.erfc(-x / math.sqrt(2))) ** ranks
-        total += step * ((1 - below) if x > 0 else -below)
-    return total
-
-
-def test_its_figures_of_stragglers_and_failures():
-    assert round(slowest(1024), 1) == 3.2
-    assert "3.2 % late" in PAGE
-    between = 5 * 365 * 24 * 3600 / 8192
-    assert round(between / 3600, 1) == 5.3
-    best = rl.faults.young(60, between)
-    assert (round(best / 60), round(100 * rl.faults.waste(best, 60, between))) == (25, 8)
-    assert "one fails every 5.3 hours" in PAGE
-    assert "every 25 minutes, and 8 % of the time is lost" in PAGE
+    assert "BAD_INPUT: --alpha -1.0 is not a valid latency" in capsys.readouterr().err

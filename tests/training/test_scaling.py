@@ -209,7 +209,7 @@ def test_formulas_of_one_link_take_no_network_whose_links_differ():
         (Chip(0, 1e11, ""), "chip.flops=0 is out of range"),
         (Chip(1e14, "fast", ""), "chip.bandwidth='fast' is not a valid number"),
         (Chip(1e14, 1e11, "", memory="80 GB"), "chip.memory='80 GB' is not a valid number"),
-        ("Z80", "chip='Z80' is not known\nuse one of TPU v5p, H100, or rl.scaling.Chip"),
+        ("Z80", "chip='Z80' is not known\nuse one of TPU v5p, H100, "),
     ],
 )
 def test_chips_that_cannot_be_are_refused(chip, says):

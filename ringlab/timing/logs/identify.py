@@ -98,12 +98,13 @@ def identify(section: Section, name: str, ranks: int | None, collective: str | N
             raise _rank_error(name, count, ranks is not None, possible, bounds)
         count = implied
         notes.append(f"the rank count is derived from busbw; the log lists {len(section.devices):,}")
-        if len({device.host for device in section.devices.values()}) < 2:  # the list may stop within the first host
-            layout = Layout()
+    if count != layout.ranks and len({device.host for device in section.devices.values()}) < 2:
+        layout = Layout()  # the list may stop within the first host
     names = _narrow(section, [one for one, allowed in possible.items() if count in allowed])
     if len(names) > 1 and "allreduce" not in names:
         raise BadInput(
-            f"{name} names no program, and its table could be from {' or '.join(names)}", "pass collective= to say which"
+            f"{name} names no program, and its table could be from {' or '.join(names)}",
+            "pass collective= to say which",
         )
     if len(names) > 1:
         notes.append("the log names no program and its columns do not settle it; all-reduce is assumed")

@@ -7,7 +7,18 @@ from typing import Any
 
 from ...verdicts import BadInput, given
 from ...verdicts.stored_files import parse_json
-from .section import MAX_ROWS, MAX_RUNS, MAX_STRUCTURED_BYTES, Device, Layout, Record, Section, check_limit, timing, whole
+from .section import (
+    MAX_ROWS,
+    MAX_RUNS,
+    MAX_STRUCTURED_BYTES,
+    Device,
+    Layout,
+    Record,
+    Section,
+    check_limit,
+    timing,
+    whole,
+)
 from .text import PROGRAM
 
 START = re.compile(r'\s*+(?:\{|\[\s*+[{\[\]]|"?numCycle"?,)')
@@ -20,7 +31,7 @@ def parse(text: str, name: str) -> list[Section]:
     text = text.strip()
     if text[0] not in "[{":
         return _rccl(list(_csv_rows(text, name)), name)
-    if text.startswith('{"numCycle"') or text.startswith('{"name"'):  # one object per line
+    if text.startswith(('{"numCycle"', '{"name"')):  # one object per line
         text = "[" + re.sub(r"\}\s*+\{", "},{", text) + "]"
     content = parse_json(text, name, "JSON log")
     if isinstance(content, list):

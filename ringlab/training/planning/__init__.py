@@ -1,6 +1,10 @@
-"""Data-parallel training on a cluster that one does not have yet: `rl.plan` and `ringlab plan`.
+"""Estimates for data-parallel training on a large cluster: `rl.plan` and `ringlab plan`. See `docs/cost-model.md`.
 
-plan.py       what an all-reduce, its buckets and the memory come to, by formulas that runs agree with
-command.py    the same in a terminal
-README.md     what the formulas leave out, and how much it may cost
+models.py         the size of a model, from a number, a name or a PyTorch module
+hf_config.py      the same from a Hugging Face config.json
+interconnect.py   the links, from data sheets or logs, and how far to trust them
+estimate.py       all-reduce time, buckets, step time and memory
+report.py         the printed form
+plan.py           the entry point
+command.py        the command line
 """

@@ -1,50 +1,46 @@
-"""`ringlab plan`: a training on thousands of devices, computed in a terminal."""
+"""`ringlab plan`: the command line of `rl.plan`."""
 
-import json
+from argparse import ArgumentParser, Namespace
 
+from ...timing.command import save_outputs
 from ...verdicts import BadInput
-from ...wires.network import PRESETS
 from ..scaling import CHIPS
-from .plan import link, plan
+from .plan import plan
+
+FORMAT_VERSION = 1
 
 
-def add_arguments(parser):
+def add_arguments(parser: ArgumentParser) -> None:
     """The options of `ringlab plan`."""
-    links = f"{', '.join(PRESETS)}, or the path of an nccl-tests log"
-    parser.add_argument("--ranks", type=int, default=8192, metavar="P", help="how many devices (default: 8192)")
-    parser.add_argument("--model", default="7B", help="parameters, as 7B or 350M, or gpt2-small (default: 7B)")
-    parser.add_argument("--per-host", type=int, default=8, metavar="N", help="devices in a host (default: 8)")
-    parser.add_argument("--network", default="400G", metavar="LINKS", help=f"between hosts: {links} (default: 400G)")
-    parser.add_argument("--inside", default="NVLink", metavar="LINKS", help="inside a host, likewise (default: NVLink)")
-    parser.add_argument(
-        "--alpha", type=float, metavar="US", help="microseconds per message between hosts (default: as in --network)"
+    add = parser.add_argument
+    add("--ranks", type=int, default=8192, metavar="P", help="number of GPUs (default: 8192)")
+    add("--model", default="7B", help="7B, 350M, 7e9, gpt2-small, or a Hugging Face config.json (default: 7B)")
+    add("--context", type=int, metavar="N", help="sequence length, to count the FLOPs of attention")
+    add("--per-host", type=int, metavar="N", help="GPUs per host (default: as in the log, or 8)")
+    add("--nics", type=int, metavar="N", help="NICs per host (default: one per GPU)")
+    links = "speed of one NIC, such as 200G or 25GB/s, or all_reduce_perf logs of the cluster (default: 400G)"
+    add("--network", nargs="+", default=["400G"], metavar="LINK", help=links)
+    add("--inside", metavar="LINK", help="speed or log of the link within a host (default: the chip's NVLink)")
+    add("--alpha", type=float, metavar="US", help="latency between hosts in microseconds (default: from --network)")
+    add("--chip", default="H100", help=f"{', '.join(CHIPS)} (default: H100)")
+    add("--tokens", type=int, metavar="N", help="tokens per GPU and step (default: 8192, or --context if larger)")
+    add("--mfu", type=float, default=0.4, help="model FLOPs utilization of a single GPU (default: 0.4)")
+    add("--itemsize", type=int, default=2, help="bytes per gradient element (default: 2)")
+    add("--json", metavar="FILE", help="save the numbers as JSON; - prints them")
+    add("--plot", metavar="FILE.html", help="plot the all-reduce time against the number of ranks")
+
+
+def command(options: Namespace) -> int:
+    """Print the plan, and save it if asked."""
+    if options.alpha is not None and not 0 <= options.alpha < 1e9:
+        raise BadInput(f"--alpha {options.alpha} is not a valid latency", "give microseconds, for example 14")
+    names = ("model", "per_host", "inside", "chip", "tokens", "mfu", "itemsize", "context", "nics")
+    found = plan(
+        options.ranks,
+        network=options.network if len(options.network) > 1 else options.network[0],
+        alpha=None if options.alpha is None else options.alpha / 1e6,
+        **{name: getattr(options, name) for name in names},
     )
-    parser.add_argument("--chip", default="H100", help=f"{' or '.join(CHIPS)} (default: H100)")
-    parser.add_argument("--tokens", type=int, default=8192, metavar="N", help="per device and step (default: 8192)")
-    parser.add_argument("--mfu", type=float, default=0.4, help="share of the chip's arithmetic in use (default: 0.4)")
-    parser.add_argument("--itemsize", type=int, default=2, help="bytes of a gradient's number (default: 2)")
-    parser.add_argument("--json", metavar="FILE", help="save the numbers; - prints them")
-    parser.add_argument("--plot", metavar="FILE.html", help="draw how it goes on to 131,072 ranks")
-
-
-def command(options):
-    """Compute, print, and save when asked."""
-    names = ("model", "per_host", "inside", "chip", "tokens", "mfu", "itemsize")
-    network = options.network
-    if options.alpha is not None:
-        if not 0 <= options.alpha < 1e9:
-            raise BadInput(f"--alpha {options.alpha} is no time of a message", "give microseconds, for example 14")
-        network = link("network", network).but(alpha=options.alpha / 1e6)
-    found = plan(options.ranks, network=network, **{name: getattr(options, name) for name in names})
     print(found)
-    if options.json:
-        with open(options.json, "w", encoding="utf-8") as file:
-            json.dump(found.to_dict(), file, indent=1)
-            file.write("\n")
-        print(f"plan saved in {options.json}")
-    if options.plot:
-        from ...views.figures.fitted import save_page
-
-        save_page(found.figure(), options.plot)
-        print(f"drawing saved in {options.plot}")
+    save_outputs(options, "plan", FORMAT_VERSION, found.to_dict(), found.figure)
     return 0

@@ -1,0 +1,98 @@
+"""Count a transformer's parameters from its Hugging Face ``config.json``. Biases and norms (about 0.1%) are left out."""
+
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from ...verdicts import BadInput, given
+
+MAX_DIMENSION = 10**8
+# Feed-forward blocks have two matrices in these families, and three (a gated unit) in the next.
+PLAIN = {"bert", "bloom", "falcon", "gpt2", "gpt_bigcode", "gpt_neo", "gpt_neox", "gptj", "mpt", "opt", "phi"}
+PLAIN |= {"roberta", "starcoder2"}
+GATED = {"deepseek_v3", "gemma", "gemma2", "gemma3_text", "gpt_oss", "llama", "mistral", "mixtral", "olmo", "olmo2"}
+GATED |= {"phi3", "qwen2", "qwen2_moe", "qwen3", "qwen3_moe"}
+TIED_BY_DEFAULT = (PLAIN - {"gpt_neox", "gptj", "phi"}) | {"gemma", "gemma2", "gemma3_text"}
+LEARNED_POSITIONS = {"bert", "gpt2", "gpt_bigcode", "gpt_neo", "opt", "roberta"}
+
+
+class ModelSize(NamedTuple):
+    """What a plan needs to know about a model."""
+
+    params: int
+    active: int  # parameters that one token passes through; fewer in a mixture of experts
+    largest_layer: int
+    attention_width: int  # heads * head size, summed over the layers
+    estimated_shape: bool = False
+    notes: tuple[str, ...] = ()
+
+
+class _Config:
+    def __init__(self, values: Mapping[str, Any], source: str) -> None:
+        self.values, self.source = values, source
+
+    def get(self, *keys: str, default: int | None = None) -> int:
+        """The first of these keys that is set; families name the same dimension differently."""
+        for key in keys:
+            if self.values.get(key) is not None:
+                return int(given.whole(f"{self.source}: {key}", self.values[key], int(default != 0), MAX_DIMENSION))
+        if default is None:
+            raise BadInput(
+                f"{self.source} has no {keys[0]!r}", 'give a transformer\'s config.json, or a size like "7B"'
+            )
+        return default
+
+
+def from_config(values: object, source: str) -> ModelSize:
+    """Size a decoder-only or encoder-only transformer. Raises BadInput for other architectures."""
+    if not isinstance(values, Mapping):
+        raise BadInput(f"{source} is not a model configuration", "give a Hugging Face config.json")
+    notes = []
+    if isinstance(values.get("text_config"), Mapping):
+        values = {**values, **values["text_config"]}
+        notes.append("only the language model of this multimodal configuration is counted")
+    if values.get("is_encoder_decoder"):
+        raise BadInput(f"{source} describes an encoder-decoder model", 'give its size instead, such as "11B"')
+    config, family = _Config(values, source), str(values.get("model_type"))
+    if family not in PLAIN | GATED:
+        notes.append(f"model_type {given.shown(family)} is counted as if it were Llama; check the parameter count")
+
+    width = config.get("hidden_size", "n_embd", "n_embed", "d_model")
+    layers = config.get("num_hidden_layers", "n_layer", "n_layers", "num_layers")
+    attention, attention_width = _attention(config, width)
+    per_unit = width * (2 if family in PLAIN else 3)
+    usual = width * config.get("expansion_ratio", default=4)
+    inner = config.get("intermediate_size", "n_inner", "ffn_dim", "ffn_hidden_size", default=usual)
+    dense = sparse = attention + per_unit * inner
+    sparse_layers = idle = 0
+    if experts := config.get("num_local_experts", "num_experts", "n_routed_experts", default=0):
+        expert = per_unit * config.get("moe_intermediate_size", default=inner)
+        shared = per_unit * config.get("shared_expert_intermediate_size", default=0)
+        shared += expert * config.get("n_shared_experts", default=0)
+        sparse = attention + experts * (expert + width) + shared
+        sparse_layers = max(0, layers - config.get("first_k_dense_replace", default=0))
+        sparse_layers //= config.get("decoder_sparse_step", default=1)
+        idle = sparse_layers * expert * max(0, experts - config.get("num_experts_per_tok", default=2))
+        notes.append("every rank is assumed to hold all experts (no expert parallelism)")
+
+    embedding = width * config.get("vocab_size")
+    params = (layers - sparse_layers) * dense + sparse_layers * sparse
+    params += embedding * (1 if values.get("tie_word_embeddings", family in TIED_BY_DEFAULT) else 2)
+    if family in LEARNED_POSITIONS:
+        params += width * config.get("max_position_embeddings", "n_positions", default=0)
+    return ModelSize(params, params - idle, max(sparse, embedding), layers * attention_width, notes=tuple(notes))
+
+
+def _attention(config: _Config, width: int) -> tuple[int, int]:
+    """The parameters of one attention block, and its heads * head size."""
+    heads = config.get("num_attention_heads", "n_head", "n_heads", "num_heads")
+    if latent := config.get("kv_lora_rank", default=0):  # multi-head latent attention
+        plain, rotary, value = map(config.get, ("qk_nope_head_dim", "qk_rope_head_dim", "v_head_dim"))
+        query, rank = heads * (plain + rotary), config.get("q_lora_rank", default=0)
+        params = rank * (width + query) if rank else width * query
+        params += width * (latent + rotary) + latent * heads * (plain + value) + heads * value * width
+        return params, (query + heads * value) // 2
+    size = config.get("head_dim", default=max(1, width // heads))
+    shared = config.get("num_key_value_heads", "num_kv_heads", default=heads)
+    if config.values.get("multi_query") and not config.values.get("new_decoder_architecture"):
+        shared = 1
+    return 2 * width * size * (heads + shared), heads * size
