@@ -110,7 +110,8 @@ class Log:
         """The `fitting.Fit` (alpha, beta) of an all-reduce by `algorithm` that would have taken these times."""
         self.need_allreduce()
         used = [row for row in self.rows if row.nbytes]
-        return fit_allreduce(algorithm, self.ranks, [r.nbytes for r in used], [r.seconds for r in used], relative)
+        fit: Fit = fit_allreduce(algorithm, self.ranks, [r.nbytes for r in used], [r.seconds for r in used], relative)
+        return fit
 
     def network(self, algorithm: str = "ring") -> Network:
         """A Network with the alpha and beta of `fit`; adding is in beta."""

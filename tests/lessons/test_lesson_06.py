@@ -164,7 +164,7 @@ def test_ringlab_fit_prints_saves_and_draws(tmp_path, capsys):
 def test_ringlab_fit_of_a_log(capsys):
     assert main(["fit", str(rl.A100)]) == 0
     said = capsys.readouterr().out
-    assert "as if by a ring: alpha 4.02 us per message, beta 210.6 GB/s" in said
+    assert "as a single ring: alpha 4.02 us, 1/beta 210.6 GB/s" in said
     assert main(["fit", str(rl.A100), "--json"]) == 0
     assert len(json.loads(capsys.readouterr().out)["residuals"]) == 20
 

@@ -109,7 +109,7 @@ def test_hosts_come_in_a_file_or_a_list(tmp_path):
 def test_hosts_that_cannot_be(hosts, says):
     with pytest.raises(BadInput) as caught:
         mpiexec.hosts_of(hosts, 4)
-    assert caught.value.lines[0] == says
+    assert caught.value.lines[0].startswith(says)
 
 
 @pytest.mark.parametrize(

@@ -22,7 +22,7 @@ def seconds(nbytes):
 
 def rank_lines(ranks, per_host=4, groups=1):
     return "".join(
-        f"#  Rank {r:2} Group {r % groups:2} Pid {r + 70:6} on 7f{r // per_host} device {r % per_host:2} [0000:1b:00] GPU\n"
+        f"#  Rank {r:2} Group {r % groups:2} Pid {r + 70:6} on 7f{r // per_host} device {r % per_host:2} [0x1b] GPU\n"
         for r in ranks
     )
 

@@ -7,13 +7,13 @@ from functools import partial
 
 import numpy as np
 import pytest
+from nccl_logs import run
 
 import ringlab as rl
 from ringlab.__main__ import main
 from ringlab.timing import channels
 from ringlab.timing.cluster import Cluster, Link, fastest
 from ringlab.timing.cluster_fit import DEFAULT, Errors
-from tests.timing.nccl_logs import run
 
 SIZES = [2**k for k in range(3, 33)]
 TRUTH = replace(DEFAULT, per_host=4, network=Link((8e-6, 20e-6, 40e-6), (2e-9, 1e-10, 8e-11), ring_factor=2))
@@ -24,7 +24,9 @@ def write(path, ranks, time=None, sizes=SIZES):
     return str(path)
 
 
-@pytest.mark.parametrize(("ranks", "per_host", "count"), [(8, 4, 1), (8, 4, 2), (12, 4, 4), (6, 3, 3), (4, 4, 2), (3, 1, 1)])
+@pytest.mark.parametrize(
+    ("ranks", "per_host", "count"), [(8, 4, 1), (8, 4, 2), (12, 4, 4), (6, 3, 3), (4, 4, 2), (3, 1, 1)]
+)
 @pytest.mark.parametrize("between", [(10, 20), (1, 1)], ids=["network-bound", "host-bound"])
 def test_parallel_rings_on_the_virtual_wire_take_the_time_of_the_formula(ranks, per_host, count, between):
     arguments = ranks, Fraction(9600), rl.Network(1, 1, groups=(per_host, *between)), count
@@ -51,7 +53,9 @@ def test_the_cluster_model_agrees_with_parallel_rings_on_the_virtual_wire(nics):
 def test_the_tree_term_is_the_best_choice_of_pipeline_chunks():
     cluster = Cluster(DEFAULT.inside, Link((1e-5,) * 3, (1e-9,) * 3, 0), per_host=1)
     chunks, depth = np.arange(1, 5000), 2
-    assert cluster.candidates(2, 1e6)["tree LL"] == pytest.approx(min((depth + chunks) * (1e-5 + 1e-3 / chunks)), rel=1e-3)
+    assert cluster.candidates(2, 1e6)["tree LL"] == pytest.approx(
+        min((depth + chunks) * (1e-5 + 1e-3 / chunks)), rel=1e-3
+    )
 
 
 def test_the_fit_to_a_real_log_beats_a_straight_line():
@@ -79,7 +83,9 @@ def test_a_late_protocol_switch_is_found_and_not_extrapolated(tmp_path):
 
 
 def test_a_poor_fit_and_a_narrow_sweep_are_reported(tmp_path):
-    erratic = rl.fit_cluster(write(tmp_path / "log", 16, lambda size: (1 + size.bit_length() % 3 * 4) * TRUTH.seconds(16, size)))
+    erratic = rl.fit_cluster(
+        write(tmp_path / "log", 16, lambda size: (1 + size.bit_length() % 3 * 4) * TRUTH.seconds(16, size))
+    )
     assert erratic.poor and "warning: poor fit to log" in repr(erratic)
     assert "latencies are largely" in repr(rl.fit_cluster(write(tmp_path / "log", 16, sizes=[2**30])))
     assert "bandwidth is uncertain" in repr(rl.fit_cluster(write(tmp_path / "log", 16, sizes=SIZES[:14])))

@@ -6,11 +6,11 @@ import json
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from nccl_logs import PROGRAMS, SIZES, rank_lines, run, seconds, table
 
 import ringlab as rl
 from ringlab.timing.logs import section
 from ringlab.verdicts import BadInput
-from tests.timing.nccl_logs import PROGRAMS, SIZES, rank_lines, run, seconds, table
 
 SEEDED = settings(max_examples=60, derandomize=True, deadline=None, database=None)
 PREFIXES = ["", "[1,0]<stdout>:", "  0: ", "[0] ", "gpu-01: ", "[pod/job-0/main] ", "> ", "2025-01-02T03:04:05.678Z "]
@@ -21,7 +21,9 @@ NOISE = [
     "NCCL version 2.23.4+cuda12.6\n",
     "[1,0]<stdout>:",
 ]
-OSU = "# OSU MPI-CUDA {} Latency Test v7.4\n# Datatype: MPI_INT.\n# Size  Avg Latency(us)  Min Latency(us)  Iterations\n"
+OSU = (
+    "# OSU MPI-CUDA {} Latency Test v7.4\n# Datatype: MPI_INT.\n# Size  Avg Latency(us)  Min Latency(us)  Iterations\n"
+)
 OSU += "4  12.50  9.00  1000\n1024  20.00  18.00  1000\n"
 
 
@@ -46,7 +48,11 @@ def assert_is(log, collective="allreduce", ranks=16, per_host=4, wrong=(0, None)
 def as_json(time_key="time"):
     def half(size):
         algbw = size / seconds(size) / 1e9
-        return {time_key: 1e6 * seconds(size) if time_key == "time" else 7.5, "alg_bw": algbw, "bus_bw": algbw * 30 / 16}
+        return {
+            time_key: 1e6 * seconds(size) if time_key == "time" else 7.5,
+            "alg_bw": algbw,
+            "bus_bw": algbw * 30 / 16,
+        }
 
     config = {"nthreads": 2, "ngpus": 2, "devices": [{"rank": 4 * i, "hostname": f"n{i}"} for i in range(4)]}
     results = [{"size": size, "root": "    -1", "out_of_place": None, "in_place": half(size)} for size in SIZES]
@@ -103,7 +109,9 @@ def test_one_of_several_job_sizes_is_chosen(read):
     assert len(read(run() * 2).rows) == 2 * len(SIZES)
 
 
-@pytest.mark.parametrize(("kept", "per_host"), [([0, 3, 4, 15], 4), ([15], 4), (range(6), 4), ([0, 1], None), ([], None)])
+@pytest.mark.parametrize(
+    ("kept", "per_host"), [([0, 3, 4, 15], 4), ([15], 4), (range(6), 4), ([0, 1], None), ([], None)]
+)
 def test_a_shortened_rank_list(read, kept, per_host):
     assert_is(read(rank_lines(kept) + "...\n" + table()), per_host=per_host)
 
@@ -175,7 +183,8 @@ def test_a_log_cut_off_at_any_character_gives_no_wrong_time(read):
         st.tuples(
             st.integers(0, 2000),
             st.integers(0, 12),
-            st.sampled_from(["9" * 400, "nan", "1e999", "-", "\n", " ", "null", "[]", "*", "0"]) | st.text(max_size=4),
+            st.sampled_from(["9" * 400, "nan", "1e999", "-", "\n", " ", "null", "[]", "*", "0"])
+            | st.binary(max_size=4).map(lambda raw: raw.decode("latin-1")),
         ),
         max_size=4,
     ),

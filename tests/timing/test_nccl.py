@@ -3,11 +3,11 @@
 import json
 
 import pytest
+from nccl_logs import PROGRAMS, run
 
 import ringlab as rl
 from ringlab.__main__ import main
 from ringlab.verdicts import BadInput
-from tests.timing.nccl_logs import PROGRAMS, run
 
 HEAD = """# Collective test starting: all_reduce_perf
 # nThread 1 nGpus 2 minBytes 8 maxBytes 1048576 step: 2(factor) warmup iters: 5 iters: 20
@@ -141,7 +141,7 @@ def test_nonsense_is_named(tmp_path, text, options, said):
 
 
 def test_a_file_that_is_not_there(tmp_path):
-    with pytest.raises(BadInput, match=r"path=.*cannot be read"):
+    with pytest.raises(BadInput, match=r"nowhere\.log cannot be read"):
         rl.read_nccl(tmp_path / "nowhere.log")
 
 

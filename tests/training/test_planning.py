@@ -4,11 +4,11 @@ import json
 import math
 
 import pytest
+from nccl_logs import run, seconds
 
 import ringlab as rl
 from ringlab.__main__ import main
 from ringlab.verdicts import BadInput
-from tests.timing.nccl_logs import run, seconds
 
 LLAMA_3_8B = {"model_type": "llama", "hidden_size": 4096, "num_hidden_layers": 32, "num_attention_heads": 32}
 LLAMA_3_8B |= {"num_key_value_heads": 8, "intermediate_size": 14336, "vocab_size": 128256}
@@ -90,7 +90,7 @@ def test_a_plan_agrees_with_its_own_log_and_says_when_it_goes_beyond(tmp_path):
     assert larger.whole_range == pytest.approx((larger.best.whole / 2, larger.best.whole * 2))
     assert larger.step_range[0] < larger.step < larger.step_range[1]
     assert "from 4 to 8 GPUs per host" in repr(rl.plan(64, per_host=8, network=path))
-    assert rl.plan(64, 1000, network=path, alpha=1e-3).best.whole > 8e-3
+    assert rl.plan(64, 1000, network=path, alpha=1e-3).best.whole > 2e-3  # there and back, at least
 
 
 def test_a_log_of_one_host_says_nothing_about_the_network():

@@ -170,7 +170,8 @@ def _rank_error(
     if count is None or bounds is None:
         return BadInput(f"{name} does not say how many ranks there were", advice)
     return BadInput(
-        f"the busbw column of {name} contradicts {f'ranks={count}' if from_user else 'its rank list'}: {collective} with "
-        f"P = {count:,} has busbw/algbw = {bus_factor(collective, count):.4g}, but the log has {sum(bounds) / 2:.4g}",
+        f"the busbw column of {name} contradicts {f'ranks={count}' if from_user else 'its rank list'}: "
+        f"{collective} with P = {count:,} has busbw/algbw = {bus_factor(collective, count):.4g}, "
+        f"but the log has {sum(bounds) / 2:.4g}",
         advice,
     )

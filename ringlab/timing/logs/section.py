@@ -167,7 +167,8 @@ def timing(nbytes: int, cells: dict[str, object]) -> Timing:
         low, high = (max(0, busbw.value + sign * busbw.error) * (micros + sign * error) for sign in (-1, 1))
         factor = 1e3 * low / nbytes, 1e3 * high / nbytes
     try:
-        wrong = int(printed("#wrong", cells.get("#wrong")).value)
+        count = printed("#wrong", cells.get("#wrong")).value
+        wrong = int(count) if count.is_integer() else None
     except ValueError:
         wrong = None
     check = cells.get("#wrong", cells.get("error"))  # "error" is the largest deviation, not a count

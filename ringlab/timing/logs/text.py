@@ -1,7 +1,7 @@
 """Parse the printed output of nccl-tests, rccl-tests and the OSU collective benchmarks in one pass.
 
-nccl-tests prints a row in three pieces: the size and type, the out-of-place result and the in-place result. Other output
-can land between them, so a row stays open until all its pieces have arrived or the next row begins.
+nccl-tests prints a row in three pieces: the size and type, the out-of-place result and the in-place result. Other
+output can land between them, so a row stays open until all its pieces have arrived or the next row begins.
 """
 
 import re

@@ -1,4 +1,4 @@
-"""Count a transformer's parameters from its Hugging Face ``config.json``. Biases and norms (about 0.1%) are left out."""
+"""Count a transformer's parameters from its Hugging Face ``config.json``. Biases and norms are left out."""
 
 from collections.abc import Mapping
 from typing import Any, NamedTuple

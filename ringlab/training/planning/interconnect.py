@@ -68,7 +68,9 @@ class Interconnect:
         predicted = float(fastest(self.cluster.candidates(ranks, nbytes), only))
         if sweeps := self.measurements(ranks):  # never contradict a log of this very job
             log_ratios = [
-                np.interp(np.log(nbytes), np.log(one.nbytes), np.log(one.seconds / self.cluster.seconds(ranks, one.nbytes)))
+                np.interp(
+                    np.log(nbytes), np.log(one.nbytes), np.log(one.seconds / self.cluster.seconds(ranks, one.nbytes))
+                )
                 for one in sweeps
             ]
             predicted *= float(np.exp(np.mean(log_ratios)))

@@ -63,7 +63,7 @@ def _memory(plan: Estimate) -> Iterator[str]:
     peaks = dict(zip(sharding.NAMES, plan.peak_memory, strict=True))
     yield "memory per GPU: " + ", ".join(f"{name} {size(peak)}" for name, peak in peaks.items())
     if plan.gathered:
-        yield f"  ZeRO-3 holds a shard of {size(plan.memory[-1])} and about {size(plan.gathered)} for the gathered layer"
+        yield f"  ZeRO-3 holds a shard of {size(plan.memory[-1])} and a gathered layer of about {size(plan.gathered)}"
     if plan.chip.memory is not None:
         fitting = [name for name, peak in peaks.items() if peak < plan.chip.memory]
         extra = " (which communicates 50% more)" * (fitting == ["ZeRO-3"])
