@@ -5,9 +5,11 @@ messages. A rank's end blocks, because between calls a rank has nothing else to 
 """
 
 import contextlib
+import errno
 import socket
 import struct
 import sys
+import time
 from collections import deque
 
 import numpy as np
@@ -52,8 +54,15 @@ class Channel:
         self.queue({**order, "ends": len(ends)})
         while self.open and (self.writing or not ready((), [self.sock], 0)):
             pump([self], 0.02)
-        with contextlib.suppress(ConnectionError):
-            socket.send_fds(self.sock, [b"L"], [end.fileno() for end in ends])
+        for attempts_left in reversed(range(500)):
+            try:
+                with contextlib.suppress(ConnectionError):
+                    socket.send_fds(self.sock, [b"L"], [end.fileno() for end in ends])
+                return
+            except OSError as error:  # Linux limits a user's descriptors in transit: let other ranks take theirs
+                if error.errno != errno.ETOOMANYREFS or not attempts_left:
+                    raise
+                time.sleep(0.02)
 
     @property
     def writing(self):

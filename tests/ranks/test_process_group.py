@@ -60,6 +60,13 @@ def test_the_last_survivor_continues(start, wire):
         assert rl.launch(total, world=team) == [1]
 
 
+@pytest.mark.parametrize("wire", WIRES)
+def test_training_continues_with_one_of_two_ranks(wire):
+    faults = {1: [rl.faults.delay(1, 0, 0.2), rl.faults.crash(1, 1)]}  # the survivor is asleep by then
+    done = rl.training.train(2, wire, 1, on_failure="reform", faults=faults, batch=128, progress=False)
+    assert (sum(entry.lost for entry in done.log), done.counted) == (1, (1, 1))
+
+
 def test_a_subgroup_fails_alone():
     with Team(4) as team:
         left, right = team.subgroup([0, 1]), team.subgroup([2, 3])

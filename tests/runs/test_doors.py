@@ -15,7 +15,7 @@ import pytest
 
 import ringlab as rl
 from ringlab.classroom.judge import checking, data
-from ringlab.faults.recovery import policy, witness
+from ringlab.faults.recovery import containment, policy, witness
 from ringlab.runs import launch, run, sandbox
 from ringlab.timing.bench import ours
 from ringlab.training.course import Course
@@ -379,6 +379,7 @@ STARTING = {
         progress=False,
         timeout=5.0,
     ),
+    rl.faults.resilient_allreduce: call(inputs=[[1], [2]], group_size=1, faults=(), wire="pipe", timeout=1.0),
     rl.faults.witness: call(ranks=2, algorithm="ring", timeout=1.0),
     rl.sharding.train: call(stage=1, ranks=2, steps=1, batch=8, layers=(64, 8, 10), wire="pipe", timeout=5.0),
     rl.sharding.compare: call(ranks=2),
@@ -444,7 +445,7 @@ def test_a_wrong_argument_is_refused_before_a_rank_starts(name, monkeypatch):
         for world in ("shared_world", "single_world"):
             monkeypatch.setattr(module, world, nothing_starts, raising=False)
     monkeypatch.setattr(ours, "World", nothing_starts)
-    for module in (policy, witness):
+    for module in (containment, policy, witness):
         monkeypatch.setattr(module, "Team", nothing_starts)
     assert not bare_errors(STARTS[name], STARTING[STARTS[name]])
 

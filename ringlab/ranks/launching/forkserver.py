@@ -161,6 +161,7 @@ class Family:
             os.close(told)
         else:
             _tell(told, process.pid)
+            process._popen.close()  # its sentinel pipes, which every later rank would inherit; SIGCHLD wakes us
             self._told[process.pid] = process, told
 
     def try_out(self, names):

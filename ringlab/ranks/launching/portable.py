@@ -27,7 +27,7 @@ def send_signal(pid: int, name: str) -> None:
 
 def exit_status(code: int | None) -> int | None:
     """An exit code as POSIX reports it: minus the signal number if the process was killed."""
-    return WINDOWS_SIGNALS.get(code, code) if sys.platform == "win32" and code else code
+    return WINDOWS_SIGNALS.get(code, code) if code and os.name == "nt" else code
 
 
 if sys.platform == "win32":
