@@ -126,7 +126,7 @@ def marked(chunks, rank, send, recv):
     return marked.tool(1)
 
 
-marked.tool = os.nice
+marked.tool = os.umask
 holder, sly = Holder(), Sly()
 
 
@@ -154,7 +154,7 @@ HARMFUL = {
     "numpy's random numbers": lambda comm: np.random.seed(1),  # noqa: NPY002
     "ranks of ranks": lambda comm: rl.run("ring"),
     "a table of ours": lambda comm: rl.ALGORITHMS.clear(),
-    "another module": lambda comm: os.nice(1),
+    "another module": lambda comm: os.umask(1),
     "another function of Python's": lambda comm: eval("1"),
     "a way to Python's functions": lambda comm: __builtins__,
     "an object": holder.ring,
@@ -174,7 +174,7 @@ def test_not_harmless(what):
 
 
 def test_a_name_that_the_learner_has_given_to_something_else():
-    names = {"len": os.nice, "__name__": "__main__"}
+    names = {"len": os.umask, "__name__": "__main__"}
     exec("def ring(chunks, rank, send, recv): return len(chunks)", names)
     assert not is_harmless(names["ring"])
 
