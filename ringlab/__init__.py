@@ -11,7 +11,7 @@ Importing this costs numpy and no more: everything else loads when it is first u
 The rooms of the house, from the ground up. Each imports only rooms of the floors before it, and rooms of one floor do
 not know each other (`tests/house/test_layers.py` holds us to it):
 
-    verdicts, algorithms < trace < wires < ranks < runs < numerics < views < timing, faults < training < classroom
+ verdicts, algorithms < trace < wires < ranks < runs < numerics, interop < views < timing, faults < training < classroom
 """
 
 from .verdicts import exports  # first, because it reports a learner's file that hides a standard module

@@ -1,5 +1,6 @@
 from . import algorithms as algorithms
 from . import faults as faults
+from . import interop as interop
 from . import numerics as numerics
 from . import training as training
 from . import verdicts as verdicts

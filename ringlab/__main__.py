@@ -23,6 +23,7 @@ GROUPS = {
         "new-copy": ("classroom.lab.copies", "make a fresh copy of a lesson beside your own"),
         "run": ("runs.command", "run an all-reduce and print its rounds"),
         "check": ("classroom.judge.command", "test an all-reduce in a file and locate its first mistake"),
+        "torchrun": ("interop.pytorch.torchrun", "run an unchanged CPU torchrun script and save its trace"),
         "fit": ("timing.command", "fit a cost model to this machine or to nccl-tests logs"),
         "plan": ("training.planning.command", "estimate communication, step time and memory on a GPU cluster"),
         "report": ("classroom.reporting", "collect your answers and predictions in one file for a teacher"),

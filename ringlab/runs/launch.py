@@ -2,15 +2,18 @@
 
 import functools
 import inspect
+import linecache
+import os
+import re
 
 from ..ranks.remarks import Heard
 from ..ranks.serialization.shipping import ship
 from ..ranks.supervision.reports import Story
 from ..ranks.supervision.supervisor import Supervisor
 from ..trace.source import name_of
-from ..verdicts import Mismatch, RinglabError, given
+from ..verdicts import Deadlock, Mismatch, RinglabError, given
 from ..verdicts.door import door
-from ..verdicts.wording import plural
+from ..verdicts.wording import harmless, plural
 from ..wires.mismatches import explain_unread
 from ..wires.network import of
 from . import program_trace, recording
@@ -144,6 +147,8 @@ def launch(
     except RinglabError as error:
         if supervisor.events:
             _keep_trace(error, record(), about)
+            if isinstance(error, (Mismatch, Deadlock)):
+                _quote_lines(error, record()().logs)
         raise
     heard.warn()
     begin = min(reply["start"] for reply in replies)
@@ -157,6 +162,19 @@ def _used_by(program):
     if not inspect.isfunction(program):
         return []
     return filter(inspect.isfunction, map(program.__globals__.get, program.__code__.co_names))
+
+
+def _quote_lines(error, logs):
+    """Add the file and text of the source lines that an error names, where the ranks have recorded their files."""
+    named, quotes = set(map(int, re.findall(r"at line (\d+)", str(error)))), []
+    for file, line in sorted({site for log in logs for site in log.sites if site[1] in named}):
+        linecache.checkcache(file)
+        code = harmless(linecache.getline(file, line).strip(), 100)
+        if code not in str(error):
+            where = f"{os.path.basename(file)}, " if os.path.isfile(file) else ""  # a cell has no useful file name
+            quotes.append(f"{where}line {line}: {code}")
+    if quotes:
+        error.lines = (*error.lines, "; ".join(quotes))
 
 
 def _keep_trace(error, record, about):

@@ -1,6 +1,7 @@
 """The collectives and regions in the trace of a program."""
 
-from typing import NamedTuple
+from collections.abc import Iterator
+from typing import Any, NamedTuple
 
 from ..verdicts.wording import plural
 
@@ -50,3 +51,11 @@ class Region(NamedTuple):
     name: str
     start: float
     end: float
+
+
+def calls_by_rank(trace: Any) -> Iterator[tuple[int, int, float, float]]:
+    """Yield (rank, index, start, end) for each rank's part in each collective."""
+    for index, collective in enumerate(trace.collectives):
+        for rank, events in zip(collective.group, trace.events_of(index), strict=True):
+            if events:
+                yield rank, index, min(event.start for event in events), max(event.end for event in events)

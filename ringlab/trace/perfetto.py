@@ -9,11 +9,13 @@ so sends that do get tracks of their own.
 """
 
 from ..verdicts import BadInput
+from .calls import calls_by_rank
 from .critical_path import critical_path
 from .events import slots
-from .spans import ADD, SEND, chunk_names, lanes_of, spans_of
+from .spans import ADD, SEND, Span, chunk_names, lanes_of, spans_of
 
 PROGRAM = 0  # the track of a rank on which it waits and adds
+REGIONS, COLLECTIVES = -2, -1  # the tracks above it, in the trace of a program
 
 
 def trace_events(trace):
@@ -31,7 +33,7 @@ def trace_events(trace):
             if span.kind != SEND:
                 programs += _received(trace, span, tracks.of(rank, PROGRAM), arrows)
     # at equal times an arrow's beginning comes before its end: the sort is stable
-    events = sorted([*sends, *programs, *_failed(trace, tracks)], key=lambda event: event["ts"])
+    events = sorted([*_calls(trace, tracks), *sends, *programs, *_failed(trace, tracks)], key=lambda event: event["ts"])
     return {
         "traceEvents": [*_names(trace, tracks), *events],
         "displayTimeUnit": "ns",
@@ -84,6 +86,15 @@ class _Arrows:
         """The id, or None when no such send is known: that of a killed rank may be missing."""
         nth = self.taken[src, dst] = self.taken.get((src, dst), 0) + 1
         return f"{src}-{dst}-{nth}" if nth <= self.sent.get((src, dst), 0) else None
+
+
+def _calls(trace, tracks):
+    for rank, name, start, end in trace.regions:
+        yield _complete(tracks.of(rank, REGIONS), name, Span(rank, "region", start, end, None), args={})
+    for rank, index, start, end in calls_by_rank(trace):
+        one = trace.collectives[index]
+        about = {"index": index, "call": one.detail, "algorithm": one.algorithm, "line": one.line}
+        yield _complete(tracks.of(rank, COLLECTIVES), one.name, Span(rank, "collective", start, end, None), args=about)
 
 
 def _critical(trace):
@@ -144,7 +155,9 @@ def _names(trace, tracks):
         yield _named("process_name", rank + 1, 0, {"name": f"rank {rank}"})
         yield _named("process_sort_index", rank + 1, 0, {"sort_index": rank})
     for (rank, lane), tid in sorted(tracks.numbers.items()):
-        text = "program" if lane == PROGRAM else "sends" if lane == 1 else f"sends ({lane})"
+        text = {REGIONS: "compute", COLLECTIVES: "collectives", PROGRAM: "program", 1: "sends"}.get(
+            lane, f"sends ({lane})"
+        )
         yield _named("thread_name", rank + 1, tid, {"name": text})
         yield _named("thread_sort_index", rank + 1, tid, {"sort_index": lane})
 

@@ -66,7 +66,31 @@ THEIRS, OURS, ALGORITHM, BOTTOM = range(4)  # whose a file is; BOTTOM: below it 
 _WHOSE = {}  # file -> whose it is: this is asked for every message
 
 
+_skipped: tuple[str, ...] = ()
+
+
+def skip_libraries(prefixes):
+    """From now on, attribute calls made by the libraries under these paths to the line that called the library."""
+    global _skipped
+    _skipped = tuple(map(os.path.normcase, prefixes))
+    _WHOSE.clear()
+
+
+def user_frame(frame):
+    """The nearest frame, from `frame` outward, that `calling_line` would name as the user's; None if there is none."""
+    while frame is not None:
+        name = frame.f_code.co_filename
+        if name not in _WHOSE:
+            _WHOSE[name] = _whose(name)
+        if _WHOSE[name] == THEIRS:
+            return frame
+        frame = None if _WHOSE[name] == BOTTOM else frame.f_back
+    return None
+
+
 def _whose(file):
+    if os.path.normcase(file).startswith(_skipped) and not file.startswith(PACKAGE):
+        return OURS
     if not file.startswith(PACKAGE) or file == MEASURED:
         return THEIRS
     return ALGORITHM if is_algorithm(file) else BOTTOM if file in RANKS else OURS

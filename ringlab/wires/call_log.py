@@ -5,6 +5,7 @@ Each entry is three integers and a text, so that real ranks can keep it in share
     wire tag   number in its group   source line       `doings.Call.text`
     GROUP      context               rank in the group
     REGION     start                 end               name
+    SITE       source line                             its file
 """
 
 from collections.abc import Iterable
@@ -12,7 +13,7 @@ from typing import Any, NamedTuple
 
 from .matching import context_of
 
-GROUP, REGION = -2, -4
+GROUP, REGION, SITE = -2, -4, -8
 GAP = -6  # stands for the entries that a full log has dropped
 Entry = tuple[int, Any, Any, bytes]
 
@@ -64,6 +65,8 @@ class CallLog:
         The number of collectives it has started, for each context where that is known.
     regions
         (name, start, end) on the rank's clock.
+    sites
+        (file, line) of the calls that the user made through a library.
     """
 
     def __init__(self, entries: Iterable[Entry]) -> None:
@@ -71,12 +74,15 @@ class CallLog:
         self.groups: dict[int, int] = {}
         self.counts = {0: 0}
         self.regions: list[tuple[str, Any, Any]] = []
+        self.sites: list[tuple[str, int]] = []
         for entry in entries:
             tag, first, second, text = entry
             if tag == GROUP:
                 self.groups[first], self.counts[first] = second, 0
             elif tag == REGION:
                 self.regions.append((text.decode("utf-8", "ignore"), first, second))
+            elif tag == SITE:
+                self.sites.append((text.decode("utf-8", "ignore"), first))
             elif tag == GAP:
                 self.counts.clear()
             elif call := Doing.read(entry):

@@ -16,6 +16,10 @@ FINGERPRINT = 0x3FFFFFFE  # 30 bits, which Python handles fastest; the lowest is
 LONGEST_NAME = 40  # characters of an algorithm's name in the call log
 
 
+class Label(str):
+    """A name for the trace only: unlike other names, it need not be the same on all ranks."""
+
+
 class Call(NamedTuple):
     """What all calls of one kind have in common. text: their words.  key: a number that other kinds do not have."""
 
@@ -31,8 +35,8 @@ class Call(NamedTuple):
 
     def named(self, name):
         """The same for what is called `name`."""
-        name = f"{name}".encode(errors="replace")
-        return Call(self.text + name, self.key ^ zlib.crc32(name) & FINGERPRINT)
+        text = f"{name}".encode(errors="replace")
+        return Call(self.text + text, self.key if type(name) is Label else self.key ^ zlib.crc32(text) & FINGERPRINT)
 
     def tag(self, number):
         """The wire tag of the `number`-th collective, when it is this one: see `matching`."""

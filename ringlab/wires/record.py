@@ -54,7 +54,8 @@ WORDS = 20
 FIRST_CALLS, LATEST_CALLS = 1024, 32
 MAX_REGIONS = FIRST_CALLS // 2  # so that regions leave room for collectives
 DOINGS = FIRST_CALLS + LATEST_CALLS
-DOING = struct.Struct("<qqq136s")
+LONGEST_ENTRY = 136  # bytes of text
+DOING = struct.Struct(f"<qqq{LONGEST_ENTRY}s")
 BALANCES = 16  # of sums of integers, see `wrapping`
 
 

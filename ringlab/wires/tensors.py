@@ -36,11 +36,14 @@ def to_numpy(value: Any) -> Any:
     if value.layout != torch.strided:
         raise BadInput(f"tensors with layout {value.layout} are not supported", "use x.to_dense()")
     tensor, name = value.detach().resolve_conj().resolve_neg(), str(value.dtype).removeprefix("torch.")
-    if name.startswith(_ML_DTYPES):
-        return tensor.view(getattr(torch, f"int{8 * tensor.element_size()}")).numpy().view(dtype_of(name))
+    foreign = name.startswith(_ML_DTYPES)
     try:
-        return tensor.numpy()
-    except (TypeError, RuntimeError) as error:
+        if foreign:
+            tensor = tensor.view(getattr(torch, f"int{8 * tensor.element_size()}"))
+        # Through an alias, because numpy() forbids resizing a tensor's storage for good, which FSDP relies on.
+        array = torch.from_dlpack(torch.to_dlpack(tensor)).numpy()
+        return array.view(dtype_of(name)) if foreign else array
+    except (TypeError, RuntimeError, BufferError) as error:
         raise BadInput(f"a tensor of {value.dtype} cannot be read: {error}", "use a plain float tensor") from None
 
 

@@ -87,7 +87,7 @@ GOOD = {
     ),
     rl.show: call(run_or_trace=RUN, ask=1, times=False, beside=RUN),
     rl.live: call(run_or_trace=RUN, ask=1, times=False, beside=RUN),
-    rl.timeline: call(run=RUN, path=True),
+    rl.timeline: call(run=RUN, path=True, view=None, start=None, end=None),
     rl.explore: call(
         ranks=2,
         nbytes=64,
@@ -389,7 +389,7 @@ NAMES, STARTS = ({f"{door.__module__}.{door.__qualname__}": door for door in doo
 # What only ranks call, and the command line
 INNER = {rl.training.epoch, rl.training.valley, rl.bench.add_arguments, rl.bench.command}
 # Too costly or stateful to call hundreds of times; the tests of each one try its arguments
-ELSEWHERE = {rl.compare_routes, rl.routes, rl.federated.train, rl.join_class}
+ELSEWHERE = {rl.interop.launch_torch, rl.compare_routes, rl.routes, rl.federated.train, rl.join_class}
 # Of any number of runs: tests/views/test_maps.py and tests/lessons/test_lesson_12.py try them
 OF_RUNS = {rl.skyline, rl.roads, rl.cables, rl.journey, rl.sent_curve, rl.paths, rl.budget, rl.time_spent}
 

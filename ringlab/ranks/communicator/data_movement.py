@@ -144,6 +144,12 @@ class DataMovement(PointToPoint):
         self._move(call, ring, parts, into=arriving)
         return out
 
+    def _all_gather_list(self, x: Any, name: str = "") -> list[Any]:
+        """Return every rank's message `x` in rank order."""
+        what = f"all_gather of {x.dtype}" if isinstance(x, np.ndarray) else "all_gather"
+        call = self._call("all_gather", f"{what} in rank order", "all_gather shift=1", name)
+        return self._move(call, functools.partial(algorithms.all_gather, shift=1), [codec.copied(x)] * self.size)
+
     def barrier(self) -> None:
         """Return once every rank of the group has called this: ceil(log2 P) rounds of empty messages."""
         self._enter(self._barrier)

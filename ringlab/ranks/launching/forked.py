@@ -200,6 +200,12 @@ def load_libraries(names):
                 one.ask({"load": new})
 
 
+def preload(names):
+    """Have the fork server import modules that are known to start no thread, before it forks further ranks."""
+    with contextlib.suppress(OSError), starting:  # starting the ranks will report what is wrong
+        server().ask({"preload": names})
+
+
 def close_server(unless):
     """End the fork server, and with it all ranks that it has forked."""
     with starting:

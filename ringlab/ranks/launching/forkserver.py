@@ -97,6 +97,12 @@ def _answer(line, family, ours):
     if "kill" in request:
         family.kill(request["kill"])
         return True
+    if "preload" in request:
+        gc.disable()  # a collection would only walk what is being imported
+        libraries.load(request["preload"])
+        gc.freeze()
+        gc.enable()
+        return True
     if "load" in request:
         with contextlib.suppress(OSError):  # no process to spare: ranks import for themselves
             family.try_out(request["load"])

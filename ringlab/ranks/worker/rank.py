@@ -42,6 +42,8 @@ def forked(about, control, life, record):
     """Be a worker that the fork server has just forked, with these three descriptors."""
     if "numpy.random" in sys.modules:  # all ranks are copies of one process: its random numbers would be the same
         sys.modules["numpy.random"].seed()
+    if "torch" in sys.modules:
+        sys.modules["torch"].default_generator.seed()
     control, life = socket.socket(fileno=control), socket.socket(fileno=life)
     with _telling(control):
         segment = Segment.adopt(record, about["record"])

@@ -22,10 +22,11 @@ def add_arguments(parser):
         "memory from the start, 'private' ones are copied in and out, with the copies timed (a pipe needs neither).\n"
         "Other benchmarks: `ringlab bench interaction` (what a learner waits for), `ringlab bench virtual`."
     )
-    subjects = parser.add_subparsers(dest="subject", metavar="interaction | virtual")
+    subjects = parser.add_subparsers(dest="subject", metavar="interaction | virtual | ddp")
     for name, text in (
         ("interaction", "how long a learner waits: import, first and warm call, player, trace, notebook"),
         ("virtual", "the virtual wire: events per second"),
+        ("ddp", "a PyTorch DDP training step, compared with Gloo: time and peak memory"),
     ):
         subject = subjects.add_parser(name, help=text, description=text[0].upper() + text[1:] + ".")
         module = _subject(name)

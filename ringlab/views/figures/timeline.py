@@ -14,6 +14,7 @@ from ...verdicts import BadInput, given
 from ...verdicts.door import door
 from ...verdicts.units import in_unit, unit_for
 from ...verdicts.wording import plural
+from .call_timeline import CallTimeline
 from .figures import FIRST, INK, THIRD, Figure, layout, painted, title
 
 MOST_RANKS, MOST_EVENTS, READABLE = 128, 20_000, 200
@@ -31,13 +32,39 @@ ABOVE, BELOW, THIN = (-0.42, -0.04), (0.04, 0.42), (0.14, 0.32)  # of a lane one
 
 
 @door
-def timeline(run, path=True):
-    """The Timeline of a run, of a trace, or of the error of a run that failed.
+def timeline(run, path=True, view=None, start=None, end=None):
+    """Draw what each rank did over time. Virtual runs are drawn in virtual time.
 
-    path: whether to mark the critical path. Virtual runs are drawn in virtual time, and say so. BadInput for more
-    than 128 ranks or 20,000 events: `run.trace.to_perfetto(file)` takes them all.
+    Parameters
+    ----------
+    run
+        The result of `rl.run`, `rl.launch` or `launch_torch`, a trace, or the error of a run that failed.
+    path
+        Whether to mark the critical path in the "messages" view.
+    view
+        "messages" draws every send and wait. "calls" draws whole collectives below the regions of computation, and is
+        the default for a trace with regions.
+    start, end
+        The part of the "calls" view to draw, in seconds since the run began.
+
+    Raises
+    ------
+    BadInput
+        For more than 128 ranks or 20,000 bars. `run.trace.to_perfetto(file)` has no such limit.
     """
+    trace = trace_of(run, "a timeline")
+    window = tuple(None if at is None else given.number(name, at) for name, at in (("start", start), ("end", end)))
+    if view is None:
+        view = "calls" if trace.regions or window != (None, None) else "messages"
+    if given.choice("view", view, ("messages", "calls")) == "calls":
+        return CallTimeline(trace, _clock_name(trace, run), window, _in_rounds(trace, run))
+    if window != (None, None):
+        raise BadInput('start= and end= apply only to view="calls"', "draw one collective: run.trace.collective(index)")
     return Timeline(run, path)
+
+
+def _in_rounds(trace, run):
+    return trace.clock == VIRTUAL and hasattr(run, "network") and run.network is None
 
 
 class Timeline(Figure):
@@ -52,8 +79,7 @@ class Timeline(Figure):
         self.path = critical_path(trace) if given.truth("path", path) and trace.events else None
         self.spans = [span for rank in range(trace.ranks) for span in spans_of(trace, rank)]
         last = float(max((span.end for span in self.spans), default=0))
-        rounds = trace.clock == VIRTUAL and hasattr(run, "network") and run.network is None
-        self.unit = ("rounds", 1) if rounds else unit_for(last)
+        self.unit = ("rounds", 1) if _in_rounds(trace, run) else unit_for(last)
         text = self._said(last)
         super().__init__(text, self._traces(last), self._looks(text, last))
 

@@ -1,0 +1,1 @@
+from .pytorch.launcher import launch_torch as launch_torch

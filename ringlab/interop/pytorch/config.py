@@ -1,0 +1,14 @@
+"""The settings of a PyTorch launch that its ranks need."""
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True)
+class TorchConfig:
+    """See `launch_torch` for `backend`, `wire` and `regions`."""
+
+    backend: str
+    wire: str
+    regions: bool
+    initialize: bool  # whether to create the default group; a script does that itself
+    folder: str = ""  # temporary, for the rendezvous files

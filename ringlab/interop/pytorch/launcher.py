@@ -1,0 +1,134 @@
+"""`launch_torch`: run a `torch.distributed` function on traced ranks."""
+
+import dataclasses
+import functools
+import importlib.util
+import tempfile
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from ...algorithms import ALGORITHMS
+from ...ranks import pool
+from ...ranks.communicator.comm import Algorithm, Comm
+from ...ranks.launching.forked import preload
+from ...runs.arguments import check_call, check_function
+from ...runs.launch import Returned
+from ...runs.world import World
+from ...trace.source import name_of
+from ...verdicts import BadInput, NoResource, given
+from ...verdicts.door import door
+from ...verdicts.wording import plural
+from ...wires.choice import AUTO
+from .config import TorchConfig
+
+BACKENDS = ("ringlab", "gloo")
+WIRES = ("pipe", "shm", "pipe-blocking", "mpi")
+# Imported once, before ranks are forked. Optimizers and DDP import the compiler on first use, which takes seconds.
+PRELOADED = (f"{__package__}.worker", "torch.distributed.fsdp", "torch._dynamo")
+
+
+@door
+def launch_torch(
+    function: Callable[..., Any],
+    ranks: int = 4,
+    wire: str = "pipe",
+    algorithm: Algorithm = "ring",
+    args: Sequence[Any] = (),
+    backend: str = "ringlab",
+    network: Any = None,
+    regions: bool = True,
+    timeout: float = 60.0,
+    deadline: float | None = None,
+    progress: bool = True,
+) -> Returned:
+    """Call `function(rank, world_size, *args)` on fresh processes, with PyTorch's default process group initialized.
+
+    Parameters
+    ----------
+    function
+        Ordinary `torch.distributed` code on CPU tensors, including DDP and FSDP2. It may return tensors, state dicts
+        and plain data.
+    ranks
+        The number of processes.
+    wire
+        "pipe", "shm" (the fastest), "pipe-blocking" or "mpi".
+    algorithm
+        The all-reduce for sums and averages, including DDP's buckets: a name from `rl.ALGORITHMS`, "auto", or your own
+        `f(chunks, rank, send, recv)`.
+    args
+        Further arguments, the same on every rank.
+    backend
+        "ringlab", or "gloo" to run the same function on PyTorch's own CPU backend, whose messages are not traced.
+    network
+        An `rl.Network` whose latency and bandwidth are emulated.
+    regions
+        Whether to record forward passes, backward passes and optimizer steps for the timeline.
+    timeout
+        Seconds for which a rank may neither send nor receive. With Gloo this limits the whole function.
+    deadline
+        Seconds for the whole run, as for `rl.launch`.
+    progress
+        Whether to show a progress bar during long runs.
+
+    Returns
+    -------
+    Returned
+        With `.outputs`, the return values in rank order, and `.trace`.
+
+    Raises
+    ------
+    Mismatch, Deadlock
+        Where PyTorch would hang. The message names the ranks and their source lines.
+    NoResource
+        If PyTorch is not installed.
+    """
+    check_function(function, "function", "give f(rank, world_size)")
+    args = given.several("args", args, "arguments", 0)
+    takes = f"rank, world_size and {plural(len(args), 'argument')}" if args else "rank and world_size"
+    check_call(function, 2 + len(args), takes)
+    config = TorchConfig(backend, wire, given.truth("regions", regions), initialize=True)
+    options = {"network": network, "timeout": timeout, "deadline": deadline, "progress": progress}
+    return start(function, ranks, config, algorithm, args, **options)
+
+
+def start(
+    function: Callable[..., Any],
+    ranks: int,
+    config: TorchConfig,
+    algorithm: Algorithm,
+    args: Sequence[Any],
+    **options: Any,
+) -> Returned:
+    """Check the settings and run `function` in a world of its own. `options` are those of `rl.launch`."""
+    ranks = given.ranks(ranks)
+    given.choice("backend", config.backend, BACKENDS)
+    advice = f"PyTorch needs one process per rank: use {', '.join(WIRES)}; network= emulates a slower link"
+    given.choice("wire", config.wire, WIRES, advice)
+    given.limits(options["timeout"], options["deadline"])
+    if callable(algorithm):
+        check_call(algorithm, 4, "chunks, rank, send, recv")
+    else:
+        given.choice("algorithm", algorithm, (AUTO, *ALGORITHMS))
+    if config.backend == "gloo" and (algorithm != "ring" or options.get("network") is not None):
+        raise BadInput("Gloo uses its own algorithms and links", 'leave out algorithm= and network=, or backend="gloo"')
+    require_torch()
+    if pool.START == "forkserver" and config.wire != "mpi":
+        preload(PRELOADED)
+    with tempfile.TemporaryDirectory(prefix="ringlab-") as folder, World(ranks, config.wire) as world:
+        program = functools.partial(_main, function, dataclasses.replace(config, folder=folder))
+        vars(program).update(__name__=name_of(function), __wrapped__=function)  # for traces and error messages
+        result: Returned = world.launch(program, (*args, algorithm), **options)
+    return result
+
+
+def require_torch() -> None:
+    """Raise NoResource, with the command that installs PyTorch, if it is missing."""
+    if importlib.util.find_spec("torch") is None:
+        advice = "in the ringlab folder, run `python3 lab.py install torch` or `pip install '.[torch]'`"
+        raise NoResource("PyTorch is not installed", advice)
+
+
+def _main(function: Callable[..., Any], config: TorchConfig, comm: Comm, *args: Any) -> Any:
+    from . import worker
+
+    return worker.run(function, config, comm, args[:-1], algorithm=args[-1])

@@ -1,0 +1,76 @@
+"""Point-to-point calls with Gloo's semantics: a send of any size completes only once its receive has been posted.
+
+Without that rule, a program that deadlocks under PyTorch would run here. The data is sent at once; the receiver sends
+an untraced notice when it posts the receive, and the sender waits for that.
+"""
+
+import time
+from typing import Any
+
+from ...ranks.communicator.comm import Comm
+from ...ranks.communicator.point_to_point import PointToPoint
+from ...wires.matching import READY, wire_tag
+from ...wires.tensors import to_numpy
+from .work import MessageWork
+
+POLL_SECONDS = 1e-3
+
+
+class Messages:
+    """The sends and receives of one group. `can_probe` says whether a rank can see who has sent to it."""
+
+    def __init__(self, comm: Comm, can_probe: bool) -> None:
+        self._comm, self._can_probe = comm, can_probe
+        self._notices = PointToPoint(comm.rank, comm.members, comm._context | READY, comm._endpoint, comm._state)
+        self._wildcards = 0  # unfinished receives from any source
+
+    def send(self, tensor: Any, dst: int, tag: int) -> MessageWork:
+        """Start a send."""
+        self._comm.isend(to_numpy(tensor), dst, tag)
+        posted = self._notices.irecv(dst, tag)
+        # A wildcard receive sends its notice only in `wait`, so blocking before that could deadlock a correct program.
+        return MessageWork(lambda: None if self._wildcards else posted.wait())
+
+    def recv(self, tensor: Any, src: int, tag: int) -> MessageWork:
+        """Post a receive."""
+        buffer, request = to_numpy(tensor), self._comm.irecv(src, tag)
+        self._notices.isend(None, src, tag)
+
+        def complete() -> int:
+            message = request.wait()
+            shorter = message.size < buffer.size and buffer.flags.c_contiguous  # which Gloo and MPI allow
+            self._comm._fill(buffer.reshape(-1)[: message.size] if shorter else buffer, message, src)
+            return src
+
+        return MessageWork(complete)
+
+    def recv_any(self, tensor: Any, tag: int) -> MessageWork:
+        """Post a receive from whichever rank sends first."""
+        if self._comm.size == 2:
+            return self.recv(tensor, 1 - self._comm.rank, tag)
+        if not self._can_probe:
+            raise NotImplementedError('recv without src= is not supported with wire="mpi"')
+
+        def complete() -> int:
+            src = self._next_sender(tag)
+            self._wildcards -= 1
+            self.recv(tensor, src, tag).wait()
+            return src
+
+        self._wildcards += 1
+        return MessageWork(complete)
+
+    def _next_sender(self, tag: int) -> int:
+        comm = self._comm
+        endpoint: Any = comm._endpoint
+        wanted = wire_tag(comm._context, tag)
+        comm._stream.drain()
+        peers = {src: world_rank for src, world_rank in enumerate(comm.members) if src != comm.rank}
+        while peers:
+            for src, world_rank in list(peers.items()):
+                if found := endpoint.probe(world_rank, wanted):
+                    return src
+                if found is None:
+                    del peers[src]
+            time.sleep(POLL_SECONDS)
+        raise RuntimeError(f"recv waits for a message with tag {tag} from any rank, but all other ranks have finished")

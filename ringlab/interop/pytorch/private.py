@@ -1,0 +1,99 @@
+"""Every use of a private PyTorch API. Tested with PyTorch 2.13.0; look here first when a new version fails."""
+
+import contextlib
+from collections.abc import Callable, Iterator
+from types import FrameType
+from typing import Any
+
+import torch
+import torch.distributed as dist
+from torch.distributed import distributed_c10d as c10d
+
+
+def redirect_groups(backend: str, rank: int, size: int, store: Callable[[], Any]) -> None:
+    """Make every new process group use `backend`, and rendezvous through `store()` instead of the network.
+
+    `dist.get_backend()` still reports the name that was asked for, because scripts branch on it.
+    """
+    create = c10d._new_process_group_helper
+
+    def redirected(group_size: int, group_rank: int, ranks: Any, asked: str, *args: Any, **options: Any) -> Any:
+        group, prefix_store = create(group_size, group_rank, ranks, backend, *args, **options)
+        if group in c10d._world.pg_map:
+            c10d._world.pg_map[group] = asked, prefix_store
+        return group, prefix_store
+
+    def rendezvous(url: str, its_rank: int = -1, its_size: int = -1, **_: Any) -> Iterator[tuple[Any, int, int]]:
+        if its_rank not in (-1, rank) or its_size not in (-1, size):
+            given = f"rank={its_rank}, world_size={its_size}"
+            raise ValueError(f"init_process_group got {given}, but this process is rank {rank} of {size}")
+        yield store(), rank, size
+
+    c10d._new_process_group_helper, c10d.rendezvous = redirected, rendezvous
+
+
+def allow_second_init() -> None:
+    """Make `init_process_group` replace the default group, for functions written for `torch.multiprocessing.spawn`.
+
+    The change is made inside its logging decorator, so that it also reaches code that has imported it by name.
+    """
+    inner = dist.init_process_group.__wrapped__
+
+    def init_process_group(*args: Any, **options: Any) -> None:
+        if dist.is_initialized():
+            dist.destroy_process_group()
+        inner(*args, **options)
+
+    for cell in dist.init_process_group.__closure__:
+        if cell.cell_contents is inner:
+            cell.cell_contents = init_process_group
+
+
+def group_options(options: Any) -> tuple[list[int], str]:
+    """Return the world ranks (none for the default group) and the name in a `_DistributedBackendOptions`."""
+    return list(options.global_ranks_in_group), options.group_id
+
+
+def after_backward(callback: Callable[[], None]) -> None:
+    """From a gradient hook: call `callback` once all gradients exist, before callbacks queued later, such as DDP's."""
+    with contextlib.suppress(RuntimeError):  # not inside a backward pass
+        torch.autograd.Variable._execution_engine.queue_callback(callback)
+
+
+def is_autograd_engine(frame: FrameType) -> bool:
+    """Return whether `frame` runs the autograd engine, so that its callee was called from C++, as by DDP's reducer."""
+    return frame.f_code.co_name == "_engine_run_backward"
+
+
+class GroupBase(dist.ProcessGroup):  # type: ignore[misc]
+    """What PyTorch asks of a process group beyond its collectives. The defaults need a C++ backend."""
+
+    def __init__(self, rank: int, size: int, name: str, backend: str) -> None:
+        super().__init__(rank, size)
+        self._group_name, self._backend_name = name, backend
+
+    @property
+    def group_name(self) -> str:
+        """The name by which device meshes and functional collectives find this group."""
+        return self._group_name
+
+    def getGroupName(self) -> str:
+        """Return `group_name`, for C++ callers."""
+        return self._group_name
+
+    def getBackendName(self) -> str:
+        """Return the backend's name, for C++ callers."""
+        return self._backend_name
+
+    def _allgather_base(self, *args: Any) -> Any:
+        return self.all_gather_single(*args)
+
+    def _reduce_scatter_base(self, *args: Any) -> Any:
+        return self.reduce_scatter_single(*args)
+
+
+class WorkBase(dist.Work):  # type: ignore[misc]
+    """A Work from which `dist.recv` can learn the sender."""
+
+    def _source_rank(self) -> Any:
+        return self.source_rank()

@@ -1,0 +1,111 @@
+"""The `Work` handles that the backend returns, and the order in which its collectives run."""
+
+from collections.abc import Callable
+from typing import Any
+
+import torch
+
+from ...ranks.communicator.stream import Request, Stream
+from .private import WorkBase
+
+
+class Scheduler:
+    """Runs the collectives of one rank in the order of issue.
+
+    Attributes
+    ----------
+    error
+        The first exception of a collective. PyTorch turns it into an opaque RuntimeError on its way through C++.
+    """
+
+    def __init__(self, stream: Stream) -> None:
+        self.error: BaseException | None = None
+        self._stream = stream
+
+    def run(self, collective: Callable[[], object], outputs: list[Any], asynchronous: bool) -> "CollectiveWork":
+        """Run or queue a collective that fills `outputs`."""
+
+        def job() -> None:
+            try:
+                collective()
+            except Exception as error:
+                self.error = self.error or error
+                raise
+
+        work = CollectiveWork(outputs)
+        # A future's callback may issue a collective and wait for it (PowerSGD does). It runs on the stream itself, or
+        # on the caller's thread if the future was already complete; either way before any collective issued later.
+        if asynchronous and not self._stream.in_job:
+            work.request = self._stream.submit(job, work.finish)
+        else:
+            job()
+            work.finish(None)
+        return work
+
+
+class CollectiveWork(WorkBase):
+    """The handle of a collective. Its future holds the list of output tensors."""
+
+    def __init__(self, outputs: list[Any]) -> None:
+        super().__init__()
+        self.request: Request | None = None
+        self._outputs = outputs
+        self._error: BaseException | None = None
+        self._promise = torch.futures.Future()
+        # C++ callers take `set_exception` for a value. Only an exception in a callback makes a future fail for them.
+        self._future = self._promise.then(lambda promise: promise.value())
+
+    def finish(self, error: BaseException | None) -> None:
+        """Complete the future and run its callbacks."""
+        self._error = error
+        if error is None:
+            self._promise.set_result(self._outputs)
+        else:
+            self._promise.set_exception(RuntimeError(str(error)))
+
+    def wait(self, timeout: object = None) -> bool:
+        """Block until the collective has finished. The time limits are those of the launch."""
+        if self.request is not None and not self._future.done():
+            self.request.wait()
+        if self._error is not None:
+            raise self._error
+        return True
+
+    def get_future(self) -> Any:
+        """Return the future of the outputs."""
+        return self._future
+
+    def is_completed(self) -> bool:
+        """Return whether the collective has finished."""
+        return bool(self._future.done())
+
+    def is_success(self) -> bool:
+        """Return whether no error has occurred."""
+        return self._error is None
+
+    def result(self) -> list[Any]:
+        """Return the output tensors."""
+        return self._outputs
+
+
+class MessageWork(WorkBase):
+    """The handle of a send or receive. As with Gloo, it counts as completed only after `wait`."""
+
+    def __init__(self, complete: Callable[[], int | None]) -> None:
+        super().__init__()
+        self._complete: Callable[[], int | None] | None = complete
+        self._source: int | None = None
+
+    def wait(self, timeout: object = None) -> bool:
+        """Block until the message has arrived, or for a send, until its receive has been posted."""
+        if self._complete is not None:
+            self._source, self._complete = self._complete(), None
+        return True
+
+    def is_completed(self) -> bool:
+        """Return whether `wait` has returned."""
+        return self._complete is None
+
+    def source_rank(self) -> int | None:
+        """Return the group rank of the sender of a completed receive."""
+        return self._source

@@ -1,0 +1,159 @@
+"""The timeline of a whole program: each rank's regions of computation above its collectives and messages."""
+
+from collections import Counter
+from typing import Any, NamedTuple
+
+from ...trace.calls import calls_by_rank
+from ...trace.spans import lanes_of
+from ...trace.trace import Trace
+from ...verdicts import BadInput
+from ...verdicts.units import unit_for
+from ...verdicts.wording import plural
+from .figures import FIRST, SECOND, THIRD, Figure, layout, literal, title
+
+MAX_RANKS, MAX_BARS, MAX_LISTED = 128, 20_000, 200
+LETTERS = 105  # that fit across the plot in a narrow notebook
+DARK = "#1b1b1f"
+COMPUTE_COLOURS = ("#a5dcc7", THIRD, "#c9c9d1", "#d5e59a")
+CALL_COLOURS = {"allreduce": FIRST, "all_gather": "#c3a6ee", "reduce_scatter": SECOND, "recv": "#e3e3e8", "send": FIRST}
+OTHER_CALL = "#f0a3a3"
+
+
+class Bar(NamedTuple):
+    """One box. `series` is its legend entry, `words` its description."""
+
+    rank: int
+    compute: bool
+    series: str
+    name: str
+    words: str
+    start: float
+    end: float
+
+
+class CallTimeline(Figure):
+    """A figure whose text is one line without times; `table()` lists every bar.
+
+    `window` is the (start, end) to draw in seconds; `in_rounds` says that the clock counts rounds.
+    """
+
+    def __init__(self, trace: Trace, clock: str, window: tuple[Any, Any], in_rounds: bool) -> None:
+        bars = _bars(trace)
+        first = min((bar.start for bar in bars), default=0.0) if window[0] is None else float(window[0])
+        last = max((bar.end for bar in bars), default=0.0) if window[1] is None else float(window[1])
+        if last <= first and window != (None, None):
+            raise BadInput(f"there is nothing between {first:g} s and {last:g} s", "give a start before the end")
+        self.trace, self.clock = trace, clock
+        self.bars = [bar for bar in bars if bar.end >= first and bar.start <= last]
+        if trace.ranks > MAX_RANKS or len(self.bars) > MAX_BARS:
+            raise BadInput(
+                f"{trace.ranks} ranks and {len(self.bars)} bars are too many for one picture",
+                f"draw up to {MAX_RANKS} and {MAX_BARS}: use start= and end=, or trace.to_perfetto(file)",
+            )
+        self._first, self._last = first, last
+        self.unit = ("rounds", 1) if in_rounds else unit_for(last - first)
+        heading = f"timeline of {trace.algorithm}, {plural(trace.ranks, 'rank')}, {clock}"
+        heading += f", ended by {trace.failure['verdict']}" if trace.failure else ""
+        heading += f", {trace.lacks}" if trace.missing else ""
+        counts = Counter(collective.kind for collective in trace.collectives)
+        calls = "".join(f", {count} {kind}" for kind, count in counts.items())
+        data, labels = self._draw()
+        super().__init__(
+            f"{heading}: {plural(len(trace.regions), 'region')}{calls}", data, self._layout(heading, labels)
+        )
+
+    def table(self) -> str:
+        """Return every bar as a line of text, by rank and time."""
+        bars = sorted(self.bars, key=lambda bar: (bar.rank, bar.start))
+        return "\n".join([self.text, *(f"rank {bar.rank}, {self._when(bar)}: {bar.words}" for bar in bars)])
+
+    def in_words(self) -> str:
+        """Return the table, cut to a length that can be read."""
+        lines = self.table().splitlines()
+        more = len(lines) - MAX_LISTED
+        return "\n".join(lines[:MAX_LISTED] + [f"... and {more} more: print(figure.table())"] * (more > 0))
+
+    def _x(self, seconds: float) -> float:
+        return float(round((min(max(seconds, self._first), self._last) - self._first) / self.unit[1], 4))
+
+    def _when(self, bar: Bar) -> str:
+        return f"{self._x(bar.start):.4g} to {self._x(bar.end):.4g} {self.unit[0]}"
+
+    def _placed(self) -> list[tuple[Bar, float, float]]:
+        """Return each bar with its top and bottom. Bars that overlap share the height of their row."""
+        rows: dict[tuple[bool, int], list[Bar]] = {}
+        for bar in sorted(self.bars, key=lambda bar: (bar.start, -bar.end)):
+            rows.setdefault((not bar.compute, bar.rank), []).append(bar)
+        placed = []
+        for (lower, rank), bars in sorted(rows.items()):
+            lanes = lanes_of(bars)
+            height, top = 0.38 / (1 + max(lanes)), rank + (0.02 if lower else -0.4)
+            for bar, lane in zip(bars, lanes, strict=True):
+                placed.append((bar, round(top + lane * height, 3), round(top + (lane + 1) * height, 3)))
+        return placed
+
+    def _draw(self) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
+        series: dict[tuple[bool, str], dict[str, Any]] = {}
+        hover: dict[str, Any] = {"type": "scatter", "mode": "none", "hoverinfo": "text", "showlegend": False}
+        hover |= {"x": [], "y": [], "text": []}
+        labels, width = [], self._x(self._last) or 1
+        for bar, top, bottom in self._placed():
+            if (bar.compute, bar.series) not in series:
+                colour = COMPUTE_COLOURS[len(series) % len(COMPUTE_COLOURS)]
+                colour = colour if bar.compute else CALL_COLOURS.get(bar.series, OTHER_CALL)
+                series[bar.compute, bar.series] = _boxes(bar.series, colour)
+            left, right, y = self._x(bar.start), self._x(bar.end), round((top + bottom) / 2, 3)
+            boxes, x = series[bar.compute, bar.series], round((left + right) / 2, 4)
+            boxes["x"] += [left, right, right, left, left, None]
+            boxes["y"] += [top, top, bottom, bottom, top, None]
+            for key, value in (("x", x), ("y", y), ("text", f"{literal(bar.words)}<br>{self._when(bar)}")):
+                hover[key].append(value)
+            text = _fitted(bar.name, LETTERS * (right - left) / width)
+            if text and (bottom - top) * self._row_pixels >= 13:
+                font = {"color": DARK, "size": 12}
+                labels.append({"x": x, "y": y, "text": literal(text), "showarrow": False, "font": font})
+        return [*series.values(), hover], labels
+
+    @property
+    def _row_pixels(self) -> int:
+        return 60 if self.trace.ranks <= 4 else 44 if self.trace.ranks <= 8 else 18
+
+    def _layout(self, heading: str, labels: list[dict[str, Any]]) -> dict[str, Any]:
+        ranks = self.trace.ranks
+        ticks: dict[float, str] = {rank: f"rank {rank}" for rank in range(ranks)}
+        if ranks <= 8:
+            rows = ((-0.21, "rank {} compute"), (0.21, "communication"))
+            ticks = {round(rank + shift, 2): text.format(rank) for rank in range(ranks) for shift, text in rows}
+        y: dict[str, Any] = {"range": [ranks - 0.5, -0.5], "zeroline": False, "showgrid": False, "ticks": ""}
+        y |= {"tickvals": list(ticks), "ticktext": list(ticks.values())}
+        x = {**title(f"{self.clock} ({self.unit[0]})"), "fixedrange": False, "zeroline": False}
+        x["range"] = [0, 1.01 * self._x(self._last) or 1]
+        look = layout(heading, x, y, hovermode="closest", hoverdistance=-1, annotations=labels, showlegend=True)
+        return {**look, "height": 150 + self._row_pixels * ranks}
+
+
+def _bars(trace: Trace) -> list[Bar]:
+    bars = [
+        Bar(rank, True, name.rstrip("0123456789 ") or "compute", name, name, float(start), float(end))
+        for rank, name, start, end in trace.regions
+    ]
+    for rank, index, start, end in calls_by_rank(trace):
+        one = trace.collectives[index]
+        words = f"collective {index}, {one.name}: {one.detail}" + f", line {one.line}" * bool(one.line)
+        bars.append(Bar(rank, False, one.kind, one.name, words, float(start), float(end)))
+    for event in trace.events:
+        if event.call is None:
+            words = f"{'send to' if event.kind == 'send' else 'recv from'} rank {event.peer}, {event.nbytes} bytes"
+            bars.append(Bar(event.rank, False, event.kind, event.kind, words, float(event.start), float(event.end)))
+    return bars
+
+
+def _boxes(name: str, colour: str) -> dict[str, Any]:
+    look = {"mode": "lines", "fill": "toself", "fillcolor": colour, "line": {"color": "#55555c", "width": 1}}
+    return {"type": "scatter", "hoverinfo": "skip", "name": literal(name), "x": [], "y": [], **look}
+
+
+def _fitted(name: str, letters: float) -> str:
+    """Return the name, or its initials ("bucket 2" is "B2", "all_gather" is "AG"), if there is room."""
+    initials = "".join(word if word.isdigit() else word[0].upper() for word in name.replace("_", " ").split())
+    return next((text for text in (name, initials) if len(text) + 0.5 <= letters), "")

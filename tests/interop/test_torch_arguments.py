@@ -1,0 +1,47 @@
+"""What `launch_torch` and `ringlab torchrun` refuse before they start a rank. These tests need no PyTorch."""
+
+import sys
+
+import pytest
+
+import ringlab as rl
+from ringlab.__main__ import main
+from ringlab.verdicts import BadInput, NoResource
+
+
+def idle(rank, world_size):
+    pass
+
+
+@pytest.mark.parametrize(
+    ("options", "text"),
+    [
+        ({"function": lambda comm: None}, "rank and world_size"),
+        ({"function": None}, "function"),
+        ({"ranks": 0}, "ranks=0"),
+        ({"wire": "virtual"}, "one process per rank"),
+        ({"algorithm": "rung"}, "algorithm='rung'"),
+        ({"algorithm": lambda tensor: None}, "chunks, rank, send, recv"),
+        ({"backend": "nccl"}, "ringlab, gloo"),
+        ({"backend": "gloo", "algorithm": "tree"}, "its own algorithms"),
+        ({"timeout": 0}, "timeout=0"),
+    ],
+)
+def test_bad_arguments_are_named(options, text):
+    with pytest.raises(BadInput, match=text):
+        rl.interop.launch_torch(**{"function": idle, **options})
+
+
+def test_without_pytorch_the_error_says_how_to_install_it(monkeypatch):
+    monkeypatch.setitem(sys.modules, "torch", None)
+    with pytest.raises(NoResource, match=r"lab\.py install torch"):
+        rl.interop.launch_torch(idle)
+
+
+def test_torchrun_needs_its_script_and_does_not_overwrite_it(tmp_path, capsys):
+    script = tmp_path / "train.py"
+    assert main(["torchrun", str(script)]) == 1
+    assert "is not a file" in capsys.readouterr().err
+    script.touch()
+    assert main(["torchrun", "--trace", str(script), str(script)]) == 1
+    assert "would overwrite" in capsys.readouterr().err
