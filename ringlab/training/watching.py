@@ -3,6 +3,7 @@
 In a notebook it is a picture with a button for each rank; everywhere it is a text, and `kill(rank)`.
 """
 
+import functools
 import threading
 import time
 
@@ -12,30 +13,57 @@ from ..verdicts.wording import plural
 from ..views.widgets.frontend import WIDGET_MIME, in_jupyter
 from .course import Course
 from .elastic import survived
+from .roster import Roster
 
 PAUSE = 0.15  # seconds between two steps: half a minute in all, to read on, to aim, and to aim again
 SHOW = 0.2  # seconds between two pictures
-OVER = "The training is over. To start another one, run this cell again."
+OVER = "The run is over. Press Start for another one."
 
 
 class Live:
-    """A training under way.
+    """A training run in the background.
 
-    `kill(rank)` kills a process, `wait()` gives the result, `stop()` ends it early.  `player()` shows the rounds of the
-    ring, and the next ring when this one closes.
+    `start()` begins it, `kill(rank)` kills a process, `wait()` returns the result and `stop()` ends it early.
+    `player()` shows the rounds of the current ring.
     """
 
-    def __init__(self, course, pause):
-        self._course, self._pause, self._stopped = course, pause, threading.Event()
-        self._result, self._error, self._shown = None, None, 0.0
-        self._widget = self._player = None
-        course.told = self._told
-        self._ranks = course.elastic.wanted
+    def __init__(self, make_course, pause, ranks):
+        self._make_course, self._pause, self._ranks = make_course, pause, ranks
+        self._current = self._result = self._error = self._widget = self._player = None
+        self._shown, self._stopped, self._drawing = 0.0, threading.Event(), threading.Lock()
+        self._roster = Roster(ranks)
         # an interrupted `join` would take the thread for dead (before Python 3.13): it says itself when it is done
         self._over = threading.Event()
+
+    @property
+    def _course(self):
+        if self._current is None:
+            raise BadInput("The run has not started. Press Start, or call start().")
+        return self._current
+
+    def start(self):
+        """Start the processes and train from the beginning. Does nothing while a run is in progress."""
+        if self._current is not None:
+            if self._result is None and self._error is None:
+                return
+            self._over.wait()
+        self._current = self._make_course()
+        self._current.told = self._told
+        self._result, self._error, self._roster = None, None, Roster(self._ranks)
+        self._stopped.clear()
+        self._over.clear()
+        self._show()
         threading.Thread(target=self._work, daemon=True, name="ringlab live").start()
 
+    def _start_pressed(self):
+        try:
+            self.start()
+        except Exception as error:  # raised in a widget's callback, it would appear nowhere in the notebook
+            self._widget.lines = [f"The run could not start: {error}"]
+
     def __repr__(self):
+        if self._current is None:
+            return f"{plural(self._ranks, 'rank')} ready to train: press Start, or call start() and then kill(rank)"
         return f"{plural(self._ranks, 'rank')} in training: kill(rank) kills one, wait() gives the result"
 
     def _repr_mimebundle_(self, include=None, exclude=None):
@@ -44,8 +72,9 @@ class Live:
         if self._widget is None:
             from ..views.widgets.killing import LivingRing
 
-            self._widget = LivingRing(self._course.elastic.team.kill)
-            self._show()
+            self._widget = LivingRing(self._kill_process, self._start_pressed, cards=self._roster.cards())
+            if self._current is not None:
+                self._show()
         view = {"version_major": 2, "version_minor": 0, "model_id": self._widget.model_id}
         return {"text/plain": repr(self), WIDGET_MIME: view}
 
@@ -64,10 +93,15 @@ class Live:
         members = self._course.elastic.team.members
         if self._over.is_set():
             raise BadInput("the training is over: nobody is left to kill", "start another one")
-        self._course.elastic.team.kill(members[given.whole("rank", rank, 0, len(members) - 1)])
+        self._kill_process(members[given.whole("rank", rank, 0, len(members) - 1)])
+
+    def _kill_process(self, place):
+        self._course.elastic.team.kill(place)
 
     def text(self):
         """Where it stands, in words: the ranks, the loss, what happened."""
+        if self._current is None:
+            return "not started"
         course = self._course
         losses = [f"loss {course.curve[-1][1]:.3f}"] if course.curve else []
         head = [plural(course.elastic.team.size, "rank"), f"step {course.at.steps}", *losses]
@@ -75,6 +109,8 @@ class Live:
 
     def wait(self):
         """The Survived, when it is over; or what ended it. An interrupt ends the wait and not the training."""
+        if self._current is None:
+            self.start()
         self._over.wait()
         if self._error is not None:
             raise self._error
@@ -82,8 +118,9 @@ class Live:
 
     def stop(self):
         """End it now."""
-        self._stopped.set()
-        self._over.wait()
+        if self._current is not None:
+            self._stopped.set()
+            self._over.wait()
 
     def _work(self):
         try:
@@ -103,41 +140,53 @@ class Live:
             self._course.elastic.note(f"it ended: {error}".splitlines()[0])
 
     def _told(self, course):
+        if course.elastic.team.members != self._roster.members:
+            self._show()
         if self._stopped.wait(self._pause):
             raise _Stopped
         if time.monotonic() - self._shown > SHOW:
             self._show()
 
     def _show(self):
+        with self._drawing:  # the notebook's thread and the training thread both draw
+            self._draw()
+
+    def _draw(self):
         self._shown = time.monotonic()
         widget, course, player = self._widget, self._course, self._player
         size = course.elastic.team.size
         if player is not None and size not in (0, player.ranks):
             player.show(self._ring())
+        self._roster.update(course.elastic.team.members if self._error is None else ())
         if widget is None:
             return
         log = list(course.elastic.log)
         with widget.hold_sync():
-            widget.members = list(course.elastic.team.members) if self._error is None else []
+            widget.cards = self._roster.cards()
             widget.losses = [list(point) for point in course.curve]
             widget.steps = course.expected_steps()
             widget.deaths = [int(entry.at.split()[-1]) for entry in log if entry.lost]
-            widget.over = self._result is not None or self._error is not None
-            widget.lines = [*(f"{entry.at}: {entry.text}" for entry in log), *([OVER] if widget.over else [])]
+            widget.running = self._result is None and self._error is None
+            widget.lines = [*(f"{entry.at}: {entry.text}" for entry in log), *([] if widget.running else [OVER])]
 
 
 class _Stopped(Exception):
     """Somebody has had enough."""
 
 
-def live(ranks=4, on_failure="reform", epochs=20, pause=PAUSE, **settings):
+def live(ranks=4, on_failure="reform", epochs=20, pause=PAUSE, *, autostart=True, **settings):
     """A `Live` training of digits that goes on when you kill its ranks.
 
     pause: seconds between two steps.  settings: as for `train`; the rate is small, so that the loss has a way to go.
+    autostart: if False, no process starts until you press Start in the panel, or call `start()` or `wait()`.
     """
     for name in ("progress", "look", "told"):
         if name in settings:
             raise BadInput(f"{name}= is not for a live training", "leave it out: it shows itself how far it is")
     settings = {"rate": 0.01, **settings}
     pause = float(given.number("pause", pause, "seconds", most=60))
-    return Live(Course(ranks, on_failure=on_failure, epochs=epochs, look=5, progress=False, **settings), pause)
+    make = functools.partial(Course, ranks, on_failure=on_failure, epochs=epochs, look=5, progress=False, **settings)
+    training = Live(make, pause, given.ranks(ranks))
+    if given.truth("autostart", autostart):
+        training.start()
+    return training

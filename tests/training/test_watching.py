@@ -8,10 +8,48 @@ import pytest
 
 import ringlab as rl
 from ringlab.training import model, watching
+from ringlab.training.roster import Roster
 from ringlab.verdicts import BadInput
 
 pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="links are handed over by Unix sockets")
 SMALL = {"epochs": 2, "pause": 0}
+
+
+def alive(widget):
+    return [card["process"] for card in widget.cards if card["alive"]]
+
+
+def test_the_start_button_starts_a_run_and_then_another(monkeypatch):
+    monkeypatch.setattr(watching, "in_jupyter", lambda: True)
+    live = rl.training.live(2, epochs=1000, autostart=False)
+    live._repr_mimebundle_()
+    widget = live._widget
+    with pytest.raises(BadInput, match="has not started"):
+        live.kill(0)
+    for _ in range(2):
+        live.stop()
+        assert not widget.running
+        widget.starts += 1
+        course = live._course
+        widget.starts += 1  # a double click
+        assert widget.running and alive(widget) == [0, 1] and live._course is course
+    live.stop()
+
+
+def test_a_failed_start_is_shown_in_the_panel(monkeypatch):
+    monkeypatch.setattr(watching, "in_jupyter", lambda: True)
+    live = rl.training.live(2, epochs=-1, autostart=False)
+    live._repr_mimebundle_()
+    live._widget.starts += 1
+    assert "epochs=-1" in live._widget.lines[0] and not live._widget.running
+
+
+def test_the_roster_keeps_the_dead_and_the_original_ranks():
+    roster = Roster(4)
+    roster.update((0, 1, 3))
+    assert [tuple(card.values()) for card in roster.cards()[2:]] == [(2, 2, 2, False), (3, 2, 3, True)]
+    roster.update((0, 1, 3, 2))
+    assert roster.cards()[2] == {"process": 2, "rank": 3, "original": None, "alive": True}
 
 
 def test_ranks_that_are_killed_by_a_call():
@@ -75,15 +113,15 @@ def test_the_picture_holds_the_ring_the_loss_and_the_deaths(monkeypatch):
     assert shown["text/plain"] == repr(live)
     widget = live._widget
     widget.observe(lambda change: seen.set(), "losses")
-    assert widget.members == [0, 1, 2] and not widget.over
+    assert alive(widget) == [0, 1, 2] and widget.running
     assert seen.wait(60)
     widget.kill = [2, 1]  # what a press does
     run = live.wait()
-    assert (widget.members, widget.over) == ([0, 1], True)
+    assert (alive(widget), widget.running) == ([0, 1], False)
     assert widget.losses[-1][0] <= run.steps == widget.steps
     assert len(widget.deaths) == 1 and widget.deaths[0] == run.schedule[0][1]
     assert widget.lines[-2].endswith(": the ring closes: 2 ranks go on")
-    assert widget.lines[-1] == "The training is over. To start another one, run this cell again."
+    assert widget.lines[-1] == watching.OVER
 
 
 def test_the_player_shows_the_next_ring_when_this_one_closes(monkeypatch):
@@ -104,7 +142,7 @@ def test_when_the_last_one_dies_nobody_is_left_in_the_picture(monkeypatch):
     live.kill(0)
     with pytest.raises(rl.verdicts.NoResource, match="0 ranks left, and it takes 1 to go on"):
         live.wait()
-    assert (live._widget.members, live._widget.over) == ([], True)
+    assert (alive(live._widget), live._widget.running) == ([], False)
 
 
 @pytest.mark.parametrize("progress", [True, False])

@@ -76,14 +76,14 @@ display:none}slot{display:block}}';function W(e,o,n){let s=h("button",{type:"but
 t"}function i(){s.disconnect(),s.observe(document.body,{attributes:!0,attributeFilter:["data-jp-theme-light","class"]}),
 r()}return n(matchMedia("(prefers-color-scheme: dark)"),"change",r),{watch:i,leave:()=>s.disconnect()}}var[be,ve,we]=[[91,155,234],[238,238,242],[247,183,51]];function oe(e){let o=e<0?be:we,n=A(Math.abs(e),0,1);return`rgb(${ve.
 map((s,r)=>Math.round(s+n*(o[r]-s))).join(" ")})`}var y=e=>e!==0&&Math.abs(e)<.001?e.toExponential(0):String(+e.toPrecision(
-3)),ne=e=>Math.abs(e)<10?String(+e.toFixed(2)):y(e);function _(e){return e<1e-12?"nothing":e>=.01?`${+(100*e).toPrecision(
-2)} %`:`${y(e)}`}function re(e,o){let{k:n,values:s,apart:r,off:i,calls:t}=e.stops[o],[p,l]=[Math.min(...s),Math.max(...s)].
+3)),ne=e=>Math.abs(e)<10?String(+e.toFixed(2)):y(e);function _(e){return e<1e-12?"none":e>=.01?`${+(100*e).toPrecision(2)}\
+ %`:`${y(e)}`}function re(e,o){let{k:n,values:s,apart:r,off:i,calls:t}=e.stops[o],[p,l]=[Math.min(...s),Math.max(...s)].
 map(y),g=p===l?`Every rank holds ${p}`:`Ranks hold ${p} to ${l}`;if(!o)return`At the start: ${g.toLowerCase()}, the mean\
- is ${y(e.mean)}.`;let v=t.filter(([,,M])=>!M).length,C=i>.001&&r<.001?` They agree, and not on the mean, which is ${y(e.
-mean)}.`:"",w=v?` ${v} of ${t.length} messages got lost.`:"";return`After round ${n}: ${g.toLowerCase()}; ${_(i)} of the\
- first distance to the mean is left.${w}${C}`}function N(e,o,n,s){let[r,i]=[e.places[o],e.places[n]],t=r.map((p,l)=>{let g=i[l]-
-p;return e.wraps&&Math.abs(g)>e.wraps[l]/2+1e-6?g-Math.sign(g)*e.wraps[l]:g});return s<.5?r.map((p,l)=>p+t[l]*s):i.map((p,l)=>p-
-t[l]*(1-s))}var se=".scenery{align-items:center;container-type:inline-size}.graph{flex:3 1 300px;min-width:0;max-height:350px}.fall{\
+ is ${y(e.mean)}.`;let v=t.filter(([,,M])=>!M).length,C=i>.001&&r<.001?` They agree, but not on the mean, which is ${y(e.
+mean)}.`:"",w=v?` ${v} of ${t.length} messages were lost.`:"";return`After round ${n}: ${g.toLowerCase()}; ${_(i)} of th\
+e initial error remains.${w}${C}`}function N(e,o,n,s){let[r,i]=[e.places[o],e.places[n]],t=r.map((p,l)=>{let g=i[l]-p;return e.
+wraps&&Math.abs(g)>e.wraps[l]/2+1e-6?g-Math.sign(g)*e.wraps[l]:g});return s<.5?r.map((p,l)=>p+t[l]*s):i.map((p,l)=>p-t[l]*
+(1-s))}var se=".scenery{align-items:center;container-type:inline-size}.graph{flex:3 1 300px;min-width:0;max-height:350px}.fall{\
 flex:2 1 260px;min-width:0;max-height:300px}.tie{fill:none;stroke:var(--line);stroke-width:1.5}.node circle{stroke:var(-\
 -ink);stroke-width:1.2}.node text{font-size:13px;font-weight:600;fill:#141416}.node .who{font-size:11px;font-weight:400;\
 fill:var(--soft);stroke:var(--paper);stroke-width:4px;paint-order:stroke}.mail{fill:var(--ink);stroke:var(--paper);strok\
@@ -125,11 +125,11 @@ f,k)).watch(),G(1),P(),{go:T}}function Ee({stops:e,rounds:o}){let[n,s,r,i]=[300,
 max(-16,Math.floor(Math.log10(Math.max(d,1e-16)))))),p=d=>r+d/Math.max(1,o)*(n-r-14),l=d=>26+Math.max(t,Math.log10(Math.
 max(d,1e-16)))/t*(s-i-26),g=e.map(({k:d,off:E})=>`${p(d).toFixed(1)} ${l(E).toFixed(1)}`),v=Math.ceil(-t/4),C=Array.from(
 {length:Math.floor(-t/v)+1},(d,E)=>-E*v),w=m("svg",{class:"fall",viewBox:`0 0 ${n} ${s}`,"aria-hidden":"true"}),M=m("pat\
-h",{class:"curve past"}),c=m("circle",{class:"now",r:6});w.append(b("",n/2,13,"distance to the mean"),...C.map(d=>b("tic\
-k",r-6,l(10**d)+4,d<-4?`1e${d}`:(10**d).toFixed(-d))),m("path",{class:"axis",d:C.map(d=>`M${r} ${l(10**d)}H${n-14}`).join(
-"")}),b("",r,s-18,"0"),b("",n-18,s-18,`${o}`),b("",(n+r)/2,s-18,"rounds"),m("path",{class:"curve",d:`M${g.join("L")}`}),
-M,c);function O(d){M.setAttribute("d",`M${g.slice(0,d+1).join("L")}`);let[E,S]=g[d].split(" ");c.setAttribute("cx",E),c.
-setAttribute("cy",S)}return{root:w,draw:O}}function Ae({stops:e}){let o=e[0].values.length<=8,n=o?e[0].values.map((i,t)=>`\
-rank ${t}`):["least","most"],s=(i,t)=>h("tr",{},h("th",{},i[0]),...i.slice(1).map(p=>h(t,{},p))),r=e.map(({k:i,values:t,
-off:p})=>{let l=o?t:[Math.min(...t),Math.max(...t)];return s([i?`round ${i}`:"start",_(p),...l.map(y)],"td")});return h(
-"table",{},s(["","left",...n],"th"),...r)}return pe(Ce);})();
+h",{class:"curve past"}),c=m("circle",{class:"now",r:6});w.append(b("",n/2,13,"consensus error"),...C.map(d=>b("tick",r-
+6,l(10**d)+4,d<-4?`1e${d}`:(10**d).toFixed(-d))),m("path",{class:"axis",d:C.map(d=>`M${r} ${l(10**d)}H${n-14}`).join("")}),
+b("",r,s-18,"0"),b("",n-18,s-18,`${o}`),b("",(n+r)/2,s-18,"rounds"),m("path",{class:"curve",d:`M${g.join("L")}`}),M,c);function O(d){
+M.setAttribute("d",`M${g.slice(0,d+1).join("L")}`);let[E,S]=g[d].split(" ");c.setAttribute("cx",E),c.setAttribute("cy",S)}
+return{root:w,draw:O}}function Ae({stops:e}){let o=e[0].values.length<=8,n=o?e[0].values.map((i,t)=>`rank ${t}`):["least",
+"most"],s=(i,t)=>h("tr",{},h("th",{},i[0]),...i.slice(1).map(p=>h(t,{},p))),r=e.map(({k:i,values:t,off:p})=>{let l=o?t:[
+Math.min(...t),Math.max(...t)];return s([i?`round ${i}`:"start",_(p),...l.map(y)],"td")});return h("table",{},s(["","err\
+or",...n],"th"),...r)}return pe(Ce);})();

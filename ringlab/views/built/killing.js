@@ -1,33 +1,45 @@
-async function M(t){let s=await t.widget_manager?.get_model(t.get("own"));if(!s?.comm)return null;let o=Object.getPrototypeOf(
-Object.getPrototypeOf(s));return s.comm.on_msg(o._handle_comm_msg.bind(s)),t.send("again"),s}var E=t=>t.ctrlKey||t.metaKey||t.altKey||t.key==="Enter"&&t.shiftKey;function L(t){let s=new AbortController,{signal:o}=s,
-r=(c,n)=>t.addEventListener(c,n,{signal:o}),i=c=>t.toggleAttribute("data-lm-suppress-shortcuts",!E(c));t.toggleAttribute(
-"data-lm-suppress-shortcuts",!0),r("focusin",()=>window.addEventListener("keydown",i,{capture:!0,signal:o})),r("focusout",
-()=>window.removeEventListener("keydown",i,!0));for(let c of["mousedown","focusin"])r(c,n=>n.stopPropagation());for(let c of[
-"keydown","keypress","keyup"])r(c,n=>E(n)||n.stopPropagation());return()=>s.abort()}var k=360,x=190,[f,m,A,O]=[44,16,8,26];function F(t,s){let o=2*Math.PI*t/s-Math.PI/2;return[50+34*Math.cos(o),50+36*Math.
-sin(o)]}function _(t,s){let o=Math.max(...t.map(([,n])=>n),1e-9),r=n=>f+(k-f-A)*n/Math.max(s,1),i=n=>m+(x-m-O)*(1-n/o);return{
-path:t.map(([n,d],u)=>`${u?"L":"M"}${r(n).toFixed(1)} ${i(d).toFixed(1)}`).join(""),x:r,top:o}}function C(t,s,o){let{path:r,
-x:i,top:c}=_(t,o),n=x-O,d=s.map(u=>{let l=i(u).toFixed(1);return`<path class="ringlab-death" d="M${l} ${m}V${n}"/><text \
-x="${l}" y="${m-4}">✗</text>`});return`<path class="ringlab-axis" fill="none" d="M${f} ${m}V${n}H${k-A}"/>
-    <text x="${f-6}" y="${m+8}" text-anchor="end">${t.length?c.toFixed(1):""}</text>
-    <text x="${f-6}" y="${n}" text-anchor="end">0</text>
-    <text x="${f}" y="${x-8}">loss, by step</text>
-    <text x="${k-A}" y="${x-8}" text-anchor="end">${o}</text>
-    ${d.join("")}<path class="ringlab-loss" d="${r}"/>`}function g(t,s,o){let r=document.createElement(t);return r.className=
-s,o?.append(r),r}function j({model:t,el:s}){s.classList.add("ringlab-team");let o=L(s),r=g("div","ringlab-both",s),i=g("\
-div","ringlab-ring",r);i.setAttribute("role","group"),i.setAttribute("aria-label","The ring: press a rank to kill its pr\
-ocess"),g("div","ringlab-circle",i).setAttribute("aria-hidden","true");let c=g("div","ringlab-middle",i),n=document.createElementNS(
-"http://www.w3.org/2000/svg","svg");n.setAttribute("viewBox",`0 0 ${k} ${x}`),n.setAttribute("role","img"),r.append(n);let d=g(
-"p","ringlab-status",s);d.setAttribute("role","status");let u=g("ol","ringlab-log",s);u.tabIndex=0,u.setAttribute("aria-\
-label","What happened");let l=new Map;function P(e){if(l.has(e))return l.get(e);let a=g("button","",i);return a.type="bu\
-tton",a.addEventListener("click",()=>{a.getAttribute("aria-disabled")!=="true"&&(a.setAttribute("aria-disabled","true"),
-t.set("kill",[e,t.get("kill")[1]+1]),t.save_changes())}),l.set(e,a),a}function v(){let e=t.get("members"),a=t.get("over"),
-y=[...l].find(([,p])=>p===document.activeElement);for(let[p,b]of l)e.includes(p)||(b.remove(),l.delete(p));e.forEach((p,b)=>{
-let h=P(p),[H,I]=F(b,e.length);h.style.left=`${H}%`,h.style.top=`${I}%`,h.innerHTML=`<strong>rank ${b}</strong><small>${a?
-"":"kill"}</small>`,h.setAttribute("aria-label",a?`rank ${b}`:`Kill rank ${b}`),h.setAttribute("aria-disabled",a),i.append(
-h)}),c.textContent=e.length===1?"1 rank":`${e.length} ranks`,y&&(l.get(y[0])??l.get(e[0]))?.focus()}function $(){let e=t.
-get("losses");n.innerHTML=C(e,t.get("deaths"),t.get("steps"));let[a,y]=e.at(-1)??[0,0];n.setAttribute("aria-label",`The \
-loss after ${a} steps: ${y.toFixed(3)}`)}function T(){let e=t.get("lines");d.textContent=e.at(-1)??"Press a rank: its pr\
-ocess is killed, for real.",u.replaceChildren(...e.map(a=>Object.assign(document.createElement("li"),{textContent:a}))),
-u.hidden=!e.length,d.classList.toggle("ringlab-heard",e.length>0),u.scrollTop=u.scrollHeight}let w={members:v,over:v,losses:$,
-deaths:$,steps:$,lines:T};for(let e in w)t.on(`change:${e}`,w[e]);for(let e of[v,$,T])e();return()=>{o();for(let e in w)
-t.off(`change:${e}`,w[e])}}var R={initialize:({model:t})=>{M(t)},render:j};export{_ as curve,R as default,F as place};
+async function I(t){let e=await t.widget_manager?.get_model(t.get("own"));if(!e?.comm)return null;let n=Object.getPrototypeOf(
+Object.getPrototypeOf(e));return e.comm.on_msg(n._handle_comm_msg.bind(e)),t.send("again"),e}var L=t=>t.ctrlKey||t.metaKey||t.altKey||t.key==="Enter"&&t.shiftKey;function C(t){let e=new AbortController,{signal:n}=e,
+r=(o,c)=>t.addEventListener(o,c,{signal:n}),i=o=>t.toggleAttribute("data-lm-suppress-shortcuts",!L(o));t.toggleAttribute(
+"data-lm-suppress-shortcuts",!0),r("focusin",()=>window.addEventListener("keydown",i,{capture:!0,signal:n})),r("focusout",
+()=>window.removeEventListener("keydown",i,!0));for(let o of["mousedown","focusin"])r(o,c=>c.stopPropagation());for(let o of[
+"keydown","keypress","keyup"])r(o,c=>L(c)||c.stopPropagation());return()=>e.abort()}var[E,A]=[420,260],[x,$,_,j]=[52,20,16,42],[N,F]=[360,260];function G(t,e){let n=2*Math.PI*t/e-Math.PI/2;return[50+34*Math.
+cos(n),50+36*Math.sin(n)]}function O(t){let e=10**Math.floor(Math.log10(t/6)),n=[1,2,5,10].map(r=>r*e).find(r=>t/r<=6);return Array.
+from({length:Math.ceil(t/n)+1},(r,i)=>+(i*n).toPrecision(6))}function v({rank:t,original:e}){return`rank ${t}${e===t?"":
+e===null?" (new)":` (was ${e})`}`}function B(t){let e=t.filter(n=>n.alive).sort((n,r)=>n.rank-r.rank).map(n=>t.indexOf(n));
+return e.length<2?[]:e.map((n,r)=>[n,e[(r+1)%e.length]])}function D(t,e){let[[n,r],[i,o]]=t.map(s=>G(s,e)).map(([s,p])=>[
+s*N/100,p*F/100]),[c,f]=[Math.hypot(i-n,o-r),180/Math.PI*Math.atan2(o-r,i-n)];return`<path class="ringlab-link" transfor\
+m="translate(${n} ${r}) rotate(${f})" d="M0 -7H${c}M${c/2-4} -12l9 5l-9 5"/>`}function V(t,e){let n=t.filter(([,s])=>Number.
+isFinite(s)),r=O(e>1?Math.max(e,5):100),i=O(Math.max(0,...n.map(([,s])=>s))||2.5),o=s=>x+(E-x-_)*s/r.at(-1),c=s=>$+(A-$-
+j)*(1-s/i.at(-1));return{path:n.map(([s,p],u)=>`${u?"L":"M"}${o(s).toFixed(1)} ${c(p).toFixed(1)}`).join(""),x:o,y:c,across:r,
+up:i}}function W(t,e,n){let{path:r,x:i,y:o,across:c,up:f}=V(t,n),[s,p]=[A-j,E-_];return[...f.map(u=>`<path class="ringla\
+b-grid" d="M${x} ${o(u)}H${p}"/>
+      <text x="${x-6}" y="${o(u)+4}" text-anchor="end">${u}</text>`),...c.map(u=>`<path class="ringlab-axis" d="M${i(u)}\
+ ${s}v4"/>
+      <text x="${i(u)}" y="${s+17}" text-anchor="middle">${u}</text>`),...e.map(u=>`<path class="ringlab-death" d="M${i(
+u)} ${$}V${s}"/><text x="${i(u)}" y="${$-4}">✗</text>`),`<path class="ringlab-axis" fill="none" d="M${x} ${$}V${s}H${p}\
+"/>
+    <text x="${(x+p)/2}" y="${A-6}" text-anchor="middle">training step</text>
+    <text transform="translate(14 ${($+s)/2}) rotate(-90)" text-anchor="middle">training loss</text>
+    <path class="ringlab-loss" d="${r}"/>`].join("")}function P(t,e,n){let r=document.createElementNS("http://www.w3.org\
+/2000/svg","svg");return r.setAttribute("viewBox",`0 0 ${t} ${e}`),n.append(r),r}function h(t,e,n){let r=document.createElement(
+t);return r.className=e,n?.append(r),r}function z({model:t,el:e}){e.classList.add("ringlab-team");let n=C(e),r=h("div","\
+ringlab-controls",e),i=Object.assign(h("button","",r),{type:"button",textContent:"Start"}),o=h("span","",r);i.addEventListener(
+"click",()=>{t.get("running")||(o.textContent="Starting the processes…",t.set("starts",t.get("starts")+1),t.save_changes())});
+let c=h("div","ringlab-both",e),f=h("div","ringlab-ring",c);f.setAttribute("role","group"),f.setAttribute("aria-label","\
+The ring: press a rank to kill its process");let s=P(N,F,f);s.setAttribute("aria-hidden","true");let p=P(E,A,c);p.setAttribute(
+"role","img");let u=h("p","ringlab-heard",e);u.setAttribute("role","status");let b=h("ol","ringlab-log",e);b.tabIndex=0,
+b.setAttribute("aria-label","Event log");let m=new Map;function K(a){if(m.has(a))return m.get(a);let l=h("button","",f);
+return l.type="button",l.addEventListener("click",()=>{l.getAttribute("aria-disabled")!=="true"&&(l.setAttribute("aria-d\
+isabled","true"),t.set("kill",[a,t.get("kill")[1]+1]),t.save_changes())}),m.set(a,l),l}function w(){let[a,l]=[t.get("car\
+ds"),t.get("running")];for(let[g,T]of m)T.hidden=!a.some(d=>d.process===g);a.forEach((g,T)=>{let d=K(g.process),[R,S]=G(
+T,a.length);d.style.left=`${R}%`,d.style.top=`${S}%`,d.replaceChildren(),h("strong","",d).textContent=v(g),h("small","",
+d).textContent=g.alive?l?"kill":"":"✗ dead",d.classList.toggle("ringlab-dead",!g.alive),d.setAttribute("aria-label",g.
+alive?l?`Kill ${v(g)}`:v(g):`${v(g)}, dead`),d.setAttribute("aria-disabled",!(l&&g.alive))}),s.innerHTML=B(a).map(g=>D(g,
+a.length)).join("");let M=a.filter(g=>g.alive).length;i.setAttribute("aria-disabled",l),o.textContent=l?`Training on ${M}\
+ ${M===1?"rank":"ranks"}. Press a rank to kill its process.`:"No processes are running."}function y(){let a=t.get("losse\
+s");p.innerHTML=W(a,t.get("deaths"),t.get("steps"));let[l,M]=a.at(-1)??[0,0];p.setAttribute("aria-label",a.length?`The l\
+oss after ${l} steps: ${M.toFixed(3)}`:"No loss yet")}function H(){let a=t.get("lines");u.textContent=a.at(-1)??"",b.replaceChildren(
+...a.map(l=>Object.assign(document.createElement("li"),{textContent:l}))),b.hidden=!a.length,w(),b.scrollTop=b.scrollHeight}
+let k={cards:w,running:w,losses:y,deaths:y,steps:y,lines:H};for(let a in k)t.on(`change:${a}`,k[a]);for(let a of[w,y,H])
+a();return()=>{n();for(let a in k)t.off(`change:${a}`,k[a])}}var Q={initialize:({model:t})=>{I(t)},render:z};export{V as curve,Q as default,v as label,B as links,G as place,O as ticks};

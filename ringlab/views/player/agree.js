@@ -166,7 +166,7 @@ function makeFall({ stops, rounds }) {
   const past = svg("path", { class: "curve past" });
   const now = svg("circle", { class: "now", r: 6 });
   root.append(
-    label("", W / 2, 13, "distance to the mean"),
+    label("", W / 2, 13, "consensus error"),
     ...ticks.map((power) => label("tick", L - 6, y(10 ** power) + 4, power < -4 ? `1e${power}` : (10 ** power).toFixed(-power))),
     svg("path", { class: "axis", d: ticks.map((power) => `M${L} ${y(10 ** power)}H${W - 14}`).join("") }),
     label("", L, H - 18, "0"),
@@ -193,5 +193,5 @@ function tableOf({ stops }) {
     const shown = few ? values : [Math.min(...values), Math.max(...values)];
     return row([k ? `round ${k}` : "start", left(off), ...shown.map(short)], "td");
   });
-  return html("table", {}, row(["", "left", ...names], "th"), ...rows);
+  return html("table", {}, row(["", "error", ...names], "th"), ...rows);
 }

@@ -19,7 +19,7 @@ export const inNode = (x) => (Math.abs(x) < 10 ? String(+x.toFixed(2)) : short(x
 
 // What is left of the first distance, in words.
 export function left(off) {
-  return off < 1e-12 ? "nothing" : off >= 0.01 ? `${+(100 * off).toPrecision(2)} %` : `${short(off)}`;
+  return off < 1e-12 ? "none" : off >= 0.01 ? `${+(100 * off).toPrecision(2)} %` : `${short(off)}`;
 }
 
 // What is said of a state.
@@ -29,9 +29,9 @@ export function sentence(data, s) {
   const held = least === most ? `Every rank holds ${least}` : `Ranks hold ${least} to ${most}`;
   if (!s) return `At the start: ${held.toLowerCase()}, the mean is ${short(data.mean)}.`;
   const lost = calls.filter(([, , came]) => !came).length;
-  const astray = off > 1e-3 && apart < 1e-3 ? ` They agree, and not on the mean, which is ${short(data.mean)}.` : "";
-  const without = lost ? ` ${lost} of ${calls.length} messages got lost.` : "";
-  return `After round ${k}: ${held.toLowerCase()}; ${left(off)} of the first distance to the mean is left.${without}${astray}`;
+  const astray = off > 1e-3 && apart < 1e-3 ? ` They agree, but not on the mean, which is ${short(data.mean)}.` : "";
+  const without = lost ? ` ${lost} of ${calls.length} messages were lost.` : "";
+  return `After round ${k}: ${held.toLowerCase()}; ${left(off)} of the initial error remains.${without}${astray}`;
 }
 
 // The place of a message at t from 0 to 1; in a torus it takes the short way, over the edge of the picture.

@@ -11,25 +11,27 @@ from .widget import HERE, Widget
 
 
 class LivingRing(Widget):
-    """on_kill(process) is called when a rank's button was pressed.
+    """on_kill(process) is called when a rank's button is pressed, and on_start() when Start is.
 
-    members: the processes in the ring, in the order of their ranks.  losses: [step, loss] pairs.  steps: how many there
-    will be, as far as one knows.  deaths: the steps at which ranks were lost.  lines: what happened.  over: it ended.
+    cards: every process, living or dead, as {process, rank, original, alive}.  losses: [step, loss] pairs.  steps: the
+    expected number of steps.  deaths: the steps at which ranks were lost.  lines: the event log.
     """
 
     _esm = script("killing")
     _css = HERE / "killing.css"
-    members = traitlets.List(traitlets.Int()).tag(sync=True)
+    cards = traitlets.List(traitlets.Dict()).tag(sync=True)
     losses = traitlets.List().tag(sync=True)
     steps = traitlets.Int(1).tag(sync=True)
     deaths = traitlets.List(traitlets.Int()).tag(sync=True)
     lines = traitlets.List(traitlets.Unicode()).tag(sync=True)
-    over = traitlets.Bool(False).tag(sync=True)
+    running = traitlets.Bool(False).tag(sync=True)
+    starts = traitlets.Int(0).tag(sync=True)  # how often Start was pressed
     kill = traitlets.List(traitlets.Int(), default_value=[-1, 0]).tag(sync=True)  # which process, and the how manieth
 
-    def __init__(self, on_kill, **traits):
+    def __init__(self, on_kill, on_start, **traits):
         super().__init__(**traits)
         self.observe(lambda change: on_kill(change["new"][0]), "kill")
+        self.observe(lambda change: on_start(), "starts")
 
     def __repr__(self):
         return "LivingRing()"

@@ -16,7 +16,7 @@ def test_it_steps_by_keys_and_by_mouse(show):
     assert shown.say().startswith("After round 1: ranks hold 0.5 to 6.5;")
     shown.button("Forward").click()
     shown.press("End")
-    assert shown.say() == "After round 3: every rank holds 3.5; nothing of the first distance to the mean is left."
+    assert shown.say() == "After round 3: every rank holds 3.5; none of the initial error remains."
     assert shown.button("Forward").is_disabled()
     shown.press("Home")
     assert shown.step() == 0

@@ -3,23 +3,27 @@
 import pytest
 
 pytestmark = pytest.mark.browser
-CODE = "import ringlab as rl; live = rl.training.live(epochs=200); live"
+CODE = "import ringlab as rl; live = rl.training.live(epochs=200, autostart=False); live"
 
 
 def test_ranks_are_killed_by_mouse_and_by_keyboard(lesson):
     page = lesson("13_when_a_rank_dies").page
+    page.set_viewport_size({"width": 1366, "height": 768})
     page.locator(".jp-Notebook .jp-CodeCell .cm-content").first.click()
     page.keyboard.press("Control+a")
     page.keyboard.insert_text(CODE)
     page.keyboard.press("Shift+Enter")
     ring = page.get_by_role("group", name="The ring")
-    ring.get_by_text("4 ranks").wait_for()
+    page.get_by_role("button", name="Start", exact=True).click()
+    page.get_by_text("Training on 4 ranks").wait_for()
     ring.get_by_role("button", name="Kill rank 2").click()
-    ring.get_by_text("3 ranks").wait_for()
+    ring.get_by_role("button", name="Kill rank 2 (was 3)").wait_for()
+    assert ring.get_by_role("button", name="rank 2, dead").is_disabled()
     page.get_by_text("the ring closes: 3 ranks go on").first.wait_for()
     ring.get_by_role("button", name="Kill rank 0").focus()
     page.keyboard.press("Tab")
     page.keyboard.press("Enter")
-    ring.get_by_text("2 ranks").wait_for()
-    assert ring.get_by_role("button").count() == 2
+    page.get_by_text("Training on 2 ranks").wait_for()
+    assert [ring.get_by_role("button", name=name).count() for name in ("Kill", "dead")] == [2, 2]
+    assert page.locator(".ringlab-team").bounding_box()["height"] < 500
     assert page.get_by_role("img", name="The loss after").count() == 1

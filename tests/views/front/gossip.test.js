@@ -9,20 +9,20 @@ const data = { mean: 1, stops: [stop(0, [0, 2], 1), stop(1, [0.5, 1.5], 0.5), st
 
 test("every state has its sentence", () => {
   assert.equal(sentence(data, 0), "At the start: ranks hold 0 to 2, the mean is 1.");
-  assert.equal(sentence(data, 1), "After round 1: ranks hold 0.5 to 1.5; 50 % of the first distance to the mean is left.");
-  assert.equal(sentence(data, 2), "After round 2: every rank holds 1; nothing of the first distance to the mean is left.");
+  assert.equal(sentence(data, 1), "After round 1: ranks hold 0.5 to 1.5; 50 % of the initial error remains.");
+  assert.equal(sentence(data, 2), "After round 2: every rank holds 1; none of the initial error remains.");
 });
 
 test("lost messages and a wrong mean are told", () => {
   const wrong = { mean: 1, stops: [data.stops[0], stop(9, [1.2, 1.2], 0.2, 1e-9, [[0, 1, 1], [1, 0, 0]])] };
   const said = sentence(wrong, 1);
-  assert.match(said, /1 of 2 messages got lost\./);
-  assert.match(said, /They agree, and not on the mean, which is 1\./);
+  assert.match(said, /1 of 2 messages were lost\./);
+  assert.match(said, /They agree, but not on the mean, which is 1\./);
 });
 
 test("numbers stay short", () => {
   assert.deepEqual([0, 1 / 3, 12345, 1e-9].map(short), ["0", "0.333", "12300", "1e-9"]);
-  assert.deepEqual([1, 0.123, 0.001, 0].map(left), ["100 %", "12 %", "0.001", "nothing"]);
+  assert.deepEqual([1, 0.123, 0.001, 0].map(left), ["100 %", "12 %", "0.001", "none"]);
 });
 
 test("a colour goes from cold through pale to warm", () => {
