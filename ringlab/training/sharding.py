@@ -65,7 +65,7 @@ def bars(params, ranks, **sizes):
     from ..views.figures.kept import kept
 
     rows = [(name, *parts(params, ranks, stage, **sizes)) for name, stage in zip(NAMES, STAGES)]
-    return kept(rows, f"{params / 1e9:.4g} billion parameters on {plural(ranks, 'device')}: what each keeps")
+    return kept(rows, f"{params / 1e9:.4g} billion parameters on {plural(ranks, 'device')}: persistent memory")
 
 
 def volume(stage):
@@ -166,19 +166,22 @@ class Stages(list):
 
     def table(self):
         """Text: bytes that a rank sends in a step and keeps, and whether the weights are those of plain DDP."""
-        lines, plain = [f"{'':<8}{'sent':>9}{'times':>7}{'kept':>10}{'share':>9}   same weights"], self[0]
+        lines, plain = (
+            [f"{'':<8}{'sent':>9}{'times':>7}{'kept':>10}{'share':>9}{'temporary':>11}   same weights"],
+            self[0],
+        )
         for one in self:
             same = "yes" if np.array_equal(one.vector, plain.vector) else "NO"
             sent = f"{NAMES[one.stage]:<8}{max(one.sent):>9}{float(one.volume):>7g}"
-            lines.append(f"{sent}{one.kept:>10}{100 * one.kept / plain.kept:>7.1f} %   {same}")
+            lines.append(f"{sent}{one.kept:>10}{100 * one.kept / plain.kept:>7.1f} %{one.passing:>11}   {same}")
         return "\n".join([*lines, f"bytes per rank; times: in units of (P-1)/P models, P = {plain.ranks}"])
 
     def figure(self):
         """A figure: what a rank keeps at each stage, as it was counted."""
         from ..views.figures.kept import kept
 
-        rows = [(NAMES[one.stage], one.weights, one.gradients, one.state) for one in self]
-        return kept(rows, f"what each of {self[0].ranks} ranks kept, counted")
+        rows = [(NAMES[one.stage], one.weights, one.gradients, one.state, one.passing) for one in self]
+        return kept(rows, f"Memory counted on {self[0].ranks} ranks, including temporary buffers")
 
 
 def compare(ranks=4, **options):

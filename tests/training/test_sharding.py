@@ -138,8 +138,8 @@ def test_the_allocator_agrees_with_what_is_counted(stage):
 def test_a_table_of_all_stages(stages):
     lines = stages.table().split("\n")
     assert [line.split()[0] for line in lines[1:5]] == list(NAMES)
-    assert lines[1].split()[1:] == ["103368", "2", "275648", "100.0", "%", "yes"]
-    assert lines[4].split()[1:] == ["155052", "3", "68912", "25.0", "%", "yes"]
+    assert lines[1].split()[1:] == ["103368", "2", "275648", "100.0", "%", "0", "yes"]
+    assert lines[4].split()[1:] == ["155052", "3", "68912", "25.0", "%", str(2 * 4 * (64 * 128 + 128)), "yes"]
     assert repr(stages[3]) == "ZeRO-3 on 4 ranks: 155052 bytes sent per rank and step, 68912 bytes kept"
     other = replace(stages[1], vector=stages[1].vector + 1)
     assert sharding.Stages([stages[0], other]).table().split("\n")[2].endswith("NO")

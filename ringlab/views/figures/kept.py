@@ -3,11 +3,16 @@
 from ...verdicts.units import BYTES, unit_for
 from .figures import FIRST, SECOND, THIRD, Figure, layout, painted, title
 
-PARTS = (("weights", FIRST, ""), ("gradients", SECOND, "/"), ("optimiser's state", THIRD, "x"))
+PARTS = (
+    ("weights", FIRST, ""),
+    ("gradients", SECOND, "/"),
+    ("optimizer state", THIRD, "x"),
+    ("temporary buffers", "#b4b4be", ""),
+)
 
 
 def kept(rows, head):
-    """The Figure of rows (name, bytes of weights, of gradients, of state), the first row on top; head: its title."""
+    """The Figure of rows (name, bytes of weights, of gradients, of state[, of temporary buffers]); head: its title."""
     rows = [(name, *map(float, sizes)) for name, *sizes in rows]
     unit, size = unit_for(max(sum(sizes) for _, *sizes in rows), BYTES)
     totals = [f"{sum(sizes) / size:.4g} {unit}" for _, *sizes in rows]
@@ -21,7 +26,7 @@ def kept(rows, head):
             "marker": painted(colour, shape),
             "hovertemplate": f"%{{y}}, {part}: %{{x:.4g}} {unit}<extra></extra>",
         }
-        for number, (part, colour, shape) in enumerate(PARTS, 1)
+        for number, (part, colour, shape) in enumerate(PARTS[: len(rows[0]) - 1], 1)
     ]
     ends = {
         "x": [sum(sizes) / size for _, *sizes in rows],
@@ -30,7 +35,9 @@ def kept(rows, head):
     }
     beside = {"mode": "text", "textposition": "middle right", "showlegend": False, "hoverinfo": "skip"}
     data.append({"type": "scatter", **ends, **beside, "cliponaxis": False})
-    look = layout(head, title(unit), {"autorange": "reversed", "showgrid": False}, barmode="stack")
+    look = layout(
+        head, title(f"memory per rank ({unit})"), {"autorange": "reversed", "showgrid": False}, barmode="stack"
+    )
     look["xaxis"] |= {"range": [0, 1.1 * max(ends["x"])], "zeroline": False}
     look["height"] = 150 + 42 * len(rows)
     look["margin"]["r"] = 75
