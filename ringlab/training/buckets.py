@@ -211,9 +211,9 @@ def best_count(nbytes, backward, ranks, alpha, beta):
 
 
 LIMITS = (
-    ("every array", 1),
+    ("per tensor", 1),
     *((f"{number} MiB", number * MIB) for number in (1, 5, 25, 100)),
-    ("one buffer", math.inf),
+    ("unlimited", math.inf),
 )
 
 

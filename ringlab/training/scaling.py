@@ -126,6 +126,8 @@ def sweep(
     `buckets.sticks_out`).
     wire: "virtual" runs the all-reduce on the virtual wire, "pipe" between processes that wait for `compute` and have
     emulated links, "model" computes only.  algorithm: a name of `rl.ALGORITHMS`; the other two wires know the ring.
+    Neither "virtual" nor "pipe" moves `nbytes`: they reduce chunks of at most 512 bytes over proportionally slower
+    links, so they show the timing of the algorithm and not the bandwidth of this machine.
     """
     given.choice("kind", kind, ("weak", "strong"))
     given.choice("wire", wire, ("virtual", "pipe", "model"))

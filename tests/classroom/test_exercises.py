@@ -30,6 +30,7 @@ NO_ANSWERS = {
     [
         *(("bits", 2), ("bytes", 3), ("cost", 4), ("exposed", 6), ("feedback", 3), ("fit", 2), ("mean", 3)),
         *(("plan", 3), ("precision", 1), ("replicas", 1), ("sharded", 4), ("star", 2), ("threshold", 3), ("zero", 3)),
+        *(("quantize", 3), ("launch_order", 2), ("accumulation", 3), ("job_size", 4), ("fedavg", 3)),
         *(("blame", 1), ("interval", 3), ("retry", 3), ("mixing", 1), ("nat", 2), ("push_sum", 6), ("slow_link", 1)),
     ],
 )

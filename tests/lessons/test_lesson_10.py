@@ -5,6 +5,7 @@ from fractions import Fraction
 
 import numpy as np
 import pytest
+from lesson_definitions import definitions
 from plotly.graph_objects import Figure
 
 import ringlab as rl
@@ -69,11 +70,11 @@ def test_the_slider_shows_that_every_size_leaves_something():
     figure = rl.buckets.drag("gpt2-small", 0.1, 8, 5e-5, 1 / 12.5e9)
     lines = repr(figure).split("\n")
     assert [line.split(":")[0] for line in lines[1:]] == [
-        "every array", "1 MiB", "5 MiB", "25 MiB", "100 MiB", "one buffer",
+        "per tensor", "1 MiB", "5 MiB", "25 MiB", "100 MiB", "unlimited",
     ]  # fmt: skip
     assert "25 MiB: 13 buckets, 25.4 ms exposed" in lines
-    assert lines[1] == "every array: 148 buckets, 73.3 ms exposed"
-    assert lines[-1] == "one buffer: 1 bucket, 70.4 ms exposed"
+    assert lines[1] == "per tensor: 148 buckets, 73.3 ms exposed"
+    assert lines[-1] == "unlimited: 1 bucket, 70.4 ms exposed"
     drawn = Figure({"data": figure.data, "layout": figure.layout})
     (slider,) = drawn.layout.sliders
     assert [step.label for step in slider.steps] == [line.split(":")[0] for line in lines[1:]]
@@ -211,16 +212,16 @@ def test_the_plan_takes_its_solution(solution):
     [
         (forwards, "the last layer first"),
         (one_limit, "The first bucket has a limit of its own"),
-        (forgets_the_rest, "What is left at the end"),
-        (ends_with_a_bucket, "Nothing was left at the end"),
-        (divides, "Arrays are not cut"),
+        (forgets_the_rest, "The tensors left over at the end form a final"),
+        (ends_with_a_bucket, "Do not add an empty bucket at the"),
+        (divides, "DDP never splits a tensor between"),
         (small_limit, "for the first bucket only"),
-        (past_the_limit, "at least the limit, not more"),
-        (not_added_up, "One number for each bucket"),
+        (past_the_limit, "A bucket also closes when it is exactly at its"),
+        (not_added_up, "Return one number per bucket: the total bytes of its"),
         (never_over, "still goes into the bucket"),
-        (packs_forwards, "begins with the last array"),
+        (packs_forwards, "begins with the last tensor"),
         (never_empties, "Look at bucket 1, counted from 0: it begins empty"),
-        (lambda sizes, cap, first: 13, "a list of bytes is asked for"),
+        (lambda sizes, cap, first: 13, "but must return a list of sizes in"),
         (lambda sizes, cap, first: [1 / 0], "ZeroDivisionError"),
         (lambda sizes: sizes, "does not take that"),
         (lambda sizes, cap, first: None, "not written yet"),
@@ -282,12 +283,12 @@ def test_exposed_takes_its_solution():
 @pytest.mark.parametrize(
     ("wrong", "says"),
     [
-        (fits, "When can it begin?"),
+        (fits, "The last bucket cannot start before the backward pass"),
         (no_alpha, "2(P-1) alpha for each bucket"),
-        (whole, "Take backward off"),
+        (whole, "Subtract the backward pass from that"),
         (only_the_last, "buckets queue up"),
         (shared_alpha, "alpha is not divided by n"),
-        (lambda *args: "long", "where seconds are asked for"),
+        (lambda *args: "long", "but must return seconds"),
         (lambda *args: [] + 1, "TypeError"),
         (lambda n: n, "does not take that"),
         (lambda *args: None, "not written yet"),
@@ -297,3 +298,38 @@ def test_exposed_says_what_is_wrong(wrong, says):
     outcome = exposing.check(wrong)
     assert not outcome.passed
     assert says in repr(outcome)
+
+
+# ---- the code in the cells ------------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("cap", [1, MIB, 25 * MIB, math.inf])
+def test_the_cells_agree_with_the_library_on_gpt2(cap):
+    lesson, sizes = definitions("10"), planning.sizes_of("gpt2-small")
+    nbytes = [sum(sizes[i] for i in bucket) for bucket in lesson.make_buckets(sizes, cap)]
+    assert nbytes == planning.wanted(sizes, cap, cap)
+    job = (0.1, 8, 5e-5, 8e-11)
+    assert lesson.exposed_time(nbytes, *job) == pytest.approx(rl.buckets.timeline(nbytes, *job).exposed)
+
+
+@pytest.mark.parametrize(("ranks", "best", "ms"), [(8, 12, 57), (128, 3, 130)])
+def test_the_best_bucket_count_is_the_square_root_rule(ranks, best, ms):
+    lesson = definitions("10")
+    times = {n: lesson.exposed_time([1e9 / n] * n, 0.1, ranks, 5e-5, 8e-11) for n in range(1, 50)}
+    assert min(times, key=times.get) == best == round(math.sqrt(0.1 / (2 * (ranks - 1) * 5e-5)))
+    assert round(1e3 * times[best]) == ms
+
+
+def test_the_timeline_hatches_only_what_computation_does_not_cover():
+    log = [("backward", 0, 10, 11), ("backward", 1, 11, 12), ("all-reduce", 0, 11, 12.5), ("all-reduce", 1, 12.5, 13)]
+    blocking = [("backward", 0, 0, 1), ("all-reduce", 0, 1, 3), ("backward", 1, 3, 4)]
+    _, hidden, exposed = rl.overlap.gantt({"async": log, "<b>": blocking}).data
+    assert (hidden["base"], hidden["x"]) == ([1000], [1000])
+    assert (exposed["base"], exposed["x"]) == ([2000, 2500, 1000], [500, 500, 2000])
+    assert "<b>" not in exposed["y"][-1]
+
+
+@pytest.mark.parametrize("log", [[], [3], [("forward", 0, 0, 1)], [("backward", 0, 1, 0)], [("backward", 0, 0, "x")]])
+def test_the_timeline_refuses_a_malformed_log(log):
+    with pytest.raises(rl.verdicts.BadInput):
+        rl.overlap.gantt({"step": log})

@@ -7,6 +7,7 @@ import math
 from itertools import pairwise
 
 import pytest
+from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab.classroom.exercises import threshold
@@ -107,14 +108,23 @@ def test_the_threshold_takes_its_solution():
 @pytest.mark.parametrize(
     ("wrong", "says"),
     [
-        (lambda flops, bandwidth, itemsize: flops / bandwidth, "right for two of them only"),
-        (lambda flops, bandwidth, itemsize: itemsize / 3 * flops / bandwidth, "not under the whole step"),
+        (lambda flops, bandwidth, itemsize: flops / bandwidth, "That assumes 2 bytes per element. Use"),
+        (
+            lambda flops, bandwidth, itemsize: itemsize / 3 * flops / bandwidth,
+            "Only the backward pass hides communication: 4 FLOPs per",
+        ),
         (lambda flops, bandwidth, itemsize: itemsize / 2 * bandwidth / flops, "needs more tokens"),
-        (lambda flops, bandwidth, itemsize: itemsize * flops / bandwidth, "each number crosses twice"),
-        (lambda flops, bandwidth, itemsize: itemsize / 4 * flops / bandwidth, "crosses the wire twice"),
+        (
+            lambda flops, bandwidth, itemsize: itemsize * flops / bandwidth,
+            "The backward pass takes 4 FLOPs per parameter and token,",
+        ),
+        (
+            lambda flops, bandwidth, itemsize: itemsize / 4 * flops / bandwidth,
+            "The ring sends the gradient twice, in the reduce-scatter",
+        ),
         (lambda flops, bandwidth, itemsize: itemsize / 2 * flops / bandwidth * 63 / 64, "is right for 64 devices"),
         (lambda flops, bandwidth, itemsize: 2550, "right for the first device"),
-        (lambda flops, bandwidth, itemsize: [2550], "a number of tokens is asked for"),
+        (lambda flops, bandwidth, itemsize: [2550], "but must return a number of"),
         (lambda flops: 2550, "does not take that"),
         (lambda flops, bandwidth, itemsize: None, "not written yet"),
     ],
@@ -128,3 +138,13 @@ def test_the_threshold_says_what_is_wrong(wrong, says):
 def test_a_wrong_threshold_is_shown_what_its_times_are():
     said = repr(threshold.check(lambda flops, bandwidth, itemsize: 255))
     assert "backward takes 2.22 ms and the all-reduce 22.2 ms" in said
+
+
+# ---- the code in the cells ------------------------------------------------------------------------------------------
+
+
+def test_the_step_time_matches_the_simulated_ring_and_amdahls_law():
+    step_time = definitions("11", S=1e9, BETA=2e-11).step_time
+    for row in rl.scaling.sweep("strong", (2, 21), compute=0.8, nbytes=1e9, network=rl.Network(1e-4, 2e-11)):
+        assert step_time(row.ranks, row.compute, 1e-4) == pytest.approx(row.step)
+        assert 0.8 / step_time(row.ranks, row.compute) == pytest.approx(1 / (0.05 + 0.95 / row.ranks))

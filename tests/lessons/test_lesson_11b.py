@@ -5,6 +5,7 @@
 
 import numpy as np
 import pytest
+from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab.classroom.exercises import sharded, zero
@@ -31,7 +32,7 @@ def test_the_bars_are_the_bytes_that_were_counted():
     )
     stages = rl.sharding.compare(ranks=2, steps=1)
     drawn = stages.figure()
-    for number, kind in enumerate(("weights", "gradients", "state")):
+    for number, kind in enumerate(("weights", "gradients", "state", "passing")):
         assert drawn.data[number]["x"] == [round(getattr(one, kind) / 1e3, 6) for one in stages]
 
 
@@ -163,13 +164,13 @@ def part_of_a_number(comm, params, grad, state):
         (plain_in_a_dict, "a rank keeps a state of 24 numbers"),
         (plain_in_bytes, "the state holds a bytes; keep numbers, arrays, or lists and dicts of them"),
         (the_sum, "divide by comm.size"),
-        (cut_after_all, "two halves of one all-reduce"),
-        (no_gather, "Does every rank get those of the others?"),
-        (own_part, "shape (6,)\nThat is its own part. comm.all_gather puts all parts together."),
-        (no_momentum, "what became of the velocity"),
+        (cut_after_all, "two phases of one all-reduce"),
+        (no_gather, "Some shards are right. Does every rank gather the updated"),
+        (own_part, "shape (6,)\nThat is only this rank's shard. Assemble the shards with comm.all_gather."),
+        (no_momentum, "The first step was right. Is the new velocity 0.9 times the"),
         (uphill, "points uphill"),
         (own_way, "nothing was reduced"),
-        (not_summed, "Who adds up those of all ranks?"),
+        (not_summed, "Each shard was updated with one rank's gradient. Use"),
         (part_of_a_number, "and a single number has no parts"),
         (lambda comm, params, grad, state: params, "return two things"),
         (lambda comm, params, grad, state: (params[:3], state), "params of shape (3,)"),
@@ -203,13 +204,13 @@ def test_the_table_takes_its_solution():
 @pytest.mark.parametrize(
     ("wrong", "says"),
     [
-        (lambda params, ranks, stage: 16 * params / (ranks if stage else 1), "Not everything is cut up"),
-        (lambda params, ranks, stage: 16 * params, "Something is cut up at this stage"),
+        (lambda params, ranks, stage: 16 * params / (ranks if stage else 1), "Only stage 3 shards"),
+        (lambda params, ranks, stage: 16 * params, "That is DDP, which shards"),
         (lambda params, ranks, stage: 12 * params, "a 32-bit copy of the weights"),
         (lambda params, ranks, stage: kept(params, ranks, min(stage, 1)), "That is ZeRO-1"),
         (lambda params, ranks, stage: kept(params, ranks, min(stage, 2)), "That is ZeRO-2"),
-        (lambda params, ranks, stage: kept(params, ranks, stage) / 1e9, "In bytes, not in GB"),
-        (lambda params, ranks, stage: "lots", "where bytes are asked for"),
+        (lambda params, ranks, stage: kept(params, ranks, stage) / 1e9, "Return bytes, not"),
+        (lambda params, ranks, stage: "lots", "but must return a number of bytes"),
         (lambda params, ranks: 1, "does not take that"),
         (lambda params, ranks, stage: None, "not written yet"),
     ],
@@ -218,3 +219,17 @@ def test_the_table_says_what_is_wrong(wrong, says):
     outcome = zero.check(wrong)
     assert not outcome.passed
     assert says in repr(outcome)
+
+
+# ---- the code in the cells ------------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("ranks", [2, 3])
+def test_fsdp_reaches_the_weights_of_one_process_with_half_as_many_bytes_again(ranks):
+    model, (images, labels) = rl.training.model, rl.training.digits()
+    shapes, batches = [tensor.shape for tensor in model.start()], np.arange(48).reshape(2, 24)
+    lesson = definitions("11b", model=model, images=images, labels=labels, shapes=shapes, batches=batches)
+    ((reference, _),), sharded = rl.launch(lesson.ddp, 1), rl.launch(lesson.fsdp, ranks)
+    pieces = [sharded[r - 1][0][j] for j in range(len(shapes)) for r in range(ranks)]
+    np.testing.assert_allclose(np.concatenate(pieces), model.flatten(reference), atol=1e-9)
+    assert sum(sharded.sent) == len(batches) * 3 * (ranks - 1) * model.flatten(reference).nbytes

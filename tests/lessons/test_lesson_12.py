@@ -6,18 +6,11 @@ import re
 
 import numpy as np
 import pytest
+from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab import compression
 from ringlab.classroom.exercises.feedback import GRADIENTS
-
-WAYS = {
-    "plain ring": None,
-    "1 % of the numbers": compression.top_k(0.01),
-    "1 bit of each": compression.sign(),
-    "2 bits of each": compression.ternary(),
-    "thin matrices": compression.low_rank(1),
-}
 
 
 def test_in_a_sum_over_256_ranks_hardly_a_zero_is_left():
@@ -52,21 +45,6 @@ def test_half_chunks_fill_up_too():
     assert {x for row in figure.data[0]["z"][1:] for x in row} == {0, None}
 
 
-@pytest.mark.slow
-def test_two_bits_learn_like_the_plain_ring_for_a_sixteenth():
-    learned = {
-        name: rl.training.train(wire="virtual", epochs=6, compress=way, progress=False) for name, way in WAYS.items()
-    }
-    plain, two = learned["plain ring"], learned["2 bits of each"]
-    assert two.loss < 1.2 * plain.loss
-    assert plain.sent[-1] / two.sent[-1] == pytest.approx(16, rel=0.02)
-    others = [one for name, one in learned.items() if name not in ("plain ring", "2 bits of each")]
-    assert all(one.loss > 1.5 * plain.loss and one.sent[-1] < 0.7 * two.sent[-1] for one in others)
-    for one in others:  # and for the same bytes, from 1 MB on
-        late = [(sent, loss) for sent, loss in zip(one.sent, one.losses) if sent > 1e6]
-        assert all(loss > np.interp(sent, two.sent, two.losses) for sent, loss in late)
-
-
 def times_fewer(method, ranks, dtype):
     """Bytes of a plain ring beside those of messages that are handed round, counted in runs."""
     inputs = [np.sin(np.arange(250.0 * max(ranks, 16)) + rank).astype(dtype) for rank in range(ranks)]
@@ -82,7 +60,7 @@ def test_a_sixteenth_is_that_of_four_ranks_and_64_bits():
 
 @pytest.mark.parametrize(("method", "even"), [("int8", 8), ("ternary", 32), ("sign", 64)])
 @pytest.mark.slow
-def test_few_bits_instead_of_32_save_nothing_from_so_many_ranks_on(method, even):
+def test_all_gathered_quantization_breaks_even_at_two_over_rho_ranks(method, even):
     way = getattr(compression, method)()
     assert times_fewer(way, even // 2, "f4") == pytest.approx(2, rel=0.01)
     assert 0.99 < times_fewer(way, even, "f4") < 1
@@ -149,11 +127,17 @@ ANSWERS = {
     "as one array": (lambda g, m, c: np.stack(right(g, m, c)), None),
     "in place": (in_place, None),
     "a stub": (lambda g, m, c: None, "^not written yet: step"),
-    "no memory": (lambda g, m, c: (c(g), m), "The memory never changes"),
-    "forgets older debts": (lambda g, m, c: (c(g + m), g - c(g + m)), "What was in the memory before is lost"),
-    "sends all": (lambda g, m, c: (g + m, 0 * g), "That is more than compress lets through"),
-    "never sends its debts": (lambda g, m, c: (c(g), g + m - c(g)), "what is kept is never sent"),
-    "the other sign": (lambda g, m, c: (c(g + m), c(g + m) - g - m), "The sign: "),
+    "no memory": (lambda g, m, c: (c(g), m), "The residual never changes, so this step's compression"),
+    "forgets older debts": (
+        lambda g, m, c: (c(g + m), g - c(g + m)),
+        "You kept the gradient minus the message, which loses the",
+    ),
+    "sends all": (lambda g, m, c: (g + m, 0 * g), "That vector is not compressed. Send what `compress`"),
+    "never sends its debts": (lambda g, m, c: (c(g), g + m - c(g)), "the residual is never sent"),
+    "the other sign": (
+        lambda g, m, c: (c(g + m), c(g + m) - g - m),
+        "The residual has the wrong sign: subtract the message from",
+    ),
     "keeps what it sent": (lambda g, m, c: (c(g + m), g + m), "would be sent again"),
     "a number": (lambda g, m, c: 5, "it must return two arrays"),
     "raises": (lambda g, m, c: 1 // 0, "rank 0 raised ZeroDivisionError"),
@@ -166,7 +150,7 @@ def test_the_exercise(name):
     answer, said = ANSWERS[name]
     outcome = rl.exercises.feedback.check(answer)
     assert outcome.passed == (said is None), outcome
-    assert re.search(said or "^passed: sent and kept are all gradients together", repr(outcome)), outcome
+    assert re.search(said or "^passed: messages and residual add up", repr(outcome)), outcome
 
 
 # ---- a way of one's own ----------------------------------------------------------------------------------------------
@@ -201,12 +185,12 @@ def double_in_place(message):
 
 
 PAIRS = {
-    "right": (largest, spread, None, "a message has 0.21 of the plain bytes"),
+    "right": (largest, spread, None, "a message has 0.21 of the original bytes"),
     "one alone": (lambda x: largest(x, 1000), spread, None, "a message has 0.0"),
     "bits": (eighths, lambda m: m[0] * (m[1] / 127), None, "a message has 0.26 of"),
     "in place": (lambda x: (x / 2).astype(np.float16), double_in_place, None, "a message has 0.5 of"),
     "a stub": (lambda x: None, lambda m: m, "NOT_WRITTEN", "^not written yet"),
-    "as it is": (lambda x: x, lambda m: m, "OVER_BOUND", "1.00 times the bytes of the plain array"),
+    "as it is": (lambda x: x, lambda m: m, "OVER_BOUND", "1.00 times the bytes of the original array"),
     "by absence": (
         by_absence,
         lambda m: np.where([sign is None for sign in m[0]], -m[1], m[1]),
@@ -217,16 +201,16 @@ PAIRS = {
         lambda x: np.abs(x).astype(np.float16),
         lambda m: m,
         "WRONG_RESULT",
-        r"element \d*[13579] of 16: what is owed outgrows the gradients",
+        r"element \d*[13579] of 16: the residual outgrows the gradients",
     ),
     "unsigned": (
         lambda x: eighths(x, np.uint8),
         lambda m: m[0] * (m[1] / 127),
         "WRONG_RESULT",
-        "what is owed outgrows the gradients",
+        "the residual outgrows the gradients",
     ),
-    "places up to 127": (lambda x: largest(x, kind=np.int8), spread, "WRONG_RESULT", "of 260: what is owed outgrows"),
-    "places up to 255": (lambda x: largest(x, kind=np.uint8), spread, "WRONG_RESULT", "of 260: what is owed outgrows"),
+    "places up to 127": (lambda x: largest(x, kind=np.int8), spread, "WRONG_RESULT", "of 260: the residual outgrows"),
+    "places up to 255": (lambda x: largest(x, kind=np.uint8), spread, "WRONG_RESULT", "of 260: the residual outgrows"),
     "above 0 only": (
         lambda x: np.maximum(x, 0).astype(np.float16),
         lambda m: m,
@@ -244,9 +228,9 @@ PAIRS = {
         np.float16,
         lambda m: m * (1 + os.getpid() % 97 / 1000),
         "WRONG_RESULT",
-        r"rank \d made other numbers of the same messages",
+        r"rank \d decoded the same messages differently",
     ),
-    "no numbers": (np.float16, lambda m: m * np.inf, "WRONG_RESULT", "sent and owed are "),
+    "no numbers": (np.float16, lambda m: m * np.inf, "WRONG_RESULT", "messages and residual add up to "),
     "raises": (lambda x: 1 // 0, lambda m: m, "EXCEPTION", "ZeroDivisionError"),
 }
 
@@ -265,7 +249,7 @@ def test_check_judges_a_pair(name):
 def test_a_pair_may_have_to_be_shorter():
     found = rl.check((largest, spread), at_most={"bytes": 0.1})
     assert (found.verdict, found.credit) == ("OVER_BOUND", 0)
-    assert "a message has 0.21 of the plain bytes, 0.1 are allowed" in repr(found)
+    assert "a message has 0.21 of the original bytes, 0.1 are allowed" in repr(found)
 
 
 @pytest.mark.parametrize("more", [(), (0.0,)])
@@ -283,7 +267,7 @@ def fifths(x):
 def test_a_place_that_does_not_fit_its_type_is_never_sent():
     found = rl.check((fifths, spread))
     assert found.family == "pair_never"
-    assert [found.hint for _ in range(3)][-1].endswith("does every place and number fit its type?")
+    assert [found.hint for _ in range(3)][-1].endswith("does every index and value fit its type?")
 
 
 @pytest.mark.parametrize(
@@ -300,3 +284,33 @@ def test_a_place_that_does_not_fit_its_type_is_never_sent():
 def test_a_pair_that_cannot_be_judged_is_told(pair, asked, said):
     with pytest.raises(rl.verdicts.BadInput, match=said):
         rl.check(pair, **asked)
+
+
+# ---- the code in the cells ------------------------------------------------------------------------------------------
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", [3, 4, 5, 6])
+def test_the_conclusions_hold_for_other_seeds(seed):
+    images, labels = rl.training.digits()
+    lesson = definitions("12", model=rl.training.model, images=images, labels=labels)
+    train, sign = lesson.train, lesson.scaled_sign
+    plain = train(lambda x, rng: x, False, seed, 0.4)
+    for biased in (lesson.top_k, sign):
+        assert train(biased, True, seed, 0.4) == pytest.approx(plain, rel=0.15)
+        assert train(biased, False, seed, 0.4) > 2 * plain
+    assert train(lesson.ternary, False, seed, 0.4) < 1.5 * plain
+    overshooting = train(sign, True, seed, 0.1, after=0.9)
+    assert overshooting > max(train(sign, False, seed, 0.1, after=0.9), train(sign, True, seed, 0.1, before=0.9))
+    assert train(sign, True, seed, 0.03, after=0.9) < train(sign, False, seed, 0.03, after=0.9)
+
+
+@pytest.mark.parametrize("ranks", [3, 16])
+def test_only_all_to_all_keeps_its_saving_as_ranks_are_added(ranks):
+    lesson = definitions("12")
+    exact = sum(map(lesson.gradient_of, range(ranks)))
+    for pattern, ratio in ((lesson.via_all_gather, ranks / 8), (lesson.via_all_to_all, 1 / 4)):
+        run = rl.launch(lesson.reduce_with, ranks, wire="virtual", args=(pattern,))
+        assert sum(run.sent) == pytest.approx(ratio * 2 * (ranks - 1) * exact.nbytes, rel=0.01)
+        assert all(np.array_equal(output, run[0]) for output in run)
+        assert np.linalg.norm(run[0] - exact) < 0.02 * np.linalg.norm(exact)

@@ -5,6 +5,7 @@ import sys
 
 import numpy as np
 import pytest
+from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab.classroom.exercises import blame, interval
@@ -62,8 +63,14 @@ def test_in_a_ring_of_leaders_a_rank_has_one_link_and_everybody_waits_for_it():
         (lambda comm, saved, buffer: None, "not written yet"),
         (lambda comm, saved, buffer: comm.allreduce(saved) / comm.size, "passed: rank 2 died in each of 6 rounds"),
         (lambda comm, saved, buffer: comm.allreduce(saved, op="mean"), "passed"),
-        (lambda comm, saved, buffer: comm.allreduce(buffer) / comm.size, "Some gradients are in it already"),
-        (lambda comm, saved, buffer: comm.allreduce(saved) / 4, "Divided by four: who is still there?"),
+        (
+            lambda comm, saved, buffer: comm.allreduce(buffer) / comm.size,
+            "After an interrupted all-reduce, `buffer` holds partial",
+        ),
+        (
+            lambda comm, saved, buffer: comm.allreduce(saved) / 4,
+            "You divided by four, but only three ranks contribute.",
+        ),
         (lambda comm, saved, buffer: comm.allreduce(saved) / (comm.size - 1), "no longer counts the dead rank"),
         (lambda comm, saved, buffer: comm.allreduce(saved), "That is the sum"),
         (lambda comm, saved, buffer: saved, "nothing was reduced"),
@@ -81,12 +88,15 @@ def test_the_exercise_of_the_safe_retry(retry, says):
         (lambda cost, life, nodes: None, "not written yet"),
         (lambda cost, life, nodes: math.sqrt(2 * cost * life / nodes), "passed: 3,220 s"),
         (lambda cost, life, nodes: rl.faults.daly(cost, life / nodes), "passed"),
-        (lambda cost, life, nodes: math.sqrt(2 * cost * life), "When does the first of them all fail?"),
+        (
+            lambda cost, life, nodes: math.sqrt(2 * cost * life),
+            "You used the MTBF of one node. The job fails when any node",
+        ),
         (lambda cost, life, nodes: math.sqrt(cost * life / nodes), "half an interval is lost"),
-        (lambda cost, life, nodes: life / nodes, "all the work would be lost"),
+        (lambda cost, life, nodes: life / nodes, "That is the MTBF of the job, so most failures would come"),
         (lambda cost, life, nodes: 2 * cost * life / nodes, "A square root is missing"),
-        (lambda cost, life, nodes: 600, "Lost: cost / interval for saving"),
-        (lambda cost, life, nodes: -1, "gives -1, where seconds are asked for"),
+        (lambda cost, life, nodes: 600, "Minimize cost / interval + interval / (2 * MTBF), using the"),
+        (lambda cost, life, nodes: -1, "gives -1, but must return seconds"),
     ],
 )
 def test_the_exercise_of_the_interval(answer, says):
@@ -109,9 +119,9 @@ def silent(waiting):
     ("answer", "says"),
     [
         (lambda waiting: None, "not written yet"),
-        (silent, "passed: found in 5 of 5 jams"),
-        (lambda waiting: max(peer for _, peer in waiting), "Rank 3 says that it waits itself, for rank 2."),
-        (lambda waiting: waiting[1][0], "Nobody waits for that one."),
+        (silent, "passed: found in 5 of 5 stalls"),
+        (lambda waiting: max(peer for _, peer in waiting), "Rank 3 is itself waiting for rank 2."),
+        (lambda waiting: waiting[1][0], "No rank is waiting for that one, so it cannot be the"),
         (lambda waiting: [2], "return its number, not a list"),
         (lambda waiting: {b for _, b in waiting} - {a for a, _ in waiting}, "return its number, not a list"),
         (lambda waiting: waiting[7], "it raised IndexError"),
@@ -127,7 +137,7 @@ def test_who_is_asked_most_is_not_who_is_to_blame():
         return max(sorted(set(peers)), key=lambda peer: (peers.count(peer), peer not in dict(waiting)))
 
     assert "a star whose root waits" in repr(blame.check(most_asked))
-    assert "who is asked most is not who is to blame" in repr(blame.check(most_asked))
+    assert "the rank with the most waiters need not be the cause" in repr(blame.check(most_asked))
 
 
 def test_the_jam_of_a_ring_is_that_of_a_real_one():
@@ -135,3 +145,23 @@ def test_the_jam_of_a_ring_is_that_of_a_real_one():
         rl.run("ring", wraps=[rl.faults.crash(rank=2, round=0)])
     waiting = [(rank, peer) for rank, peer, _ in caught.value.waiting]
     assert sorted(waiting) == blame.CASES[0][0] and silent(waiting) == 2
+
+
+# ---- the code in the cells ------------------------------------------------------------------------------------------
+
+
+@unix
+@pytest.mark.slow
+def test_the_retry_loop_gives_the_undisturbed_weights_for_a_crash_in_any_round(capsys):
+    model, (images, labels) = rl.training.model, rl.training.digits()
+    train = definitions("13", model=model, images=images, labels=labels, initial=model.start((64, 8, 10))).train
+    undisturbed = train({}, steps=3)
+    for k in range(6):
+        np.testing.assert_allclose(train({1: [rl.faults.crash(k % 4, k)]}, steps=3), undisturbed, atol=1e-12)
+        assert f"lost process {k % 4}" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("tau", [400, 3220, 25_600])
+def test_the_simulated_waste_matches_the_exact_expectation(tau):
+    lesson = definitions("13", C=60, uptimes=np.random.default_rng(5).exponential(86400, 50_000))
+    assert lesson.simulated_waste(tau) == pytest.approx(1 - tau / 86400 / math.expm1((tau + 60) / 86400), rel=0.02)

@@ -7,6 +7,7 @@ import itertools
 
 import numpy as np
 import pytest
+from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab.classroom.exercises import mixing, nat, push_sum
@@ -114,14 +115,17 @@ def test_push_sum_takes_its_solutions(solution):
 @pytest.mark.parametrize(
     ("wrong", "says"),
     [
-        (kept_it_all, "what is sent is no longer here"),
-        (forgot_the_weight, "Does the weight go the same way as the value"),
-        (added_nothing, "was it added where it arrived?"),
-        (estimate_at_once, "Return both as they are"),
-        (divided, "Return both as they are"),
-        (silent_when_not_called, "rank 2 returns None in round 0; return two: value, weight\nNobody calls it there"),
-        (last_one_only, "Is every one of `sources` received, and added?"),
-        (lambda value, weight, send, recv, to, sources: value, "return two: value, weight"),
+        (kept_it_all, "The sum grew. A rank must give up the half that it"),
+        (forgot_the_weight, "Halve, send and add the weight exactly as you do the"),
+        (added_nothing, "Half of the sum is missing. Do you add what you"),
+        (estimate_at_once, "Return the value and the weight separately. They are"),
+        (divided, "Return the value and the weight separately. They are"),
+        (
+            silent_when_not_called,
+            "rank 2 returns None in round 0; return the pair (value, weight)\nNo rank sends to it in that round",
+        ),
+        (last_one_only, "Part of the sum is missing. Receive and add a message from"),
+        (lambda value, weight, send, recv, to, sources: value, "return the pair (value, weight)"),
         (lambda value, weight, send, recv, to, sources: None, "not written yet"),
         (lambda value, weight: (value, weight), "does not take that"),
     ],
@@ -161,7 +165,7 @@ def test_a_graph_that_mixes_fast_passes(solution):
         (lambda ranks: [(0, r) for r in range(1, ranks)], "rank 0 has 15 neighbours"),
         (lambda ranks: [(r, r ^ 1) for r in range(ranks)], "no way leads from rank 0 to rank 2"),
         (lambda ranks: [(0, 1)], "leaves rank 2 without a link"),
-        (lambda ranks: [(r, r + 1) for r in range(ranks)], "no list of pairs of ranks 0 to 15"),
+        (lambda ranks: [(r, r + 1) for r in range(ranks)], "a list of pairs of ranks 0 to 15"),
         (lambda ranks: 1 / 0, "raised ZeroDivisionError"),
         (lambda ranks: [], "not written yet"),
     ],
@@ -195,7 +199,10 @@ def test_links_around_nat_pass(solution):
             lambda ranks, nat: [(0, rank) for rank in range(1, ranks)],
             "All links lead to rank 0, which cannot be",
         ),
-        (lambda ranks, nat: [(a, b) for a in range(ranks) for b in range(a)], "Not everybody can talk to everybody"),
+        (
+            lambda ranks, nat: [(a, b) for a in range(ranks) for b in range(a)],
+            "Leave out the pairs in which both ranks are behind",
+        ),
         (lambda ranks, nat: [(0, 1), (1, 2)], "leaves rank 3 without a link"),
         (lambda ranks, nat: None, "not written yet: links(4, [3]) gives None"),
     ],
@@ -204,3 +211,23 @@ def test_links_into_a_nat_are_told(wrong, says):
     outcome = nat.check(wrong)
     assert not outcome.passed
     assert says in repr(outcome)
+
+
+# ---- the code in the cells ------------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("ranks", [4, 9, 64])
+def test_the_spectral_gap_of_a_ring_is_the_derived_one_and_bounds_the_error(ranks):
+    lesson = definitions("14")
+    matrix, gap = lesson.mixing_matrix(ranks, [1]), 2 / 3 * (1 - np.cos(2 * np.pi / ranks))
+    assert lesson.spectral_gap(matrix) == pytest.approx(gap)
+    errors = lesson.errors(matrix, np.random.default_rng(ranks).normal(size=ranks), 20)
+    assert (errors <= (1 - gap) ** np.arange(21) + 1e-12).all()
+
+
+@pytest.mark.parametrize("seed", range(3, 8))
+def test_push_sum_always_agrees_but_finds_the_mean_only_without_loss(seed):
+    run, values = definitions("14").push_sum, np.random.default_rng(seed).normal(size=30)
+    np.testing.assert_allclose(run(values, 0, seed), values.mean())
+    lossy = run(values, 0.05, seed)
+    assert np.ptp(lossy) < 1e-9 < abs(lossy[0] - values.mean())

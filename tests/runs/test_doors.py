@@ -177,6 +177,7 @@ GOOD = {
     rl.scaling.bubble: call(stages=4, microbatches=4),
     rl.sharding.memory: call(params=1000, ranks=8, stage=1, weights=2, gradients=2, state=12),
     rl.sharding.parts: call(params=1000, ranks=8, stage=1, weights=2, gradients=2, state=12),
+    rl.overlap.gantt: call(logs={"a": [("backward", 0, 0.0, 1.0), ("all-reduce", 0, 1.0, 2.0)]}),
     rl.sharding.bars: call(params=1000, ranks=8),
     rl.scaling.amdahl: call(share=0.1, ranks=8),
     rl.filling: call(run=RUN),

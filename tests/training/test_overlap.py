@@ -372,7 +372,7 @@ def test_the_gantt_draws_the_spans_that_were_noted(threaded):
     assert repr(figure) == f"Gantt of {threaded!r}"
     drawn = Figure({"data": figure.data, "layout": figure.layout})  # plotly takes it
     backward, hidden, exposed = drawn.data
-    assert (backward.name, exposed.name) == ("backward", "all-reduce that nothing hides")
+    assert (backward.name, exposed.name) == ("backward", "exposed all-reduce")
     assert list(backward.y) == [f"rank {rank} computes" for rank in range(4) for _ in range(4)]
     first = threaded.of(0, "backward")[0]
     assert backward.base[0] == pytest.approx(1e3 * first.start, abs=1e-3)
@@ -389,7 +389,7 @@ def test_the_gantt_draws_the_spans_that_were_noted(threaded):
 
 def test_the_gantt_of_a_fake_overlap_hides_nothing():
     figure = one_step.step(FOUR, 2, by="same thread", device=QUICK).gantt()
-    hidden = next(trace for trace in figure.data if trace["name"] == "all-reduce under backward")
+    hidden = next(trace for trace in figure.data if trace["name"] == "hidden all-reduce")
     assert hidden["x"] == [None]
 
 

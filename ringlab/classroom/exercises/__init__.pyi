@@ -1,13 +1,17 @@
+from . import accumulation as accumulation
 from . import bits as bits
 from . import blame as blame
 from . import bytes as bytes
 from . import cost as cost
 from . import deadlock as deadlock
 from . import exposed as exposed
+from . import fedavg as fedavg
 from . import feedback as feedback
 from . import fit as fit
 from . import interval as interval
 from . import invariant as invariant
+from . import job_size as job_size
+from . import launch_order as launch_order
 from . import mean as mean
 from . import mixing as mixing
 from . import nat as nat
@@ -15,6 +19,7 @@ from . import pipes as pipes
 from . import plan as plan
 from . import precision as precision
 from . import push_sum as push_sum
+from . import quantize as quantize
 from . import replicas as replicas
 from . import retry as retry
 from . import sharded as sharded

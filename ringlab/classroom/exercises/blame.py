@@ -15,16 +15,16 @@ def _ring(ranks, dead):
 
 
 CASES = [  # (waiting, to blame, what it is a case of, what to look at)
-    (_ring(4, 2), 2, "a ring of 4", "Rank 3 waits for somebody who waits for nobody. Who?"),
+    (_ring(4, 2), 2, "a ring of 4", "Rank 3 waits for a rank that has not reported. Which one?"),
     (_ring(8, 0), 0, "a ring of 8", "Follow the chain from any rank to its end."),
     (
         [(0, 3), (1, 0), (2, 0), (4, 0)],
         3,
         "a star whose root waits for one of its leaves",
-        "Three wait for the root, but the root waits as well: who is asked most is not who is to blame.",
+        "Three wait for the root, but the root waits as well: the rank with the most waiters need not be the cause.",
     ),
     ([(1, 0), (2, 0), (3, 2), (5, 4), (4, 0), (6, 4), (7, 6)], 0, "a tree", "All chains end in the same rank."),
-    ([(5, 1)], 1, "one rank that waits", "A single pair: the one waits, the other is waited for."),
+    ([(5, 1)], 1, "one rank that waits", "The first rank of the pair is waiting for the second."),
 ]
 
 
@@ -55,9 +55,7 @@ def check(blame, questions=CASES):
         if isinstance(said, bool) or said != right:
             text = f"not right yet: {name}, {waiting}: you say {said}, it is rank {right}"
             return Outcome(False, f"{text}\n{_by(said, waiting) or hint}")
-    return Outcome(
-        True, f"passed: found in {len(questions)} of {len(questions)} jams, also where another is asked most"
-    )
+    return Outcome(True, f"passed: found in {len(questions)} of {len(questions)} stalls, in rings and trees")
 
 
 def _by(said, waiting):
@@ -66,7 +64,7 @@ def _by(said, waiting):
     if isinstance(said, list):
         return "One rank is to blame: return its number, not a list."
     if isinstance(said, bool) or said not in asked:
-        return "Nobody waits for that one. The silent rank is one that somebody waits for."
+        return "No rank is waiting for that one, so it cannot be the cause."
     if asked.count(said) > max([0, *(asked.count(other) for other in asked if other != said)]):
         return ""  # who is asked most: the cases speak of that one
-    return f"Rank {said} says that it waits itself, for rank {dict(waiting)[said]}. Follow the chain to its end."
+    return f"Rank {said} is itself waiting for rank {dict(waiting)[said]}. Follow the chain to its end."

@@ -49,11 +49,9 @@ def check(exposed, questions=QUESTIONS):
             return Outcome(False, f"not right yet: exposed{question} raised {said.text}, at line {said.line}")
         right = account(*question)
         if isinstance(said, bool) or not isinstance(said, (int, float)):
-            return Outcome(False, f"not right yet: exposed{question} gives {said}, where seconds are asked for")
+            return Outcome(False, f"not right yet: exposed{question} gives {said}, but must return seconds")
         if not math.isclose(said, right, rel_tol=1e-6):
-            text = (
-                f"{question[0]} buckets: you say {1e3 * said:.3f} ms, counting bucket by bucket gives {1e3 * right:.3f}"
-            )
+            text = f"{question[0]} buckets: you say {1e3 * said:.3f} ms, but the recurrence gives {1e3 * right:.3f}"
             return Outcome(False, f"not right yet: {text}{_hint(said, *question)}")
     return Outcome(True, "passed: 35.01, 8.76, 3.51, 0.89 and 0.36 ms for 1, 4, 10, 40 and 100 buckets; never 0")
 
@@ -61,14 +59,14 @@ def check(exposed, questions=QUESTIONS):
 def _hint(said, n, nbytes, backward, ranks, alpha, beta):
     one, all_ = ring_seconds(nbytes / n, ranks, alpha, beta), ring_seconds(nbytes, ranks, alpha, beta)
     guesses = [
-        (max(0, n * one - backward), "The last bucket is full only when backward is over. When can it begin?"),
-        (max(0, all_ - backward), "The last bucket is full only when backward is over. When can it begin?"),
-        (backward + account(n, nbytes, backward, ranks, alpha, beta), "That is the whole time. Take backward off."),
-        (all_ / n, "Each bucket pays for its messages in full: alpha is not divided by n."),
-        (ring_seconds(nbytes / n, ranks, 0, beta), "Messages cost something, too: 2(P-1) alpha for each bucket."),
-        (one, "Right as long as backward is the slower of the two. Here the link is: buckets queue up."),
-        (backward / n + n * one - backward, "Right as long as the link is the slower of the two. Here backward is."),
-        (n * one, "Nothing of that is hidden. All but the last bucket can travel earlier."),
+        (max(0, n * one - backward), "The last bucket cannot start before the backward pass ends."),
+        (max(0, all_ - backward), "The last bucket cannot start before the backward pass ends."),
+        (backward + account(n, nbytes, backward, ranks, alpha, beta), "Subtract the backward pass from that total."),
+        (all_ / n, "Each bucket pays the full latency term: alpha is not divided by n."),
+        (ring_seconds(nbytes / n, ranks, 0, beta), "The latency term is missing: 2(P-1) alpha for each bucket."),
+        (one, "That is the compute-bound case. This step is communication-bound: buckets queue up."),
+        (backward / n + n * one - backward, "That is the communication-bound case. This step is compute-bound."),
+        (n * one, "That assumes no overlap. All buckets but the last can start during the backward pass."),
     ]
     return next(
         (f"\n{words}" for guess, words in guesses if math.isclose(said, guess, rel_tol=1e-6, abs_tol=1e-15)), ""

@@ -42,8 +42,8 @@ def check(step, questions=GRADIENTS):
     if wrong:
         return Outcome(False, f"not right yet: {wrong}")
     if not told["far"] < 1e-6:
-        return Outcome(False, f"not right yet: the three ranks end {told['far']:.3g} away from the lowest point")
-    return Outcome(True, "passed: sent and kept are all gradients together, and the three ranks land")
+        return Outcome(False, f"not right yet: the three ranks end {told['far']:.3g} away from the minimum")
+    return Outcome(True, "passed: messages and residual add up to the gradients, and the example converges")
 
 
 def _tell(comm, step, gradients):
@@ -74,22 +74,22 @@ def _wrong(gradients, sent, kept):
     for number, (grad, out, left) in enumerate(zip(gradients, sent, kept)):
         where = f"in step {number}, with gradient {_shown(grad)} and memory {_shown(owed)}, you send {_shown(out)}"
         if np.count_nonzero(out) > 1:
-            return f"{where}\nThat is more than compress lets through: send what it gives back."
+            return f"{where}\nThat vector is not compressed. Send what `compress` returns."
         if np.allclose(out + left, grad + owed):
             owed = left
             continue
-        text = f"{where} and keep {_shown(left)}: together that is not what came in"
+        text = f"{where} and keep {_shown(left)}: their sum must equal gradient + memory"
         guesses = [
-            (grad - out, "You kept gradient minus sent. What was in the memory before is lost."),
-            (owed, "The memory never changes: what is left out now is lost."),
-            (np.zeros(3), "The memory is empty: what is left out now is lost."),
-            (owed + grad, "What was sent is kept as well, and would be sent again."),
-            (out - grad - owed, "The sign: keep what should have gone out, minus what did."),
+            (grad - out, "You kept the gradient minus the message, which loses the previous residual."),
+            (owed, "The residual never changes, so this step's compression error is lost."),
+            (np.zeros(3), "The residual is zero, so this step's compression error is lost."),
+            (owed + grad, "Subtract the message from the residual, or it would be sent again."),
+            (out - grad - owed, "The residual has the wrong sign: subtract the message from the input."),
         ]
         hint = next((words for guess, words in guesses if np.allclose(left, guess)), None)
         return f"{text}\n{hint}" if hint else text
     if not np.allclose(sent, _sent_with_a_memory(gradients)):
-        return "nothing is lost, but what is kept is never sent\nCompress the gradient and the memory together."
+        return "nothing is lost, but the residual is never sent\nCompress the sum of gradient and residual."
     return None
 
 

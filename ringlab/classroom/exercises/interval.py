@@ -36,12 +36,12 @@ def check(interval, questions=QUESTIONS):
         if isinstance(said, Raised):
             return Outcome(False, f"not right yet: interval{question} raised {said.text}, at line {said.line}")
         if isinstance(said, bool) or not isinstance(said, (int, float)) or said <= 0:
-            return Outcome(False, f"not right yet: interval{question} gives {said}, where seconds are asked for")
+            return Outcome(False, f"not right yet: interval{question} gives {said}, but must return seconds")
         cost, between = question[0], question[1] / question[2]
         best = young(cost, between)
         if waste(said, cost, between) > 1.01 * waste(best, cost, between):
             return Outcome(False, _wrong(said, question, best))
-    return Outcome(True, "passed: 3,220 s for one node a day, 2,403 s for 16,384 nodes that each live 5 years")
+    return Outcome(True, "passed: 3,220 s for an MTBF of a day, 2,403 s for 16,384 nodes with an MTBF of 5 years each")
 
 
 def _wrong(said, question, best):
@@ -49,14 +49,14 @@ def _wrong(said, question, best):
     between = life / nodes
     lost, least = (min(100, 100 * waste(time, cost, between)) for time in (said, best))
     text = (
-        f"not right yet: interval{question} says {short(said, 4)} s, and {lost:.3g} % are lost; {least:.3g} % would do"
+        f"not right yet: interval{question} says {short(said, 4)} s, wasting {lost:.3g}%; the optimum is {least:.3g}%"
     )
     hints = [
-        (young(cost, life), "One node lives that long. When does the first of them all fail?"),
+        (young(cost, life), "You used the MTBF of one node. The job fails when any node fails."),
         (math.sqrt(cost * between), "Nearly: on average half an interval is lost, not all of it."),
-        (between, "That is when it fails: all the work would be lost."),
+        (between, "That is the MTBF of the job, so most failures would come before the first checkpoint."),
         (2 * cost * between, "A square root is missing."),
     ]
     hint = next((words for wrong, words in hints if math.isclose(said, wrong, rel_tol=1e-3)), None)
-    hint = hint or "Lost: cost / interval for saving, interval / (2 x time between failures) for work done again."
+    hint = hint or "Minimize cost / interval + interval / (2 * MTBF), using the MTBF of the whole job."
     return f"{text}\n{hint}"

@@ -35,9 +35,7 @@ def check(links, questions=RANKS):
         return Outcome(False, f"{text}\nFour are allowed: each of them costs a message in every round.")
     if rounds_to(graph) > MOST:
         text = f"not right yet: it takes {rounds_to(graph)} rounds, and {MOST} are allowed"
-        return Outcome(
-            False, f"{text}\nHow many steps is it from a rank to the one furthest away? Links should shorten that."
-        )
+        return Outcome(False, f"{text}\nThe spectral gap is too small. Choose links that shorten the longest paths.")
     _, vectors = np.linalg.eigh(mixing(graph))  # the slowest start is one of its columns
     rounds = max(run("neighbours", graph, MOST, vectors[:, i]).rounds_to() or 0 for i in (0, -2))
     return Outcome(True, f"passed: {rounds} rounds, where a ring takes 133 and a torus of 4 x 4 takes 14")
@@ -53,10 +51,12 @@ def graph_from(said, links, ranks, *more):
     pairs = isinstance(said, list) and all(isinstance(pair, list) and len(pair) == 2 for pair in said)
     known = pairs and all(type(rank) is int and 0 <= rank < ranks for pair in said for rank in pair)
     if not known:
-        return Outcome(False, f"not right yet: {called} gives no list of pairs of ranks 0 to {ranks - 1}")
+        return Outcome(False, f"not right yet: {called} must return a list of pairs of ranks 0 to {ranks - 1}")
     missing = sorted(set(range(ranks)) - {rank for pair in said for rank in pair})
     if missing:
-        return Outcome(False, f"not right yet: {called} leaves rank {missing[0]} without a link\nNews cannot reach it.")
+        return Outcome(
+            False, f"not right yet: {called} leaves rank {missing[0]} without a link\nThe graph must be connected."
+        )
     try:
         return graph_of(said)
     except BadInput as error:

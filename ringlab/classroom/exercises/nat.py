@@ -40,7 +40,7 @@ def check(links, questions=CASES):
             text = f"not right yet: links({ranks}, {nat}): {error.lines[0].partition(' (network')[0]}"
             return Outcome(False, f"{text}\n{_hint(graph.edges, shut, ranks, nat)}")
     return Outcome(
-        True, f"passed: gossip ran on all {len(questions)} networks, and nobody behind a NAT was called first"
+        True, f"passed: gossip ran on all {len(questions)} networks, with no incoming connection through NAT"
     )
 
 
@@ -48,7 +48,7 @@ def _hint(edges, shut, ranks, nat):
     """What to look at, by the kind of links; `shut` is a pair that cannot talk."""
     hubs = set(edges[0]).intersection(*edges) & set(nat)
     if hubs:
-        return f"All links lead to rank {min(hubs)}, which cannot be called. Who can be?"
+        return f"All links lead to rank {min(hubs)}, which cannot be reached through its NAT. Choose another hub."
     if len(edges) == ranks * (ranks - 1) // 2:
-        return "Not everybody can talk to everybody: leave out the pairs in which both only call out."
-    return f"Of the two ranks in {shut}, which one could be called?"
+        return "Leave out the pairs in which both ranks are behind NAT."
+    return f"Of the two ranks in {shut}, neither can accept a connection."

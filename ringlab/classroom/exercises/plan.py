@@ -72,12 +72,12 @@ def check(plan, questions=SMALL):
             return Outcome(
                 False, f"not right yet: {name} {_difference(said, wanted(*question))}{_hint(said, *question)}"
             )
-    return Outcome(True, "passed: GPT-2 small travels in 13 buckets, and 168.3 MiB of it in the last")
+    return Outcome(True, "passed: GPT-2 small has 13 buckets, and the last holds 168.3 MiB")
 
 
 def _difference(said, right):
     if not isinstance(said, list):
-        return f"gives {said}, where a list of bytes is asked for"
+        return f"gives {said}, but must return a list of sizes in bytes"
     if len(right) <= 8:
         return f"gives {said}, DDP makes {right}"
     if len(said) != len(right):
@@ -94,25 +94,25 @@ def _hint(said, sizes, cap, first):
     if not isinstance(said, list):
         return ""
     if any(isinstance(bucket, list) for bucket in said):
-        return "\nOne number for each bucket: the bytes of its arrays together."
+        return "\nReturn one number per bucket: the total bytes of its tensors."
     guesses = [
-        (wanted(sizes[::-1], cap, first), "Backward makes the gradients of the last layer first."),
+        (wanted(sizes[::-1], cap, first), "The backward pass computes the gradients of the last layer first."),
         (wanted(sizes, cap, cap), "The first bucket has a limit of its own."),
-        (wanted(sizes, cap, first)[:-1], "What is left at the end makes a bucket, too."),
-        ([*wanted(sizes, cap, first), 0], "Nothing was left at the end: an empty bucket is none."),
+        (wanted(sizes, cap, first)[:-1], "The tensors left over at the end form a final bucket."),
+        ([*wanted(sizes, cap, first), 0], "Do not add an empty bucket at the end."),
         (
             _never_over(sizes, cap, first),
-            "The array that reaches the limit still goes into the bucket, then it is closed.",
+            "The tensor that reaches the limit still goes into the bucket, which then closes.",
         ),
-        (_past(sizes, cap, first), "A bucket that has just reached its limit is full: at least the limit, not more."),
-        (_cut(sizes, cap), "Arrays are not cut: a bucket ends where an array ends."),
+        (_past(sizes, cap, first), "A bucket also closes when it is exactly at its limit."),
+        (_cut(sizes, cap), "DDP never splits a tensor between buckets."),
         (wanted(sizes, first, first), "The limit of the first bucket is for the first bucket only."),
     ]
     place = _first_wrong(said, wanted(sizes, cap, first))
     begins = (
         f"bucket {place}, counted from 0: it begins empty"
         if place
-        else "the first bucket: it begins with the last array"
+        else "the first bucket: it begins with the last tensor"
     )
     usual = f"Look at {begins}, and is closed as soon as it has reached its limit."
     return "\n" + next((words for guess, words in guesses if said == guess), usual)

@@ -11,7 +11,7 @@ from .playing import play, takes, two
 
 VALUES = (7.0, 1.0, 4.0, 0.0, 13.0)  # with mean 5
 ROUNDS = 60
-ESTIMATE = "Return both as they are: the estimate is value / weight, and made at the end."
+ESTIMATE = "Return the value and the weight separately. They are divided only to read off the estimate."
 
 
 def calls(k):
@@ -41,7 +41,7 @@ def _told(answer):
     try:
         return [float(part) for part in pair]
     except (TypeError, ValueError):
-        return "something that is no number"
+        return "a value that is not a number"
 
 
 def fresh(rng):
@@ -70,8 +70,10 @@ def check(push_sum_step, questions=VALUES):
 
 def _no_pair(k, rank, told):
     """The Outcome of a step that did not return two numbers."""
-    text = f"not right yet: rank {rank} returns {told} in round {k}; return two: value, weight"
-    return Outcome(False, text if rank in calls(k) else f"{text}\nNobody calls it there: `sources` is empty.")
+    text = f"not right yet: rank {rank} returns {told} in round {k}; return the pair (value, weight)"
+    return Outcome(
+        False, text if rank in calls(k) else f"{text}\nNo rank sends to it in that round: `sources` is empty."
+    )
 
 
 def _judged(held, values):
@@ -90,15 +92,15 @@ def _judged(held, values):
     estimates = held[:, -1, 0] / held[:, -1, 1]
     worst = int(np.argmax(np.abs(estimates - total / count)))
     if not np.isclose(estimates[worst], total / count, rtol=1e-3):
-        text = f"not right yet: nothing is lost, but rank {worst} comes to {estimates[worst]:.4g}"
+        text = f"not right yet: the sums are conserved, but rank {worst} estimates {estimates[worst]:.4g}"
         text += f", the mean is {total / count:.4g}"
-        return Outcome(False, f"{text}\nDoes the weight go the same way as the value, half of it and to the same rank?")
-    return Outcome(True, f"passed: nothing lost in {ROUNDS} rounds, and all {count} ranks hold the mean, one way only")
+        return Outcome(False, f"{text}\nHalve, send and add the weight exactly as you do the value.")
+    return Outcome(True, f"passed: the sums are conserved for {ROUNDS} rounds, and all {count} ranks reach the mean")
 
 
 def _hint(share):
     if share > 1:
-        return "Something was handed on and kept as well: what is sent is no longer here."
+        return "The sum grew. A rank must give up the half that it sends."
     if np.isclose(share, 0.5):
-        return "Half of everything has gone: was it added where it arrived?"
-    return "Something was given away and arrived nowhere. Is every one of `sources` received, and added?"
+        return "Half of the sum is missing. Do you add what you receive?"
+    return "Part of the sum is missing. Receive and add a message from every rank in `sources`."

@@ -80,7 +80,7 @@ def check(retry, questions=(1, range(2 * (RANKS - 1)))):
             team.await_newcomers(60)
             team.form([*team.members, *team.spares])
     return Outcome(
-        True, f"passed: rank {DEAD} died in each of {len(rounds)} rounds, and the mean was that of the others"
+        True, f"passed: rank {DEAD} died in each of {len(rounds)} rounds, and you returned the survivors' mean"
     )
 
 
@@ -95,15 +95,15 @@ def _judged(answers, round, factor):
         if np.allclose(answer, right):
             continue
         place = int(np.argmax(~np.isclose(answer, right)))
-        text = f"not right yet: rank {DEAD} died in round {round}, and place {place} of the mean "
+        text = f"not right yet: rank {DEAD} died in round {round}, and element {place} of the mean "
         text += f"is {answer[place]:g}, not {right[place]:g}"
         hints = [
             (total, "That is the sum."),
-            (total / RANKS, "Divided by four: who is still there?"),
-            (total / (RANKS - 2), "Divided by two: `comm.size` no longer counts the dead rank."),
+            (total / RANKS, "You divided by four, but only three ranks contribute."),
+            (total / (RANKS - 2), "You divided by two, but `comm.size` no longer counts the dead rank."),
             (gradient((0, 1, 3)[rank], factor), "That is this rank's own gradient: nothing was reduced."),
         ]
         hint = next((words for wrong, words in hints if np.allclose(answer, wrong)), None)
-        hint = hint or "What does `buffer` hold after a few rounds of adding? Some gradients are in it already."
+        hint = hint or "After an interrupted all-reduce, `buffer` holds partial sums. Start from a clean input."
         return Outcome(False, f"{text}\n{hint}")
     return None

@@ -15,7 +15,7 @@ from .outcome import Outcome, judged, not_written
 from .playing import play, takes, two
 
 TWO = "return two things: params, state"
-NOT_SUMMED = "Each part has moved by the gradient of one rank only. Who adds up those of all ranks?"
+NOT_SUMMED = "Each shard was updated with one rank's gradient. Use reduce_scatter to sum over all ranks."
 RATE, MOMENTUM, STEPS, LENGTHS = 0.1, 0.9, 3, {4: 24, 3: 10, 2: 7}
 
 
@@ -95,9 +95,7 @@ def check(sharded_step, questions=None):
         outcome = _judge(answers, sent, ranks, length)
         if outcome is not None:
             return outcome
-    return Outcome(
-        True, "passed: the weights of plain data parallelism, a P-th of the state, the bytes of one all-reduce"
-    )
+    return Outcome(True, "passed: the same weights and traffic as DDP, with 1/P of the optimizer state")
 
 
 def _judge(answers, sent, ranks, length):
@@ -110,18 +108,18 @@ def _judge(answers, sent, ranks, length):
             if params.shape != (length,):
                 text = f"not right yet: {where}: rank {rank} returns params of shape {params.shape}"
                 if params.size <= -(-length // ranks):
-                    text += "\nThat is its own part. comm.all_gather puts all parts together."
+                    text += "\nThat is only this rank's shard. Assemble the shards with comm.all_gather."
                 return Outcome(False, text)
             if not np.allclose(params, wanted[step], rtol=1e-12, atol=1e-12):
                 return Outcome(False, _wrong_weights(params, rank, step, ranks, length))
     longest = max(size for answer in answers for _, size in answer)
     if longest > -(-length // ranks):
         text = f"the weights are right, but with {where} a rank keeps a state of {longest} numbers"
-        return Outcome(False, f"{text}\nA part of {-(-length // ranks)} is enough: update your own part only.")
+        return Outcome(False, f"{text}\nA shard of {-(-length // ranks)} is enough: update only your own shard.")
     allowed = 2 * (ranks - 1) * length * 8 * STEPS
     if sent > allowed:
-        text = f"right, but {where} send {sent} bytes in {STEPS} steps, where plain data parallelism sends {allowed}"
-        return Outcome(False, f"{text}\nreduce_scatter and all_gather are the two halves of one all-reduce.")
+        text = f"right, but {where} send {sent} bytes in {STEPS} steps, but DDP sends only {allowed}"
+        return Outcome(False, f"{text}\nreduce_scatter and all_gather are the two phases of one all-reduce.")
     return None
 
 
@@ -144,16 +142,16 @@ def _wrong_weights(params, rank, step, ranks, length):
     if step == 0:
         move = right - before
         guesses = [
-            (before + ranks * move, "The mean of the gradients, not their sum: divide by comm.size."),
-            (before - move, "The gradient points uphill."),
-            (before + move / RATE, "The rate is 0.1."),
-            (before, "Nothing moved."),
-            (before - RATE * gradient(rank, 0, length), "Every rank went its own way: nothing was reduced."),
+            (before + ranks * move, "Use the mean of the gradients, not their sum: divide by comm.size."),
+            (before - move, "The gradient points uphill, so subtract the update."),
+            (before + move / RATE, "The learning rate is 0.1."),
+            (before, "The weights did not change."),
+            (before - RATE * gradient(rank, 0, length), "Each rank used its own gradient: nothing was reduced."),
             *((before - RATE * _not_summed(ranks, length) / by, NOT_SUMMED) for by in (1, ranks)),
         ]
         hint = next((words for guess, words in guesses if np.allclose(params, guess)), None)
         if hint is None and any(np.allclose(params[part], right[part]) for part in _parts(ranks, length)):
-            hint = "Some parts are right. Does every rank get those of the others?"
+            hint = "Some shards are right. Does every rank gather the updated shards of the others?"
     else:
-        hint = "The first step was right: what became of the velocity, 0.9 times the old one plus the gradient?"
+        hint = "The first step was right. Is the new velocity 0.9 times the old one plus the mean gradient?"
     return f"{text}\n{hint}" if hint else text

@@ -43,7 +43,7 @@ def check(threshold, questions=QUESTIONS):
             return Outcome(False, f"not right yet: threshold{question} raised {said.text}, at line {said.line}")
         if isinstance(said, bool) or not isinstance(said, (int, float)):
             return Outcome(
-                False, f"not right yet: threshold{question} gives {said}, where a number of tokens is asked for"
+                False, f"not right yet: threshold{question} gives {said}, but must return a number of tokens"
             )
         if not math.isclose(said, right(*question), rel_tol=1e-3):
             return Outcome(False, _wrong(said, question))
@@ -61,18 +61,18 @@ def _wrong(said, question):
     text = f"not right yet: threshold({flops:g}, {bandwidth:g}, {itemsize}) says {said:g}"
     if said > 0:
         backward, reduce = 1e9 * 4 * said / flops, 1e9 * 2 * itemsize / bandwidth
-        text += f"\nThere, for 1e9 parameters, backward takes {short(1e3 * backward)} ms"
+        text += f"\nWith that batch and 1e9 parameters, backward takes {short(1e3 * backward)} ms"
         text += f" and the all-reduce {short(1e3 * reduce)} ms."
     guesses = [
-        (right(*QUESTIONS[0]), "That many are right for the first device. Here is another one."),
-        (ratio, "How many bytes is a number? That is right for two of them only."),
-        (itemsize / 3 * ratio, "Hidden under backward, which is 4 of the 6 operations, not under the whole step."),
-        (itemsize * ratio, "Operations: 4 for each parameter and token in backward. Bytes: each number crosses twice."),
-        (itemsize / 4 * ratio, "Each number crosses the wire twice: reduce-scatter and all-gather."),
+        (right(*QUESTIONS[0]), "That is right for the first device only. Use the arguments."),
+        (ratio, "That assumes 2 bytes per element. Use `itemsize`."),
+        (itemsize / 3 * ratio, "Only the backward pass hides communication: 4 FLOPs per parameter and token, not 6."),
+        (itemsize * ratio, "The backward pass takes 4 FLOPs per parameter and token, not 2."),
+        (itemsize / 4 * ratio, "The ring sends the gradient twice, in the reduce-scatter and in the all-gather."),
         (itemsize / 2 / ratio, "A faster device needs more tokens, not fewer."),
     ]
     hint = next((words for guess, words in guesses if math.isclose(said, guess, rel_tol=1e-3)), None)
     devices = 1 / (1 - said / right(*question))  # a ring of P moves (P - 1) / P of what it moves in the end
     if hint is None and devices > 2 and math.isclose(devices, round(devices), rel_tol=1e-6):
-        hint = f"That is right for {devices:.0f} devices. What becomes of (P - 1) / P with very many?"
+        hint = f"That is right for {devices:.0f} devices. What is the limit of (P - 1) / P for large P?"
     return f"{text}\n{hint}" if hint else text

@@ -35,7 +35,7 @@ def check(kept, questions=QUESTIONS):
         if isinstance(said, Raised):
             return Outcome(False, f"not right yet: kept{question} raised {said.text}, at line {said.line}")
         if isinstance(said, bool) or not isinstance(said, (int, float)):
-            return Outcome(False, f"not right yet: kept{question} gives {said}, where bytes are asked for")
+            return Outcome(False, f"not right yet: kept{question} gives {said}, but must return a number of bytes")
         if not math.isclose(said, float(memory(*question)), rel_tol=1e-9):
             return Outcome(False, _wrong(said, *question))
     return Outcome(True, "passed: 7.5 billion parameters on 64 devices keep 120, 31.41, 16.64 and 1.875 GB on each")
@@ -47,14 +47,14 @@ def _wrong(said, params, ranks, stage):
     text += f"you say {said / 1e9:.4g} GB, it is {right / 1e9:.4g}"
     per, n = said / params, ranks
     guesses = [
-        (16 / n, "Not everything is cut up at this stage."),
-        (4 + 12, "Something is cut up at this stage."),
+        (16 / n, "Only stage 3 shards everything."),
+        (4 + 12, "That is DDP, which shards nothing."),
         (2 + 2 / n + 12 / n if stage != 2 else None, "That is ZeRO-2."),
         (4 + 12 / n if stage != 1 else None, "That is ZeRO-1."),
         (2 + 2 + 8, "Adam's 12 bytes: a 32-bit copy of the weights, a mean and a variance, 4 bytes each."),
         (2 + 2 + 4, "Adam's 12 bytes: a 32-bit copy of the weights, a mean and a variance, 4 bytes each."),
-        (16 * n, "On each device, not on all."),
-        (right / params * 1e-9, "In bytes, not in GB."),
+        (16 * n, "Return the memory of one rank, not the total."),
+        (right / params * 1e-9, "Return bytes, not GB."),
     ]
     hint = next(
         (words for guess, words in guesses if guess is not None and math.isclose(per, guess, rel_tol=1e-9)), None

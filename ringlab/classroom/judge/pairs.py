@@ -24,29 +24,29 @@ STEPS = 400  # so that the largest of 260 can be sent alone, and all have their 
 SHARED = 40  # messages of the last steps, which all ranks get and decompress
 WORDS = {  # family -> (what is wrong with it, how to mend it)
     "pair_unwritten": (
-        "One function makes a message of an array, the other an array of the message.",
-        "Begin with `return x` in the one and `return message` in the other. It loses nothing, and saves nothing.",
+        "compress turns an array into a message, and decompress turns the message back into an array.",
+        "Start with `return x` and `return message`, which is correct but saves nothing. Then shrink the message.",
     ),
-    "pair_ended": ("It did not come back with an array.", "Try it alone: decompress(compress(np.arange(16.0)))."),
+    "pair_ended": ("The round trip did not return an array.", "Try it alone: decompress(compress(np.arange(16.0)))."),
     "pair_differs": (
-        "Ranks made different numbers of the same message.",
-        "decompress may look at nothing but its message: no lots, no clock, nothing that another rank has otherwise.",
+        "The ranks decoded the same message differently.",
+        "decompress must depend only on its message, not on random numbers, the clock or this rank's state.",
     ),
     "pair_grows": (
-        "What arrives is farther from the gradient than nothing would be, so every step owes more than the one before.",
-        "Does each number keep its sign and its place? int8 ends at 127, and unsigned types have nothing below 0.",
+        "The compression error is larger than the input, so the residual grows in every step.",
+        "Does each element keep its sign and index? int8 ends at 127, and unsigned types cannot be negative.",
     ),
     "pair_lost": (
-        "What was sent and what is owed do not add up to the gradients: there are numbers that are none.",
-        "Look for a division by 0, or for numbers that outgrow their type.",
+        "The messages and the residual do not add up to the gradients: some values are NaN or infinite.",
+        "Look for a division by 0, or for values that overflow their type.",
     ),
     "pair_never": (
-        "What is left out is owed, and should grow until it is sent. This element never is, however large it gets.",
-        "Choose by size, whatever the sign, or others each time. If you do: does every place and number fit its type?",
+        "A dropped element should grow in the residual until it is sent. This one is dropped however large it gets.",
+        "Select by magnitude, or vary the selection. If you already do: does every index and value fit its type?",
     ),
     "pair_bytes": (
-        "A message may hold fewer numbers, or shorter ones. Every array in it counts with all its bytes.",
-        "Places fit in 32 or 16 bits: .astype(np.int16). Values need no float64: .astype(np.float32).",
+        "Send fewer elements, or fewer bits per element. Indices and scales count towards the size.",
+        "Indices fit in 32 or 16 bits: .astype(np.int16). Values need no float64: .astype(np.float32).",
     ),
 }
 
@@ -67,15 +67,15 @@ def check_pair(pair, at_most, timeout, seed=None):
         return _verdict(name, found, error.lines[:2], error.details)
     found, share = _look(returned)
     if found is None and share >= 1:
-        found = Finding("OVER_BOUND", "pair_bytes", f"a message has {share:.2f} times the bytes of the plain array")
+        found = Finding("OVER_BOUND", "pair_bytes", f"a message has {share:.2f} times the bytes of the original array")
     elif found is None and share > most + BESIDE * len(SIZES) / (4 * sum(SIZES)):
         found = Finding(
-            "OVER_BOUND", "pair_bytes", f"a message has {share:.2f} of the plain bytes, {most:g} are allowed"
+            "OVER_BOUND", "pair_bytes", f"a message has {share:.2f} of the original bytes, {most:g} are allowed"
         )
     if found is None:
-        lines = ["passed with 4 ranks: what is not sent is sent later, and all come to the same sums"]
-        return _verdict(name, None, [*lines, f"a message has {share:.2g} of the plain bytes"])
-    start = {"NOT_WRITTEN": "", "OVER_BOUND": "right, but too much to pass: "}.get(found.verdict, f"{found.verdict}: ")
+        lines = ["passed with 4 ranks: every element is eventually sent, and all ranks decode the same sums"]
+        return _verdict(name, None, [*lines, f"a message has {share:.2g} of the original bytes"])
+    start = {"NOT_WRITTEN": "", "OVER_BOUND": "correct, but over the limit: "}.get(found.verdict, f"{found.verdict}: ")
     return _verdict(name, found, [start + found.text, LINE])
 
 
@@ -127,19 +127,19 @@ def _look(returned):
         said, sent, gradients, owed = (np.array(parts) for parts in zip(*by_rank, strict=True))
         for rank in range(RANKS):
             if not np.array_equal(said[rank], said[0], equal_nan=True):
-                text = f"rank {rank} made other numbers of the same messages than rank 0"
+                text = f"rank {rank} decoded the same messages differently from rank 0"
                 return Finding("WRONG_RESULT", "pair_differs", text, rank), share
         whole, debts = gradients.sum(axis=0), np.abs(owed.astype(float)).sum(axis=0)
         if debts.sum() > 1.1 * np.abs(whole).sum():
-            text = f"element {np.argmax(debts / np.abs(whole))} of {size}: what is owed outgrows the gradients"
+            text = f"element {np.argmax(debts / np.abs(whole))} of {size}: the residual outgrows the gradients"
             return Finding("WRONG_RESULT", "pair_grows", text), share
         found = sent.sum(axis=0) + owed.sum(axis=0)
         (wrong,) = np.nonzero(~np.isclose(found, whole, rtol=1e-3))  # of many roundings
         if len(wrong):
-            text = f"element {wrong[0]} of {size}: sent and owed are {found[wrong[0]]:.4g}"
+            text = f"element {wrong[0]} of {size}: messages and residual add up to {found[wrong[0]]:.4g}"
             return Finding("WRONG_RESULT", "pair_lost", f"{text}, the gradients {whole[wrong[0]]:.4g}"), share
         (never,) = np.nonzero(debts > 0.9 * np.abs(whole))
         if len(never):
-            text = f"element {never[0]} of {size} is never sent: after {STEPS} steps all of it is still owed"
+            text = f"element {never[0]} of {size} is never sent: after {STEPS} steps all of it is still in the residual"
             return Finding("WRONG_RESULT", "pair_never", text), share
     return None, share

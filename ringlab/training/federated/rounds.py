@@ -42,7 +42,7 @@ class Federated:
             text = f"round {number}: {len(who)} of {self.sites} answered, loss {self.losses[number + 1]:.2f}"
             lines.append(", ".join([text, *missing]))
         return "\n".join(
-            [*lines, f"{self.across:,} bytes between the sites and the hub; without a ring in each site {self.flat:,}"]
+            [*lines, f"{self.across:,} bytes to and from the server ({self.flat:,} without the local rings)"]
         )
 
 

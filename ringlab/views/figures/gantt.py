@@ -3,11 +3,11 @@
 from ...verdicts.units import in_mib
 from ...verdicts.wording import plural
 from ..player.still import COLOURS
-from .figures import FIRST, INK, Figure, layout, title
+from .figures import FIRST, INK, Figure, layout, literal, title
 from .slider import one_at_a_time, slider
 
 GREY = "#8d8d97"  # all-reduces carry everybody's gradients, so they have no rank's hue
-BACKWARD, HIDDEN, EXPOSED = KINDS = ("backward", "all-reduce under backward", "all-reduce that nothing hides")
+BACKWARD, HIDDEN, EXPOSED = KINDS = ("backward", "hidden all-reduce", "exposed all-reduce")
 LOOKS: dict = {
     BACKWARD: {"line": {"color": "#ffffff", "width": 1}},
     HIDDEN: {"color": GREY, "line": {"color": "#ffffff", "width": 1}},
@@ -31,7 +31,7 @@ def of_step(step):
             over = sent.start if fake else spans[-1].end
             bars += _split(sends, sent.bucket, sent.start, sent.end, over, step.plan[sent.bucket].nbytes)
     head = f"{step.by}: {step.device.label}, " + ("emulated links" if step.network is not None else step.wire)
-    drawn = _layout(head, lanes, "ms since the ranks began", 140 + 32 * len(lanes))
+    drawn = _layout(head, lanes, "time since the start of the step (ms)", 140 + 32 * len(lanes))
     return Figure(f"Gantt of {step!r}", _traces(bars), drawn)
 
 
@@ -49,8 +49,28 @@ def beside(*steps):
     head = "The same step, reduced in different ways"
     if any(step.slowed for step in steps):
         head += " (held up by other programs: run it again)"
-    drawn = _layout(head, lanes, "ms since the ranks began", height)
+    drawn = _layout(head, lanes, "time since the start of the step (ms)", height)
     return Figure("\n".join(f"{step.by}: {step!r}" for step in steps), _traces(bars), drawn)
+
+
+def of_logs(logs):
+    """The Figure of {name: [(kind, bucket, start, end), ...]}: a compute lane and a network lane for each name."""
+    bars, lanes, lines = [], [], []
+    for name, log in logs.items():
+        compute, network = f"{literal(name)}: compute", f"{literal(name)}: network"
+        lanes += [compute, network]
+        origin = min(start for _, _, start, _ in log)
+        spans = [(kind, bucket, start - origin, end - origin) for kind, bucket, start, end in log]
+        computing = [span[1:] for span in spans if span[0] == BACKWARD]
+        bars += [_bar(BACKWARD, compute, *span, FIRST) for span in computing]
+        overlaps = False
+        for bucket, start, end in (span[1:] for span in spans if span[0] != BACKWARD):
+            hidden_until = max((b for _, a, b in computing if a < end and start < b), default=start)
+            overlaps |= hidden_until > start
+            bars += _split(network, bucket, start, end, hidden_until, None)
+        lines.append(f"{name}: communication {'overlaps' if overlaps else 'does not overlap'} with the backward pass")
+    head, height = "Backward pass and all-reduces, numbered by bucket", 150 + 32 * len(lanes)
+    return Figure("\n".join(lines), _traces(bars), _layout(head, lanes, "time (ms)", height))
 
 
 def of_timelines(timelines, label, names, active=0, head="the model"):
@@ -59,15 +79,17 @@ def of_timelines(timelines, label, names, active=0, head="the model"):
     for name, one in zip(names, timelines, strict=True):
         made, bars = 0.0, []
         for bucket, sent in enumerate(one.buckets):
-            bars.append(_bar(BACKWARD, "computes", bucket, made, float(sent.ready), FIRST))
-            bars += _split("sends", bucket, float(sent.start), float(sent.end), float(one.backward), sent.nbytes)
+            bars.append(_bar(BACKWARD, "compute", bucket, made, float(sent.ready), FIRST))
+            bars += _split("network", bucket, float(sent.start), float(sent.end), float(one.backward), sent.nbytes)
             made = float(sent.ready)
         groups.append(_traces(bars, numbered=len(one.buckets) <= 40))
         count = plural(len(one.buckets), "bucket")
         words.append(f"{name}: {count}, {1e3 * float(one.exposed):.1f} ms exposed")
     traces, shown = one_at_a_time(groups, active)
     steps = [(change, {"title.text": f"{head}, {said}"}) for change, said in zip(shown, words)]
-    drawn = _layout(f"{head}, {words[active]}", ["computes", "sends"], "ms after backward began", 370)
+    drawn = _layout(
+        f"{head}, {words[active]}", ["compute", "network"], "time since the start of the backward pass (ms)", 370
+    )
     drawn["xaxis"]["range"] = [0, 1.02e3 * max(float(one.seconds) for one in timelines)]
     drawn["sliders"] = [slider(label, names, steps, active)]
     return Figure("\n".join([head, *words]), traces, drawn)
@@ -109,7 +131,7 @@ def _traces(bars, numbered=True):
                 "type": "bar",
                 "orientation": "h",
                 "name": kind,
-                "y": list(lanes) or [bars[0][1]],
+                "y": list(lanes) or [bar[1] for bar in bars[:1]],
                 "base": [round(start, 4) for start in starts] or [0],
                 "x": [round(length, 4) for length in lengths] or [None],
                 "text": list(buckets) if numbered else None,

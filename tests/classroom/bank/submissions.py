@@ -132,6 +132,35 @@ def decompress(message):
     x[places] = values
     return x
 """,
+    "quantize": """
+def quantize(x, levels, rng):
+    spacing = np.abs(x).max() / levels or 1.0
+    return spacing * np.floor(x / spacing + rng.random(x.shape))
+""",
+    "launch_order": """
+def launches(buckets, ready):
+    result, launched = [], 0
+    for count in range(1, len(ready) + 1):
+        result.append([])
+        while launched < len(buckets) and set(buckets[launched]) <= set(ready[:count]):
+            result[-1].append(launched)
+            launched += 1
+    return result
+""",
+    "accumulation": """
+def microbatches(compute, allreduce, target):
+    return max(1, np.ceil(target / (1 - target) * (allreduce / compute - 2 / 3)))
+""",
+    "job_size": """
+def max_nodes(cost, life, restart, budget):
+    root = 2 * budget / (np.sqrt(2 * cost) + np.sqrt(2 * cost + 4 * restart * budget))
+    return int(life * root**2)
+""",
+    "fedavg": """
+def aggregate(weights, updates, counts):
+    replies = [(update, count) for update, count in zip(updates, counts) if update is not None]
+    return weights + sum(update * count for update, count in replies) / max(1, sum(count for _, count in replies))
+""",
     "retry": "def retry(comm, saved, buffer):\n    return comm.allreduce(saved) / comm.size",
     "interval": "import math\ndef interval(cost, life, nodes):\n    return math.sqrt(2 * cost * life / nodes)",
     "blame": """

@@ -1,0 +1,42 @@
+"""`max_nodes(cost, life, restart, budget)`: the largest job whose failures waste at most a given fraction of time."""
+
+import math
+from collections.abc import Sequence
+from typing import Any
+
+import numpy as np
+
+from .case_checks import Answer, Case, check_cases, returned
+from .outcome import Outcome, judged
+
+QUESTIONS: list[Case] = [(60, 1.6e8, 0, 0.1), (60, 1.6e8, 900, 0.1), (5, 3e7, 120, 0.02)]
+
+
+def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
+    """Draw cases for grading, by milestone."""
+
+    def cases(restarts: list[int]) -> list[Case]:
+        return [(int(rng.integers(5, 100)), 1e7 * int(rng.integers(5, 30)), restart, 0.08) for restart in restarts]
+
+    return {"instant restarts": cases([0, 0, 0]), "slow restarts": cases(rng.integers(300, 2000, 3).tolist())}
+
+
+@judged
+def check(max_nodes: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
+    """Check that a job of `max_nodes` nodes wastes its budget, to within 1%, in each of `questions`."""
+    success = "each job just meets its budget"
+    return check_cases("max_nodes(cost, life, restart, budget)", max_nodes, questions, _diagnose, success)
+
+
+def _diagnose(result: Any, cost: float, life: float, restart: float, budget: float) -> str | None:
+    if type(result) not in (int, float) or result < 1:
+        return returned(result, "Return a number of nodes, at least 1.")
+    mtbf = life / result
+    checkpointing, restarting = math.sqrt(2 * cost / mtbf), restart / mtbf
+    if math.isclose(checkpointing + restarting, budget, rel_tol=0.01):
+        return None
+    return returned(
+        result,
+        f"That job has an MTBF of {mtbf:.4g} s. It spends {100 * checkpointing:.3g}% of its time on saving and "
+        f"repeated work, and {100 * restarting:.3g}% on restarts. Together they should equal {budget:.0%}.",
+    )

@@ -1,0 +1,52 @@
+"""`launches(buckets, ready)`: the buckets to launch after each gradient, so that all ranks use the same order."""
+
+import itertools
+from collections.abc import Sequence
+from typing import Any
+
+import numpy as np
+
+from .arrays import listed
+from .case_checks import Answer, Case, check_cases, returned
+from .outcome import Outcome, judged
+
+QUESTIONS: list[Case] = [
+    ([[2, 1], [0]], [2, 1, 0]),
+    ([[2, 1], [0]], [1, 2, 0]),
+    ([[3, 2], [1], [0]], [1, 3, 0, 2]),
+    ([[5], [4, 3], [2], [1, 0]], [2, 5, 0, 3, 4, 1]),
+]
+
+
+def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
+    """Draw cases for grading, by milestone."""
+    backward = np.arange(12)[::-1]
+    cuts = [np.sort(rng.choice(range(1, 12), 4, replace=False)) for _ in range(6)]
+    plans = [[part.tolist() for part in np.split(backward, at)] for at in cuts]
+    return {
+        "gradients in order": [(plan, backward.tolist()) for plan in plans],
+        "gradients in any order": [(plan, rng.permutation(12).tolist()) for plan in plans],
+    }
+
+
+@judged
+def check(launches: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
+    """Check that `launches` starts each bucket as early as the index order allows, in each of `questions`."""
+    success = "the launch order is the same whatever the order of the gradients"
+    return check_cases("launches(buckets, ready)", launches, questions, _diagnose, success, listed(launches))
+
+
+def _diagnose(result: Any, buckets: list[list[int]], ready: list[int]) -> str | None:
+    def schedule(times: list[int]) -> list[list[int]]:
+        return [[b for b, time in enumerate(times) if time == now] for now in range(len(ready))]
+
+    complete = [max(map(ready.index, bucket)) for bucket in buckets]
+    expected = schedule(list(itertools.accumulate(complete, max)))
+    if result == expected:
+        return None
+    if not isinstance(result, list) or len(result) != len(ready) or not all(isinstance(x, list) for x in result):
+        return returned(result, "Return one list for each entry of `ready`, empty if nothing can be launched.")
+    if result == schedule(complete):
+        return returned(result, "Other ranks may finish in another order. A bucket must wait for those before it.")
+    now = next(i for i in range(len(ready)) if result[i] != expected[i])
+    return returned(result, f"When tensor {ready[now]} is finished, the buckets to launch are {expected[now]}.")

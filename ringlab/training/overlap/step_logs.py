@@ -1,0 +1,38 @@
+"""`rl.overlap.gantt`: a timeline of the computation and communication that a program has logged itself."""
+
+from collections.abc import Mapping, Sequence
+
+from ...verdicts import BadInput, given
+from ...views.figures.figures import Figure
+from ...views.figures.gantt import of_logs
+
+Entry = tuple[str, int, float, float]
+
+
+def gantt(logs: Mapping[str, Sequence[Entry]]) -> Figure:
+    """Draw several schedules of a training step on one time axis, with exposed communication hatched.
+
+    Parameters
+    ----------
+    logs
+        For each schedule, a list of ``(kind, bucket, start, end)`` from one rank. `kind` is "backward" or
+        "all-reduce", and the times are in seconds. Each log is drawn from its earliest start.
+
+    Raises
+    ------
+    BadInput
+        If a log is empty or an entry does not have this form.
+    """
+    if not isinstance(logs, Mapping) or not logs:
+        raise BadInput("logs must be a dict from names to lists of (kind, bucket, start, end).")
+    figure: Figure = of_logs({str(name): list(map(_entry, given.several("log", log))) for name, log in logs.items()})
+    return figure
+
+
+def _entry(entry: object) -> Entry:
+    if not isinstance(entry, (tuple, list)) or len(entry) != 4:
+        raise BadInput(f"A log entry must be (kind, bucket, start, end), not {given.shown(entry)}.")
+    start, end = float(given.number("start", entry[2])), float(given.number("end", entry[3]))
+    if end < start:
+        raise BadInput(f"The log entry {given.shown(entry)} ends before it starts.")
+    return given.choice("kind", entry[0], ("backward", "all-reduce")), given.whole("bucket", entry[1], 0), start, end
