@@ -1,7 +1,6 @@
 """Lesson 13: when a rank dies. What it says, computed; its exercises with solutions and wrong answers."""
 
 import math
-import sys
 
 import numpy as np
 import pytest
@@ -11,9 +10,6 @@ import ringlab as rl
 from ringlab.classroom.exercises import blame, interval
 from ringlab.faults.recovery.intervals import waste, young
 from ringlab.verdicts import RankKilled
-
-unix = pytest.mark.skipif(sys.platform == "win32", reason="links are handed over by Unix sockets")
-
 
 # ---- what the lesson says ----------------------------------------------------------------------------------
 
@@ -56,7 +52,6 @@ def test_in_a_ring_of_leaders_a_rank_has_one_link_and_everybody_waits_for_it():
 # ---- exercises -----------------------------------------------------------------------------------------------
 
 
-@unix
 @pytest.mark.parametrize(
     ("retry", "says"),
     [
@@ -150,7 +145,6 @@ def test_the_jam_of_a_ring_is_that_of_a_real_one():
 # ---- the code in the cells ------------------------------------------------------------------------------------------
 
 
-@unix
 @pytest.mark.slow
 def test_the_retry_loop_gives_the_undisturbed_weights_for_a_crash_in_any_round(capsys):
     model, (images, labels) = rl.training.model, rl.training.digits()
@@ -165,3 +159,13 @@ def test_the_retry_loop_gives_the_undisturbed_weights_for_a_crash_in_any_round(c
 def test_the_simulated_waste_matches_the_exact_expectation(tau):
     lesson = definitions("13", C=60, uptimes=np.random.default_rng(5).exponential(86400, 50_000))
     assert lesson.simulated_waste(tau) == pytest.approx(1 - tau / 86400 / math.expm1((tau + 60) / 86400), rel=0.02)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("victim", [0, 2])
+def test_a_group_retries_alone(victim):
+    retry, values = definitions("13").sum_with_retry, [np.full(3, 10**rank) for rank in range(5)]
+    with rl.faults.Team(5) as team:
+        hit, other = team.subgroup([0, 1, 2]), team.subgroup([3, 4])
+        assert retry(hit, values, [rl.faults.crash(victim, 3)]).tolist() == [111 - 10**victim] * 3
+        assert retry(other, values).tolist() == [11000] * 3
