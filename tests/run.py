@@ -115,7 +115,7 @@ def environment():
     Python may keep what it compiles: thousands of processes start here, and compiling takes a third of their start.
     """
     kept = {name: value for name, value in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"}
-    return kept | {"JUPYTER_PREFER_ENV_PATH": "1"}
+    return kept | {"JUPYTER_PREFER_ENV_PATH": "1", "PYTHONUTF8": "1"}  # the tests' own files are UTF-8
 
 
 if __name__ == "__main__":

@@ -15,6 +15,7 @@ from typing import NamedTuple
 
 from ..verdicts import BadInput, given
 from ..verdicts.atomic_write import save_file
+from ..verdicts.stored_files import save_rows
 from ..verdicts.wording import listed
 from . import ledger
 from .answering import orders
@@ -185,12 +186,12 @@ class Progress:
         kind = Path(given.place(path)).suffix.lower()
         if kind not in (".csv", ".json"):
             raise BadInput(f"path={given.shown(path)} is no .csv and no .json", 'use a name such as "mine.csv"')
-        text = io.StringIO()
         if kind == ".csv":
+            text = io.StringIO()
             csv.writer(text).writerows([ENTRY, *self.entries()])
+            save_file(path, text.getvalue())
         else:
-            json.dump([dict(zip(ENTRY, entry)) for entry in self.entries()], text, indent=1, ensure_ascii=False)
-        save_file(path, text.getvalue())
+            save_rows(path, (dict(zip(ENTRY, entry)) for entry in self.entries()), "progress export", version=1)
 
     def lines(self):
         """Per lesson: its title, what was predicted, what was solved, and the exercises that are open."""

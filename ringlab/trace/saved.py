@@ -14,8 +14,8 @@ VERSION = 1
 KINDS = ("send", "recv")
 MAX_BYTES = 512 * MIB
 MAX_RANKS = given.VIRTUAL_RANKS
-MAX_CHUNKS = 2**16
-MAX_EMPTY_ROUNDS = 2 * MAX_RANKS  # beyond one round per event, as in the trace of a run that failed
+MAX_CHUNKS_PER_RANK = 256
+MAX_EMPTY_ROUNDS = 128  # beyond one round per event, as in the trace of a run that failed
 MAX_COUNT = 2**63  # of bytes, lines and missing events
 MAX_SECONDS = given.LARGEST
 EXACT_TIME = re.compile(r"-?[0-9]{1,1000}([/.][0-9]{1,1000})?")  # no exponent: Fraction("1e999999999") takes hours
@@ -38,7 +38,7 @@ def fields(data):
     _need("version" in data, "it has no version")
     check_version(data, "this", "trace", VERSION)
     ranks = _whole(data, "ranks", 1, MAX_RANKS)
-    nchunks = ranks if data.get("nchunks") is None else _whole(data, "nchunks", 1, MAX_CHUNKS)
+    nchunks = ranks if data.get("nchunks") is None else _whole(data, "nchunks", 1, ranks * MAX_CHUNKS_PER_RANK)
     programs = data.get("programs")
     _need(_is_list(programs, ranks), f"it needs the events of {ranks} ranks")
     programs = [[_row(row, rank, ranks, nchunks) for row in _list(rows)] for rank, rows in enumerate(programs)]
@@ -66,18 +66,23 @@ def fields(data):
 
 def _row(row, rank, ranks, nchunks):
     """(event, changes) of one entry of a program."""
-    _need(_is_list(row, 2) and _is_list(row[0], UNLABELLED), f"rank {rank} has {given.shown(row)} for an event")
+    if not (_is_list(row, 2) and _is_list(row[0], UNLABELLED)):
+        _refuse(f"rank {rank} has {given.shown(row)} for an event")
     event, changes = row
     who, kind, peer, chunks, terms, nbytes, round, line, start, end = event
     if not (who == rank and kind in KINDS and type(peer) is int and 0 <= peer < ranks):
         _refuse(f"rank {rank} has the event {given.shown(event)}")
     chunks = tuple(_below(chunk, nchunks, "chunk") for chunk in _list(chunks))
     known = None if terms is None else tuple(_terms(part, ranks) for part in _list(terms))
-    _need(known is None or len(known) == len(chunks), f"a message of {len(chunks)} chunks has terms for {terms}")
+    _need(
+        known is None or len(known) == len(chunks),
+        f"a message of {len(chunks)} chunks has terms for {len(known or ())}",
+    )
     nbytes, round, line = (_below(count, None, "number") for count in (nbytes, round, line))
     event = Event(rank, kind, peer, chunks, known, nbytes, round, line, _time(start), _time(end))
     for change in _list(changes):
-        _need(_is_list(change, 2), f"{given.shown(change)} is no change")
+        if not _is_list(change, 2):
+            _refuse(f"{given.shown(change)} is no change")
     return event, tuple((_below(chunk, nchunks, "chunk"), _terms(part, ranks)) for chunk, part in changes)
 
 
@@ -137,7 +142,7 @@ def _failure(failure, ranks):
         _below(wait[0], ranks, "rank")
         _need(wait[1] is None or (type(wait[1]) is int and -1 <= wait[1] < ranks), f"{given.shown(wait)} has no peer")
         if len(wait) > 2 and wait[2] is not None:
-            _below(wait[2], MAX_CHUNKS, "chunk")
+            _below(wait[2], ranks * MAX_CHUNKS_PER_RANK, "chunk")
     for name in ("rank", "round"):
         if failure.get(name) is not None:
             _below(failure[name], None, name)

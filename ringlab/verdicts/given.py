@@ -164,17 +164,6 @@ def shown(value):
     return text if len(text) <= 80 else f"{text[:77]}..."
 
 
-def text_of(path, name="path"):
-    """The text of a file in UTF-8; BadInput says in one sentence why there is none."""
-    try:
-        with open(place(path, name), encoding="utf-8") as file:
-            return file.read()
-    except UnicodeDecodeError:
-        raise BadInput(f"{path} is no text", "give a file in UTF-8") from None
-    except OSError as error:
-        raise BadInput(f"{path} cannot be read: {error.strerror or type(error).__name__}") from None
-
-
 def places_to_write(**paths):
     """BadInput when one of these files cannot be written, or two are the same; None stands for no file."""
     names: dict[str, str] = {}

@@ -143,7 +143,7 @@ def save_json(path: StrPath, data: Mapping[str, Any], what: str, *, version: int
 def save_rows(path: StrPath, rows: Iterable[Mapping[str, Any]], what: str, *, version: int) -> None:
     """Like `save_json`, for a format that is a list of objects."""
     refuse_newer(path, what, version)
-    save_file(path, json.dumps([{"version": version, **row} for row in rows], indent=1) + "\n")
+    save_file(path, json.dumps([{"version": version, **row} for row in rows], indent=1, ensure_ascii=False) + "\n")
 
 
 def _parse_int(digits: str) -> int:

@@ -104,6 +104,7 @@ def test_it_can_be_taken_along_as_a_table_or_as_json(tmp_path):
     ]
     shown.save(str(tmp_path / "mine.json"))
     (first, *_) = json.loads((tmp_path / "mine.json").read_text(encoding="utf-8"))
+    assert first.pop("version") == 1
     assert first == {"lesson": "03", "kind": "prediction", "what": "How many, all told?", "said": "7", "right": False}
 
 

@@ -35,12 +35,13 @@ def windows_path(path):
     return "Z:" + str(path).replace("/", "\\")
 
 
-def wine(*command):
+def wine(*command, utf8=False):
     """Run a Windows program and return its exit code."""
     # CI=1 would demand MPI, Chromium and PyTorch, which this Python does not have.
     inherited = {name: value for name, value in os.environ.items() if name != "CI" and not name.startswith("PYTHON")}
     environment = inherited | {
         "LC_ALL": "C.UTF-8",  # for file names; Python itself sees code page 1252
+        "PYTHONUTF8": str(int(utf8)),
         "WINEPREFIX": str(PREFIX),
         "WINEDEBUG": "-all",
         "WINEDLLOVERRIDES": "mscoree=;mshtml=;winedbg.exe=;winemenubuilder.exe=;ucrtbase=n,b",  # NumPy needs crealf
@@ -56,7 +57,7 @@ def wine(*command):
 
     def forward():
         while block := os.read(process.stdout.fileno(), 65536):
-            os.write(1, block.decode("cp1252", "replace").replace("\r\n", "\n").encode())
+            os.write(1, block.decode("utf-8" if utf8 else "cp1252", "replace").replace("\r\n", "\n").encode())
 
     reader = threading.Thread(target=forward, daemon=True)
     reader.start()
@@ -140,7 +141,8 @@ def main(action="--help", *arguments):
     set_up()
     if action != "python":
         os.chdir(ROOT)
-    return max(abs(wine(VENV / "Scripts/python.exe", *run)) for run in runs)
+    # As in lab.py test, the tests run in UTF-8 mode. Everything else gets the code page, as users do.
+    return max(abs(wine(VENV / "Scripts/python.exe", *run, utf8=action == "tests")) for run in runs)
 
 
 if __name__ == "__main__":
