@@ -23,7 +23,10 @@ def marks(rank: int, ranks: int, pieces: int, dtype: DTypeLike) -> NDArray[Any]:
 
 def contents(vector: Any, ranks: int, pieces: int = 1) -> Contents:
     """Decode a sum of marks, or several pieces in a row. A common factor, as in a mean, is ignored."""
-    vector = np.asarray(vector)
+    try:
+        vector = np.asarray(vector)
+    except ValueError:  # nested data, such as (index, array)
+        return None
     length = pieces * ranks * ranks
     if vector.ndim == 1 and len(vector) in range(2 * length, pieces * length + 1, length):
         found = [contents(part, ranks, pieces) for part in vector.reshape(-1, length)]

@@ -34,7 +34,8 @@ def probe_of(function: Function, ranks: int, limits: given.Limits | None = None)
     elif serving:
         found = trace_provenance(function, ranks)
     else:
-        brief = given.Limits(1.0, min(3.0, limits.whole / 3) if limits else 3.0, strict=True)
+        startup = getattr(function, "startup_seconds", 0.0)
+        brief = given.Limits(1.0 + startup, (min(3.0, limits.whole / 3) if limits else 3.0) + startup, strict=True)
         try:
             found = probe_in_worker(ship(function), ranks, brief, Story(None, function=function))
         except RinglabError:

@@ -1,11 +1,13 @@
 """`rl.run`: one all-reduce, from inputs to a `Run`."""
 
+import numpy as np
+
 from ..algorithms.chunks import bounds
 from ..ranks.communicator import number_warnings
 from ..ranks.communicator.reduction import Dtypes, accumulate_dtype, buffer_of, check_fit, check_op, result_of
 from ..trace import source
 from ..trace.provenance import Provenance
-from ..verdicts import RinglabError, WrongResult, given
+from ..verdicts import BadInput, RinglabError, WrongResult, given
 from ..verdicts.door import door
 from ..wires.choice import AUTO, REAL, choose
 from ..wires.network import of
@@ -13,6 +15,7 @@ from . import post_mortem
 from .arguments import asked_or_of, check_call, check_inputs, check_options, check_size, check_world, resolve
 from .compressed import check_compressed, judge_compressed
 from .engines import check_engines, run_on
+from .foreign_code import adapter_advice
 from .postconditions import check_promise, judge_outputs, promises_mean
 from .probe import MAX_RANKS, pieces_of, probe_of
 from .real import run_real
@@ -93,6 +96,8 @@ def run(
     """
     auto = isinstance(algorithm, str) and algorithm == AUTO
     function = resolve("ring" if auto else algorithm)
+    if not source.is_builtin(function) and (advice := adapter_advice(function)):
+        raise BadInput(advice)
     check_call(function, 4, "(chunks, rank, send, recv)")
     views = () if engines is None else check_engines(engines)
     if views:
@@ -100,6 +105,9 @@ def run(
     wanted, wire = asked_or_of(world, ranks, wire)
     limits = given.limits(check_options(wire, timeout), deadline)
     arrays = check_inputs(inputs, wanted, 8 if size is None else size, virtual=wire == "virtual")
+    if inputs is None and hasattr(function, "input_dtype"):  # a homework adapter
+        length = 2 * len(arrays) if size is None and function.divisible else arrays[0].size
+        arrays = [np.resize(array, length).astype(function.input_dtype) for array in arrays]
     check_size(arrays, ranks, size, world)
     check_op(op)
     check_promise(function, op)

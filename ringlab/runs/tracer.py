@@ -53,6 +53,9 @@ def trace_provenance(function: Function, ranks: int, diagnose: bool = False, blo
     """
     wire = VirtualWire(ranks, ROUNDS, on_switch=block and noting(block), plain=True, lines=False)
     tracers = [_RankTracer(function, rank, wire, diagnose, block) for rank in range(ranks)]
+    shared: dict[str, Any] = {}
+    for tracer in tracers:
+        tracer.chunks.shared = shared
     returned, ended = [None] * ranks, None
     try:
         returned = wire.run([tracer.play for tracer in tracers])
@@ -60,6 +63,8 @@ def trace_provenance(function: Function, ranks: int, diagnose: bool = False, blo
         ended = _describe(error.__cause__, error.rank)
     except Deadlock as error:
         ended = {"kind": "deadlock", "cycle": [tuple(pair) for pair in error.cycle]}
+    if diagnose:
+        ended = next(filter(None, shared.get("deadlocks", {}).values()), ended)
     if errors := [tracer.error for tracer in tracers if tracer.error]:
         _, rank, earliest = min(errors)
         ended = _describe(earliest, rank)
@@ -96,7 +101,13 @@ def _describe(error: BaseException | None, rank: int) -> dict[str, Any]:
     return {"kind": kind, "rank": rank, "code": code, **{key: told[key] for key in ("type", "text", "traceback")}}
 
 
-class _AccessedChunks(Chunks):
+class TracedChunks(Chunks):
+    """Chunks of marks. The homework adapters use `shared`, which all ranks see, to report "deadlocks" of their own."""
+
+    shared: dict[str, Any]
+
+
+class _AccessedChunks(TracedChunks):
     """Chunks that remember which of them were read or written."""
 
     def __init__(self, buffer: NDArray[Any], p: int) -> None:
@@ -121,7 +132,7 @@ class _RankTracer:
         self.ranks, self.pieces = wire.ranks, 1 if diagnose else getattr(function, "pieces", 1)
         compact = not diagnose and any(function is builtin for builtin in COUNT_ONCE)
         self.rows = marks(rank, self.ranks, self.pieces, np.int8 if compact else np.float64)
-        self.chunks = (Chunks if self.ranks <= WATCH_ALL else _AccessedChunks)(self.rows.ravel(), self.ranks)
+        self.chunks = (TracedChunks if self.ranks <= WATCH_ALL else _AccessedChunks)(self.rows.ravel(), self.ranks)
         self._before, self.finished = self.rows.copy(), False
         plain = inspect.unwrap(function)
         self._file = getattr(plain, "path", None) or getattr(getattr(plain, "__code__", None), "co_filename", None)
@@ -212,6 +223,8 @@ class _RankTracer:
 
     def _after_call(self, line: int, message: Any, sent: bool) -> None:
         parts = message if isinstance(message, (list, tuple)) else [message]
+        if len(parts) > 1 and getattr(parts[-1], "ndim", 0) > 2 and not parts[-1].size:  # an adapter's envelope
+            parts = parts[:-1]
         if self.diagnose:
             arrays = [part for part in parts if isinstance(part, np.ndarray)] if sent else []
             if arrays and self.ranks <= WATCH_ALL and len(self._sent) < MAX_WATCHED_SENDS:

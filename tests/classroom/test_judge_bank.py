@@ -76,7 +76,8 @@ def test_the_bank_is_large():
 
 
 def test_every_family_of_mistakes_has_a_case_in_the_bank():
-    assert set(FAMILIES) == {case[2] for case in wrong.CASES}
+    of_adapters = {"adapter", "blocking_send", "barrier", "tag"}  # see tests/interop/test_homework.py
+    assert set(FAMILIES) - of_adapters == {case[2] for case in wrong.CASES}
 
 
 # ---- judged as a learner would ---------------------------------------------------------------------------------------

@@ -391,6 +391,7 @@ NAMES, STARTS = ({f"{door.__module__}.{door.__qualname__}": door for door in doo
 INNER = {rl.training.epoch, rl.training.valley, rl.bench.add_arguments, rl.bench.command}
 # Too costly or stateful to call hundreds of times; the tests of each one try its arguments
 ELSEWHERE = {rl.interop.launch_torch, rl.compare_routes, rl.routes, rl.federated.train, rl.join_class}
+ELSEWHERE |= {rl.interop.from_torch, rl.interop.from_mpi4py}
 # Of any number of runs: tests/views/test_maps.py and tests/lessons/test_lesson_12.py try them
 OF_RUNS = {rl.skyline, rl.roads, rl.cables, rl.journey, rl.sent_curve, rl.paths, rl.budget, rl.time_spent}
 

@@ -12,6 +12,7 @@ from .statements import Aliases, Statement
 
 ALLREDUCE_CHECK = "ringlab.check"
 EXERCISES = "ringlab.exercises."
+ADAPTERS = "ringlab.interop.from_"
 
 
 @dataclass(frozen=True)
@@ -49,7 +50,7 @@ class Exercise:
         known = statements.aliases(self.steps)
         calls = [node for step in self.steps for node in ast.walk(step.node) if isinstance(node, ast.Call)]
         names = {name for call in calls if not checker(call, known) for name in statements.resolve(call.func, known)}
-        return frozenset(name for name in names if name.startswith((EXERCISES, "ringlab.interop.from_")))
+        return frozenset(name for name in names if name.startswith((EXERCISES, ADAPTERS)))
 
 
 @dataclass(frozen=True)

@@ -56,7 +56,8 @@ def is_builtin(exercise: Exercise) -> bool:
 
 def evaluate(exercise: Exercise, version: Version, seed: int) -> Result:
     """Check one version. Raises `CheckFailed`, `NoResource` or `StartupFailed` if the fault is not the student's."""
-    wrapped = version.first if version.as_argument and exercise.wrappers else None
+    wraps = any(name.startswith(asked.EXERCISES) for name in exercise.wrappers)
+    wrapped = version.first if version.as_argument and wraps else None
     return _Run(exercise, seed, wrapped).result(version.answers)
 
 

@@ -52,7 +52,7 @@ class Doubt(NamedTuple):
 
 def may_use(exercise: asked.Exercise) -> frozenset[str]:
     """Return the dotted names that an exercise allows beyond `ALLOWED`. Its module may list them in ``MAY_USE``."""
-    names = set(exercise.wrappers)
+    names = {*exercise.wrappers, *(name.removeprefix(asked.ADAPTERS) for name in exercise.wrappers)}  # and its library
     for checker in exercise.checkers:
         names.update(MAY_USE.get(checker, ()))
         if checker.startswith(asked.EXERCISES):

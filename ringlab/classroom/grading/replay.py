@@ -16,6 +16,8 @@ from typing import Any, NoReturn
 
 import numpy as np
 
+from ...interop.homework import mpi_api
+from ...interop.homework.adapter import Adapter
 from ...ranks.serialization.shipping import ship
 from ...runs.run import run
 from ...verdicts import BadInput, RinglabError
@@ -76,6 +78,7 @@ def replay(
     `others` are the answers to other exercises. With `stop_at_errors` an exception ends its cell, as in a kernel.
     """
     lockdown.lock_if_possible()
+    mpi_api.install()  # real MPI cannot start here
     vars(sys.modules["ringlab"])["run"] = _virtual_run
     session = _Session(steps, names, others)
     with contextlib.redirect_stdout(_Discard()), contextlib.redirect_stderr(_Discard()):
@@ -148,6 +151,7 @@ class _Session:
         if arguments:
             self._capture_by_name(checked=True)
             functions = list(arguments[0] if type(arguments[0]) in (tuple, list) else arguments)
+            functions = [one.function if type(one) is Adapter else one for one in functions]
             named = [self._globals.get(name) for name in (*self._names, *self._others)]
             try:
                 inner = [_unwrapped(function) for function in functions]

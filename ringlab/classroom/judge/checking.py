@@ -9,6 +9,7 @@ from ...ranks.serialization.shipping import ship
 from ...ranks.supervision.reports import Story
 from ...ranks.worker.traces_left import LIBRARIES
 from ...runs.arguments import check_options, resolve
+from ...runs.foreign_code import adapter_advice
 from ...runs.probe import probe_in_worker
 from ...runs.tracer import trace_provenance
 from ...runs.warm import single_world
@@ -99,7 +100,7 @@ def check(
         return check_pair(f, at_most, check_options(wire, timeout), seed)
     function, sizes = resolve(f, plain=False), _sizes(ranks)  # what a generator gives is judged
     given.choice("what", what, (*WHATS, *CARDS))
-    timeout = check_options(wire, timeout)
+    timeout = check_options(wire, timeout) + getattr(function, "startup_seconds", 0.0)
     shift = given.whole("shift", shift, None)
     grades.check_at_most(at_most)
     judged = Check(
@@ -262,6 +263,8 @@ def _line_of_stall(error):
 
 def signature_finding(function, name):
     """The Finding of a function that cannot be called with the four things, or None."""
+    if advice := adapter_advice(function):
+        return Finding("EXCEPTION", "adapter", advice, where="Look at how the function is passed to the check.")
     try:
         signature = inspect.signature(function)
     except (TypeError, ValueError):

@@ -3,6 +3,7 @@
 import json
 import os
 
+from ... import interop
 from ...algorithms import ALGORITHMS
 from ...verdicts import BadInput
 from .checking import WHATS, check
@@ -26,13 +27,16 @@ def add_arguments(parser):
     parser.add_argument("--same-bits", action="store_true", help="pass only when all ranks end with the same bits")
     parser.add_argument("--wire", default="pipe", help="for the runs with numbers (default: pipe)")
     parser.add_argument("--hints", type=int, default=0, choices=range(4), metavar="0-3", help="number of hints to show")
+    parser.add_argument("--adapter", choices=("torch", "mpi4py"), help="the library that the function is written for")
+    parser.add_argument("--dtype", choices=("float32", "float64"), help="with --adapter: the dtype of the test data")
+    parser.add_argument("--divisible", action="store_true", help="with --adapter: only lengths divisible by the ranks")
     parser.add_argument("--json", action="store_true", help="print the result as JSON, with its hints")
 
 
 def command(options):
     """Judge, print, and give the exit code: 0 passed, 1 did not."""
     verdict = check(
-        named(options.function),
+        _adapted(named(options.function), options),
         ranks=_numbers(options.ranks),
         what=options.what,
         at_most=options.at_most,
@@ -61,6 +65,15 @@ def named(text):
     if not colon or not name.isidentifier():
         raise BadInput(f"{text!r} names no function", "write FILE.py:function, as in my_ring.py:my_ring")
     return LearnerFunction.read(os.path.abspath(path), name)
+
+
+def _adapted(function, options):
+    settings = {name: value for name in ("dtype", "divisible") if (value := getattr(options, name, None))}
+    if getattr(options, "adapter", None):
+        return getattr(interop, f"from_{options.adapter}")(function, **settings)
+    if settings:
+        raise BadInput(f"--{next(iter(settings))} needs an adapter", "add --adapter torch or --adapter mpi4py")
+    return function
 
 
 def _numbers(text):

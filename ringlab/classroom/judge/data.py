@@ -55,12 +55,17 @@ class Case(NamedTuple):
 
 
 @functools.cache
-def cases(ranks, seed=None):
-    """The runs for one number of ranks: 1 element, fewer than ranks, not divisible, and LARGE with rounding."""
+def cases(ranks, seed=None, dtype=None, divisible=False):
+    """The runs for one number of ranks: 1 element, fewer than ranks, not divisible, and LARGE with rounding.
+
+    A homework adapter fixes the `dtype`, and may ask for lengths that are `divisible` by the number of ranks.
+    """
     rng = np.random.default_rng(ranks if seed is None else (ranks, seed))
-    sizes = sorted({1, max(1, ranks - 1), 2 * ranks + 1})
-    made = [Case([rng.integers(10**9, 10**10, size).astype(float) for _ in range(ranks)]) for size in sizes]
-    large = [(rng.standard_normal(LARGE) + rank).astype(np.float32) for rank in range(ranks)]
+    sizes = [ranks, 3 * ranks] if divisible else sorted({1, max(1, ranks - 1), 2 * ranks + 1})
+    high = 2**24 // ranks if dtype == "float32" else 10**10  # sums must be exact
+    made = [Case([rng.integers(high // 10, high, size).astype(dtype) for _ in range(ranks)]) for size in sizes]
+    length = LARGE + (-LARGE % ranks if divisible else 0)
+    large = [(rng.standard_normal(length) + rank).astype(dtype or np.float32) for rank in range(ranks)]
     return (*made, Case(large, rounds=True))
 
 
@@ -74,7 +79,7 @@ def judge(function, seen, what, shift=0, wire="pipe", timeout=5.0, seed=None):
 
 def _judge(function, seen, what, shift, wire, timeout, seed):
     owner = faults.ownership(seen) if what == "reduce_scatter" else None
-    for case in cases(seen.ranks, seed):
+    for case in cases(seen.ranks, seed, getattr(function, "input_dtype", None), getattr(function, "divisible", False)):
         dtypes = Dtypes.of(case.buffers[0].dtype)
         spec = RunSpec(function, case.buffers, case.buffers, dtypes, wire, given.limits(timeout, None))
         try:

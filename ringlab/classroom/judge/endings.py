@@ -18,6 +18,9 @@ def unfinished(seen):
         return None
     if ended["kind"] == "deadlock":
         return _blocked(seen)
+    if ended["kind"] == "blocked":  # found by a homework adapter
+        where = f"Rank {ended['rank']} is left waiting."
+        return Finding("DEADLOCK", ended["family"], ended["text"], ended["rank"], line=ended["line"], where=where)
     return _raised(seen)
 
 

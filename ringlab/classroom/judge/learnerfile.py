@@ -21,6 +21,7 @@ class LearnerFunction:
     """
 
     learners = True  # for `shipping`: though the class is ours, what it runs is not
+    scope = None  # copies with different scopes execute the file separately, as the ranks of an MPI job do
 
     def __init__(self, path, name, text, lines, signature=None):
         self.path, self.__name__, self.text, self.lines = path, name, text, lines
@@ -57,8 +58,8 @@ class LearnerFunction:
             check_plain(name, [0, *(body.co_flags for body in bodies)][-1])  # 0: code that is never reached is left out
         return cls(path, name, text, (node.lineno, node.end_lineno), signature)
 
-    def __call__(self, *args):
-        return self._load()[self.__name__](*args)
+    def __call__(self, *args, **options):
+        return self._load()[self.__name__](*args, **options)
 
     def source(self):
         """List of (line number, text) of its definition."""
@@ -67,7 +68,7 @@ class LearnerFunction:
 
     def _load(self):
         """On a rank: what the file defines."""
-        loaded = _loaded.get((self.path, self.text))
+        loaded = _loaded.get((self.path, self.text, self.scope))
         if loaded is None:
             loaded = {"__name__": os.path.splitext(os.path.basename(self.path))[0], "__file__": self.path}
             sys.path.insert(0, os.path.dirname(self.path))  # the file may import its neighbours
@@ -75,7 +76,7 @@ class LearnerFunction:
                 exec(compile(self.text, self.path, "exec"), loaded)  # nosec B102
             finally:
                 del sys.path[0]
-            _loaded[self.path, self.text] = loaded
+            _loaded[self.path, self.text, self.scope] = loaded
         return loaded
 
 
@@ -89,7 +90,7 @@ def _text_of(path):
         raise BadInput(f"{path} is not valid text in the encoding it declares", "save it as UTF-8") from None
 
 
-_loaded: dict = {}  # in a rank: (path, text) -> its globals
+_loaded: dict = {}  # in a rank: (path, text, scope) -> its globals
 
 
 def signature_of(args):

@@ -1,5 +1,6 @@
 """From a judgement to the Verdict that a learner reads: which finding, which lines, which notes."""
 
+import inspect
 import linecache
 
 from ...trace import source
@@ -183,7 +184,8 @@ def _about(judged):
 
 
 def _source(function):
-    return function.source() if isinstance(function, LearnerFunction) else source.source_of(function)
+    inner = inspect.unwrap(function)
+    return inner.source() if isinstance(inner, LearnerFunction) else source.source_of(function)
 
 
 def _ranks(numbers):

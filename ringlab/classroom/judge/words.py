@@ -217,6 +217,22 @@ FAMILIES = {
         "An all-reduce is called with four arguments: the chunks, the rank, and the functions send and recv.",
         "def {name}(chunks, rank, send, recv):",
     ),
+    "adapter": (
+        "The checker calls f(chunks, rank, send, recv), and this function expects a communication library.",
+        "Leave the function as it is, and wrap it in rl.interop.from_torch or rl.interop.from_mpi4py.",
+    ),
+    "blocking_send": (
+        "A send does not complete until its receive is posted: always in Gloo, and for large messages in MPI.",
+        "Start a non-blocking send, then receive, and only then wait for the send. In MPI, Sendrecv does all three.",
+    ),
+    "barrier": (
+        "A barrier returns only when every rank has called it.",
+        "Remove the barrier: each receive already waits for its sender.",
+    ),
+    "tag": (
+        "A receive accepts only a message with the same tag.",
+        "Use a tag that is the same on both ranks, such as the number of the round.",
+    ),
     "raised": (
         "It stops with {error}.",
         "{mend}",

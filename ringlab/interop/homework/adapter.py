@@ -1,0 +1,183 @@
+"""`from_torch` and `from_mpi4py`: give a homework function the signature ``f(chunks, rank, send, recv)``."""
+
+import copy
+import functools
+import inspect
+from collections.abc import Callable
+from typing import Any
+
+import numpy as np
+
+from ...algorithms.chunks import Chunks, Maximum
+from ...ranks import pool
+from ...ranks.launching.forked import preload
+from ...ranks.worker.rank import serving
+from ...runs.arguments import check_function
+from ...runs.tracer import TracedChunks
+from ...runs.warm import shared_world, single_world
+from ...trace.source import name_of
+from ...verdicts import BadInput, given
+from ...verdicts.door import door
+from ...wires.tensors import to_numpy, to_tensor
+from ..pytorch.launcher import require_torch
+from . import mpi_api, torch_api
+from .dry_run import DryRunMailbox
+from .mailbox import CURRENT, Mailbox
+
+FORMS = {"torch": "f(tensor) or f(send, recv)", "mpi4py": "f(send, recv, comm) or f(send, recv, comm, op)"}
+POSITIONS = {"torch": ("input", "output"), "mpi4py": ("input", "output", "comm", "op")}
+ROLES = {"rank": "rank", "comm": "comm", "communicator": "comm", "op": "op", "group": "group"}
+ROLES |= dict.fromkeys(("size", "world_size", "world", "nprocs", "num_ranks", "num_workers"), "size")
+TORCH_IMPORT_SECONDS = 15.0  # what a rank may need on top of the time limit if it has to import PyTorch itself
+
+
+@door
+def from_torch(f: Callable[..., Any], *, dtype: str = "float32", divisible: bool = False) -> "Adapter":
+    """Adapt an all-reduce written with torch.distributed for `rl.run` and `rl.check`.
+
+    Parameters
+    ----------
+    f
+        ``f(tensor)``, which works in place or returns the result, or ``f(send, recv)``, which writes it into `recv`.
+        It may also have parameters called ``rank`` and ``size`` or ``world_size``. It communicates with ``send``,
+        ``recv``, ``isend``, ``irecv`` and ``batch_isend_irecv``. No process group is needed.
+    dtype
+        "float32" or "float64": the dtype of the test data.
+    divisible
+        Check only lengths that are multiples of the number of ranks, if the assignment allows that assumption.
+
+    Raises
+    ------
+    BadInput
+        If `f` has some other signature.
+    NoResource
+        If PyTorch is not installed.
+    """
+    adapter = Adapter("torch", f, dtype, divisible)
+    require_torch()
+    if pool.START == "forkserver" and not serving:
+        preload(["torch"])
+        _replace_waiting_ranks()
+    return adapter
+
+
+@door
+def from_mpi4py(f: Callable[..., Any], *, dtype: str = "float64", divisible: bool = False) -> "Adapter":
+    """Adapt an all-reduce written with mpi4py for `rl.run` and `rl.check`. No MPI launcher is needed.
+
+    Parameters
+    ----------
+    f
+        ``f(send, recv, comm)`` or ``f(send, recv, comm, op)``, which writes the result into `recv`. It communicates
+        with the point-to-point methods of `comm` or ``MPI.COMM_WORLD``. ``op(a, b)`` combines two values.
+    dtype
+        "float32" or "float64": the dtype of the test data.
+    divisible
+        Check only lengths that are multiples of the number of ranks, if the assignment allows that assumption.
+
+    Raises
+    ------
+    BadInput
+        If `f` has some other signature.
+    """
+    return Adapter("mpi4py", f, dtype, divisible)
+
+
+class Adapter:
+    """A homework function as an algorithm. Runs and checks read `input_dtype`, `divisible` and `startup_seconds`."""
+
+    learners = True  # for `shipping`: ranks that have run this are replaced
+
+    def __init__(self, library: str, function: Callable[..., Any], dtype: str, divisible: bool) -> None:
+        self.library, self.function = library, check_function(function, "f", f"give {FORMS[library]}")
+        self.input_dtype, self.divisible = given.choice("dtype", dtype, ("float32", "float64")), bool(divisible)
+        self.startup_seconds = TORCH_IMPORT_SECONDS if library == "torch" else 0.0
+        self._positional, self._keywords = _roles(library, function)
+        # Traces and verdicts show the student's name and source.
+        self.__name__, self.path = name_of(function), getattr(function, "path", None)
+        self.__wrapped__ = function.func if isinstance(function, functools.partial) else function
+        self.__signature__ = inspect.signature(lambda chunks, rank, send, recv: None)
+
+    def __repr__(self) -> str:
+        return f"from_{self.library}({self.__name__})"
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return _arrive, (self.library,), vars(self)
+
+    def __call__(self, chunks: Chunks, rank: int, send: Callable[..., None], recv: Callable[[int], Any]) -> Chunks:
+        dry = isinstance(chunks, TracedChunks)
+        mailbox = Mailbox(chunks, rank, send, recv)
+        if isinstance(chunks, TracedChunks):
+            mailbox = DryRunMailbox(chunks, rank, send, recv, self.input_dtype)
+        data = np.array(chunks.buffer, self.input_dtype if dry else None)
+        values: dict[str, Any] = {"input": data, "output": np.zeros_like(data)}
+        if self.library == "torch":
+            torch_api.install()
+            values = {role: to_tensor(array) for role, array in values.items()}
+        op = mpi_api.Op(chunks.buffer.choose if isinstance(chunks.buffer, Maximum) else np.add)
+        values |= {"rank": rank, "size": len(chunks), "group": None, "comm": mpi_api.COMM_WORLD, "op": op}
+        function = self.function
+        if hasattr(function, "scope"):  # from a file, whose globals may hold the rank
+            function = copy.copy(function)
+            function.scope = rank, len(chunks)
+        token = CURRENT.set(mailbox)
+        try:
+            keywords = {name: values[role] for name, role in self._keywords.items()}
+            returned = to_numpy(function(*(values[role] for role in self._positional), **keywords))
+        finally:
+            CURRENT.reset(token)
+        in_place = "output" not in (*self._positional, *self._keywords.values())
+        result = to_numpy(values["input" if in_place else "output"])
+        if isinstance(returned, np.ndarray) and (in_place or not result.any()):
+            result = returned
+        elif dry and not in_place and not result.any():
+            if len(chunks) > 1 and not any(mailbox.sent + mailbox.received):
+                return chunks  # a stub
+            raise ValueError("the output array is still all zeros: store the result in it, as in recv[:] = result")
+        if result.size != data.size:
+            raise ValueError(f"the result has {result.size} elements, but the input has {data.size}")
+        mailbox.finish(result.reshape(-1))
+        return chunks
+
+
+@functools.cache
+def _replace_waiting_ranks() -> None:
+    """They were forked before PyTorch was loaded, so each would import it again."""
+    for world in (shared_world(1), single_world()):
+        world.replace()
+
+
+def _arrive(library: str) -> Adapter:
+    """On a rank, install the stand-ins before the function and the names that it imported are unpickled."""
+    if serving:
+        (torch_api if library == "torch" else mpi_api).install()
+    return Adapter.__new__(Adapter)
+
+
+def _roles(library: str, function: Callable[..., Any]) -> tuple[list[str], dict[str, str]]:
+    """Decide what each parameter gets: by its name if that is a known one, otherwise by its position."""
+    advice = f"from_{library} takes {FORMS[library]}; fix further arguments with functools.partial"
+    try:
+        parameters = list(inspect.signature(function).parameters.values())
+    except (TypeError, ValueError):
+        raise BadInput(f"the signature of {name_of(function)} cannot be read", advice) from None
+    names = [one.name for one in parameters]
+    unusable = BadInput(f"{name_of(function)} takes ({', '.join(names)})", advice)
+    known = {name: role for name, role in ROLES.items() if library == "mpi4py" or role not in ("comm", "op")}
+    free = [role for role in POSITIONS[library] if role not in map(known.get, names)]
+    positional: list[str] = []
+    keywords = {}
+    for index, one in enumerate(parameters):
+        required = one.default is one.empty and one.kind not in (one.VAR_POSITIONAL, one.VAR_KEYWORD)
+        if one.name not in known and not required:
+            continue
+        if one.name not in known and (not free or one.name in ROLES or names[2:] == ["send", "recv"]):
+            raise unusable
+        role = known.get(one.name) or free.pop(0)
+        if index == len(positional) and one.kind is not one.KEYWORD_ONLY:
+            positional.append(role)
+        else:
+            keywords[one.name] = role
+    if "input" in free:
+        raise unusable
+    return positional, keywords

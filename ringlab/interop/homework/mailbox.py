@@ -1,0 +1,130 @@
+"""Tagged, non-blocking messages that are received into buffers, on top of an algorithm's `send` and `recv`."""
+
+import contextvars
+import operator
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...algorithms.chunks import Chunks
+
+Array = NDArray[Any]
+# On the virtual wire all ranks share one process, but each greenlet has its own context.
+CURRENT: contextvars.ContextVar["Mailbox | None"] = contextvars.ContextVar("mailbox", default=None)
+
+
+class UnsupportedCall(AttributeError):
+    """A part of torch.distributed or mpi4py that the adapters do not provide."""
+
+
+def current() -> "Mailbox":
+    """Return the mailbox of the rank that is running."""
+    if (mailbox := CURRENT.get()) is None:
+        raise UnsupportedCall("communication from another thread, or outside the all-reduce, is not supported")
+    return mailbox
+
+
+@dataclass(eq=False)
+class Transfer:
+    """A posted send or receive. A receive without a `tag` accepts any."""
+
+    sending: bool
+    peer: int
+    tag: int | None
+    buffer: Array | None = None
+    value: Any = None
+    number: int | None = None  # among the messages from its sender to its receiver; None until it is matched
+
+
+class Mailbox:
+    """One rank's messages. Sends are buffered, and a receive is carried out when it is waited for."""
+
+    def __init__(self, chunks: Chunks, rank: int, send: Callable[..., None], recv: Callable[[int], Any]) -> None:
+        self.chunks, self.rank, self.size = chunks, rank, len(chunks)
+        self._send, self._recv = send, recv
+        self.sent, self.received = [0] * self.size, [0] * self.size
+        self._posted: list[Transfer] = []
+        self._unexpected: list[Transfer] = []
+
+    def isend(self, value: Any, peer: int, tag: int) -> Transfer:
+        """Send an array, or other plain data."""
+        peer, tag = self._checked(peer), operator.index(tag)
+        if not 0 <= tag < 2**31:
+            raise ValueError(f"invalid tag {tag}")
+        transfer = Transfer(True, peer, tag, value=value, number=self.sent[peer])
+        self.sent[peer] += 1
+        # The envelope is the shape of an empty array, so that it adds nothing to the bytes that are counted.
+        is_array = isinstance(value, np.ndarray)
+        envelope = np.empty(
+            (0, tag, int(is_array), *(value.shape if is_array else ())), value.dtype if is_array else "u1"
+        )
+        self._send([*(self._pack(transfer) if is_array else [value]), envelope], peer)
+        return transfer
+
+    def irecv(self, buffer: Array | None, peer: int | None, tag: int | None) -> Transfer:
+        """Post a receive, into `buffer` if there is one."""
+        if peer is None and self.size != 2:
+            raise UnsupportedCall(
+                "receiving from any source (ANY_SOURCE, or no source) is not supported: name the rank"
+            )
+        transfer = Transfer(False, 1 - self.rank if peer is None else self._checked(peer), tag, buffer)
+        self._posted.append(transfer)
+        return transfer
+
+    def wait(self, transfer: Transfer) -> Any:
+        """Complete a transfer, and return its value."""
+        self._match()
+        while transfer.number is None:
+            *parts, envelope = self._next(transfer)
+            _, tag, is_array, *shape = envelope.shape
+            value = self._unpack(parts).astype(envelope.dtype).reshape(shape) if is_array else parts[0]
+            self._unexpected.append(Transfer(True, transfer.peer, tag, None, value, self.received[transfer.peer]))
+            self.received[transfer.peer] += 1
+            self._match()
+        return transfer.value
+
+    def barrier(self) -> None:
+        """Do nothing: with named sources a barrier cannot change the result, and its messages would be counted."""
+
+    def finish(self, result: Array) -> None:
+        """Store the rank's result."""
+        if self._unexpected:
+            message = self._unexpected[0]
+            raise RuntimeError(f"a message from rank {message.peer} with tag {message.tag} was never received")
+        self.chunks.buffer[...] = result
+
+    def _next(self, transfer: Transfer) -> Any:
+        return self._recv(transfer.peer)
+
+    def _pack(self, transfer: Transfer) -> list[Array]:
+        return [transfer.value.reshape(-1)]
+
+    def _unpack(self, parts: list[Array]) -> Array:
+        return np.asarray(parts[0])
+
+    def _checked(self, peer: int) -> int:
+        if not 0 <= operator.index(peer) < self.size:
+            raise ValueError(f"there is no rank {peer}: ranks are 0 to {self.size - 1}")
+        return operator.index(peer)
+
+    def _match(self) -> None:
+        """Give each message to the oldest receive that accepts it, as MPI does."""
+        for message in list(self._unexpected):
+            waiting = (one for one in self._posted if one.peer == message.peer and one.tag in (None, message.tag))
+            if receive := next(waiting, None):
+                self._unexpected.remove(message)
+                self._posted.remove(receive)
+                receive.tag, receive.value, receive.number = message.tag, message.value, message.number
+                if receive.buffer is not None:
+                    _copy(np.asarray(message.value), receive.buffer, message.peer)
+
+
+def _copy(message: Array, buffer: Array, peer: int) -> None:
+    if message.size and message.dtype != buffer.dtype:  # the real libraries would reinterpret the bytes
+        raise TypeError(f"rank {peer} sent {message.dtype}, but the receive buffer is {buffer.dtype}")
+    if message.size > buffer.size:
+        raise ValueError(f"rank {peer} sent {message.size} elements, but the receive buffer holds {buffer.size}")
+    buffer.reshape(-1)[: message.size] = message.reshape(-1)

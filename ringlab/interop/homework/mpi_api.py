@@ -1,0 +1,217 @@
+"""A stand-in for the point-to-point part of `mpi4py.MPI`, so that ranks need neither a launcher nor an MPI library."""
+
+import functools
+import sys
+import time
+import types
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Any, NoReturn
+
+import numpy as np
+
+from ...verdicts import BadInput
+from ...wires.tensors import to_numpy
+from .mailbox import Array, Transfer, UnsupportedCall, current
+
+ANY_SOURCE, ANY_TAG, PROC_NULL = -1, -1, -2  # Open MPI's values
+DATATYPES = {"DOUBLE": "f8", "FLOAT": "f4", "INT": "i", "LONG": "l", "INT32_T": "i4", "INT64_T": "i8", "BYTE": "u1"}
+
+
+def _unsupported(owner: str, name: str) -> NoReturn:
+    raise UnsupportedCall(f"{owner}.{name} is not supported: use Send, Recv, Isend, Irecv, Sendrecv, Wait and Waitall")
+
+
+class _Partial(type):
+    """A class that names what it lacks, as in ``MPI.Request.Waitany``."""
+
+    def __getattr__(cls, name: str) -> Any:
+        _unsupported(cls.__name__, name)
+
+
+class _Object(metaclass=_Partial):
+    def __getattr__(self, name: str) -> Any:
+        _unsupported(type(self).__name__, name)
+
+
+@dataclass(frozen=True)
+class Op(_Object):
+    """A reduction operator."""
+
+    function: Callable[[Any, Any], Any]
+
+    def __call__(self, x: Any, y: Any) -> Any:
+        return self.function(x, y)
+
+    def Reduce_local(self, inbuf: Any, inoutbuf: Any) -> None:
+        _array(inoutbuf)[...] = self(_array(inbuf), _array(inoutbuf))
+
+
+class Status(_Object):
+    """The source, tag and size of a received message."""
+
+    source, tag, count = ANY_SOURCE, ANY_TAG, 0
+
+    def Get_source(self) -> int:
+        return self.source
+
+    def Get_tag(self) -> int:
+        return self.tag
+
+    def Get_count(self, datatype: Any = "u1") -> int:
+        return self.count // int(np.dtype(datatype).itemsize)
+
+
+class Request(_Object):
+    """The handle of a non-blocking call. Testing it waits for it."""
+
+    def __init__(self, transfer: Transfer | None = None) -> None:
+        self._transfer = transfer
+
+    def __bool__(self) -> bool:
+        return self._transfer is not None
+
+    def wait(self, status: Status | None = None) -> Any:
+        transfer, self._transfer = self._transfer, None
+        if transfer is None:
+            return None
+        value = current().wait(transfer)
+        if status is not None:
+            status.source, status.tag, status.count = transfer.peer, transfer.tag or 0, getattr(value, "nbytes", 0)
+        return None if transfer.sending or transfer.buffer is not None else value
+
+    def Wait(self, status: Status | None = None) -> bool:
+        self.wait(status)
+        return True
+
+    def test(self, status: Status | None = None) -> tuple[bool, Any]:
+        return True, self.wait(status)
+
+    def Free(self) -> None:
+        self._transfer = None
+
+    @staticmethod
+    def waitall(requests: Sequence["Request"], statuses: list[Status] | None = None) -> list[Any]:
+        statuses = [] if statuses is None else statuses
+        statuses += [Status() for _ in requests[len(statuses) :]]
+        return [request.wait(status) for request, status in zip(requests, statuses)]
+
+    @staticmethod
+    def Waitall(requests: Sequence["Request"], statuses: list[Status] | None = None) -> bool:
+        Request.waitall(requests, statuses)
+        return True
+
+    Test, Testall = Wait, Waitall
+
+
+class Comm(_Object):
+    """``MPI.COMM_WORLD``, as seen by the rank that is running."""
+
+    def Get_rank(self) -> int:
+        return current().rank
+
+    def Get_size(self) -> int:
+        return current().size
+
+    def Barrier(self) -> None:
+        current().barrier()
+
+    def isend(self, obj: Any, dest: int, tag: int = 0) -> Request:
+        return _send(obj.copy() if isinstance(obj, np.ndarray) else obj, dest, tag)  # mpi4py pickles it at once
+
+    def Isend(self, buf: Any, dest: int, tag: int = 0) -> Request:
+        return _send(_array(buf), dest, tag)
+
+    def irecv(self, buf: Any = None, source: int = ANY_SOURCE, tag: int = ANY_TAG) -> Request:
+        return _receive(None, source, tag)
+
+    def Irecv(self, buf: Any, source: int = ANY_SOURCE, tag: int = ANY_TAG) -> Request:
+        return _receive(_array(buf), source, tag)
+
+    def send(self, obj: Any, dest: int, tag: int = 0) -> None:
+        self.isend(obj, dest, tag).wait()
+
+    def Send(self, buf: Any, dest: int, tag: int = 0) -> None:
+        self.Isend(buf, dest, tag).wait()
+
+    def recv(self, buf: Any = None, source: int = ANY_SOURCE, tag: int = ANY_TAG, status: Any = None) -> Any:
+        return self.irecv(buf, source, tag).wait(status)
+
+    def Recv(self, buf: Any, source: int = ANY_SOURCE, tag: int = ANY_TAG, status: Any = None) -> None:
+        self.Irecv(buf, source, tag).wait(status)
+
+    def sendrecv(
+        self, sendobj: Any, dest: int, sendtag: int = 0, recvbuf: Any = None, *args: Any, **options: Any
+    ) -> Any:
+        return _exchange(self.isend(sendobj, dest, sendtag), None, *args, **options)
+
+    def Sendrecv(
+        self, sendbuf: Any, dest: int, sendtag: int = 0, recvbuf: Any = None, *args: Any, **options: Any
+    ) -> None:
+        _exchange(self.Isend(sendbuf, dest, sendtag), _array(recvbuf), *args, **options)
+
+    def Sendrecv_replace(self, buf: Any, dest: int, sendtag: int = 0, *args: Any, **options: Any) -> None:
+        self.Sendrecv(_array(buf).copy(), dest, sendtag, buf, *args, **options)
+
+    rank, size = property(Get_rank), property(Get_size)
+    barrier, Ssend, ssend, Issend, issend = Barrier, Send, send, Isend, isend
+
+
+def _send(value: Any, dest: int, tag: int) -> Request:
+    return Request(None if dest == PROC_NULL else current().isend(value, dest, tag))
+
+
+def _receive(buffer: Array | None, source: int, tag: int) -> Request:
+    if source == PROC_NULL:
+        return Request()
+    return Request(current().irecv(buffer, None if source == ANY_SOURCE else source, None if tag == ANY_TAG else tag))
+
+
+def _exchange(
+    sending: Request, buffer: Array | None, source: int = ANY_SOURCE, recvtag: int = ANY_TAG, status: Any = None
+) -> Any:
+    value = _receive(buffer, source, recvtag).wait(status)
+    sending.wait()
+    return value
+
+
+def _array(spec: Any) -> Array:
+    """Return the memory of ``array``, ``[array, datatype]`` or ``[array, count, datatype]`` as a flat view."""
+    data, *rest = spec if isinstance(spec, (list, tuple)) and spec else [spec]
+    data = np.empty(0) if data is None else to_numpy(data)
+    array = np.asarray(data if isinstance(data, (np.ndarray, np.generic)) else memoryview(data))
+    if not array.flags.forc:
+        raise ValueError("ndarray is not contiguous")
+    array = array.ravel("K")
+    if rest and isinstance(rest[-1], (np.dtype, str)):
+        datatype = np.dtype(rest.pop())
+        if datatype not in (array.dtype, np.uint8):
+            raise TypeError(f"the MPI datatype is {datatype}, but the array is {array.dtype}: set the adapter's dtype")
+        array = array.view(datatype)
+    count, start, *_ = *(rest[0] if rest and isinstance(rest[0], tuple) else rest or [None]), 0
+    return array[start:][:count]
+
+
+COMM_WORLD = Comm()
+
+
+class _Settings(types.SimpleNamespace):
+    def __call__(self, **settings: object) -> None:
+        pass
+
+
+@functools.cache
+def install() -> None:
+    """Make ``from mpi4py import MPI`` give the stand-in, in a rank that is replaced after the call."""
+    if "mpi4py.MPI" in sys.modules and sys.modules["mpi4py.MPI"].Is_initialized():
+        raise BadInput("from_mpi4py cannot run in a process that uses real MPI", 'use wire="pipe", "shm" or "virtual"')
+    package, module = types.ModuleType("mpi4py"), types.ModuleType("mpi4py.MPI")
+    vars(package).update(MPI=module, rc=_Settings(), __path__=[])
+    names = vars(module)
+    names.update({name: np.dtype(code) for name, code in DATATYPES.items()})
+    names.update(COMM_WORLD=COMM_WORLD, Comm=Comm, Intracomm=Comm, Request=Request, Status=Status, Op=Op)
+    names.update(ANY_SOURCE=ANY_SOURCE, ANY_TAG=ANY_TAG, PROC_NULL=PROC_NULL, REQUEST_NULL=Request())
+    names.update(SUM=Op(np.add), PROD=Op(np.multiply), MAX=Op(np.maximum), MIN=Op(np.minimum))
+    names.update(Init=lambda: None, Finalize=lambda: None, Is_initialized=lambda: True, Wtime=time.perf_counter)
+    names.update(__getattr__=functools.partial(_unsupported, "MPI"))
+    sys.modules.update({"mpi4py": package, "mpi4py.MPI": module})

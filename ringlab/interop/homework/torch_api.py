@@ -1,0 +1,103 @@
+"""The point-to-point calls of torch.distributed, redirected to the mailbox while an adapted function runs."""
+
+import functools
+import inspect
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from ...wires.tensors import is_tensor, to_numpy
+from .mailbox import CURRENT, Array, Transfer, UnsupportedCall, current
+
+
+class Work:
+    """The handle that `isend` and `irecv` return."""
+
+    def __init__(self, transfer: Transfer) -> None:
+        self.transfer = transfer
+
+    def wait(self, timeout: object = None) -> bool:
+        current().wait(self.transfer)
+        return True
+
+    is_completed = wait
+
+    def __getattr__(self, name: str) -> Any:
+        raise UnsupportedCall(f"Work.{name} is not supported: use wait()")
+
+
+def _array(tensor: Any) -> Array:
+    if not is_tensor(tensor):
+        raise TypeError(f"expected a tensor, not {type(tensor).__name__}")
+    if not tensor.is_contiguous():
+        raise ValueError("a tensor that is sent or received must be contiguous")
+    array: Array = to_numpy(tensor)
+    return array
+
+
+def isend(tensor: Any, dst: Any = None, group: object = None, tag: int = 0, group_dst: Any = None) -> Work:
+    return Work(current().isend(_array(tensor), group_dst if dst is None else dst, tag))
+
+
+def irecv(tensor: Any, src: Any = None, group: object = None, tag: int = 0, group_src: Any = None) -> Work:
+    return Work(current().irecv(_array(tensor), group_src if src is None else src, tag))
+
+
+def send(*args: Any, **options: Any) -> None:
+    isend(*args, **options).wait()
+
+
+def recv(*args: Any, **options: Any) -> int:
+    work = irecv(*args, **options)
+    work.wait()
+    return work.transfer.peer
+
+
+def p2p_op(
+    op: Callable[..., Work], tensor: Any, peer: Any = None, group: object = None, tag: int = 0, group_peer: Any = None
+) -> Callable[[], Work]:
+    return functools.partial(op, tensor, group_peer if peer is None else peer, group, tag)
+
+
+def batch_isend_irecv(p2p_op_list: Iterable[Callable[[], Work]]) -> list[Work]:
+    return [start() for start in p2p_op_list]
+
+
+def barrier(group: object = None, async_op: bool = False, **options: object) -> None:
+    if async_op:
+        raise UnsupportedCall("torch.distributed.barrier(async_op=True) is not supported")
+    current().barrier()
+
+
+SUPPORTED: dict[str, Callable[..., Any]] = {
+    **{function.__name__: function for function in (isend, irecv, send, recv, batch_isend_irecv, barrier)},
+    "get_rank": lambda group=None: current().rank,
+    "get_world_size": lambda group=None: current().size,
+    "get_backend": lambda group=None: "gloo",
+    "is_initialized": lambda: True,
+    "init_process_group": lambda *args, **options: None,
+    "destroy_process_group": lambda group=None: None,
+}
+
+
+@functools.cache
+def install() -> None:
+    """Wrap the public functions of torch.distributed. Outside an adapted function they behave as before."""
+    import torch.distributed as dist
+
+    home = dist.distributed_c10d  # where ``from torch.distributed import send`` is unpickled from
+    for name in home.__all__:
+        if inspect.isfunction(original := getattr(home, name, None)) and not name.endswith("_available"):
+            vars(dist)[name] = vars(home)[name] = _redirected(name, original, SUPPORTED.get(name))
+    dist.P2POp.__new__ = _redirected("P2POp", dist.P2POp.__new__, lambda cls, *args, **more: p2p_op(*args, **more))
+
+
+def _redirected(name: str, original: Callable[..., Any], ours: Callable[..., Any] | None) -> Callable[..., Any]:
+    @functools.wraps(original)
+    def call(*args: Any, **options: Any) -> Any:
+        if CURRENT.get() is None:
+            return original(*args, **options)
+        if ours is None:
+            raise UnsupportedCall(f"torch.distributed.{name} is not supported: use send, recv, isend and irecv")
+        return ours(*args, **options)
+
+    return call

@@ -1,0 +1,236 @@
+"""The homework adapters: right solutions pass in every style, and each classic mistake gets its diagnosis."""
+
+import functools
+import importlib.util
+import os
+import subprocess
+import sys
+
+import numpy as np
+import pytest
+from bank import handed_in
+
+import ringlab as rl
+from ringlab import __main__
+from ringlab.classroom.judge.learnerfile import LearnerFunction
+from ringlab.verdicts import BadInput
+
+RING = """\
+import numpy as np
+from mpi4py import MPI
+RANK = MPI.COMM_WORLD.rank
+def ring(send, recv, comm, op=MPI.SUM):
+    size, work = comm.Get_size(), send.copy()
+    left, right, parts = (RANK - 1) % size, (RANK + 1) % size, np.array_split(work, size)
+    for k in range(2 * size - 2):
+        out, into = parts[(RANK - k) % size], parts[(RANK - k - 1) % size]
+        got = np.empty_like(into)
+        EXCHANGE
+        into[:] = op(into, got) if k < size - 1 else got
+    recv[:] = work
+"""
+TORCH_RING = """\
+import torch
+import torch.distributed as dist
+from torch.distributed import isend
+def ring(tensor):
+    rank, size = dist.get_rank(), dist.get_world_size()
+    left, right, parts = (rank - 1) % size, (rank + 1) % size, tensor.tensor_split(size)
+    for k in range(2 * size - 2):
+        out, into = parts[(rank - k) % size], parts[(rank - k - 1) % size]
+        got = torch.zeros(len(into))
+        EXCHANGE
+        into.copy_(into + got if k < size - 1 else got)
+"""
+SENDRECV = "comm.Sendrecv(out, right, k, got, left, k)"
+ISEND = "w = isend(out, right, tag=k); dist.recv(got, left, tag=k); w.wait()"
+
+
+def needs(module):
+    missing = importlib.util.find_spec(module) is None and not os.environ.get("CI")
+    return pytest.mark.skipif(missing, reason=f"needs {module}")
+
+
+@pytest.fixture
+def mpi(tmp_path):
+    def adapted(exchange=SENDRECV, old="", new="", **options):
+        (tmp_path / "hw.py").write_text(RING.replace("EXCHANGE", exchange).replace(old, new))
+        return rl.interop.from_mpi4py(LearnerFunction.read(str(tmp_path / "hw.py"), "ring"), **options)
+
+    return adapted
+
+
+def in_a_cell(source, exchange=ISEND):
+    names = {"__name__": "__main__"}
+    exec(source.replace("EXCHANGE", exchange), names)
+    return names["ring"]
+
+
+@pytest.mark.parametrize("wire", ["pipe", "virtual"])
+def test_an_adapted_ring_has_the_trace_of_the_builtin_ring(mpi, wire):
+    run, ours = rl.run(mpi(), size=10, wire=wire), rl.run("ring", size=10, wire="virtual")
+    assert run.verdict is None and np.array_equal(run.outputs, ours.outputs)
+    assert (run.sent, run.messages, run.trace.rounds) == (ours.sent, ours.messages, 6)
+    assert [run.trace.holds(k) for k in range(6)] == [ours.trace.holds(k) for k in range(6)]
+    assert {event.line for event in run.trace.events} == {10} and rl.show(run)._repr_html_()
+
+
+def test_the_operator_follows_the_run(mpi):
+    inputs = np.random.default_rng(0).normal(size=(3, 7))
+    assert np.array_equal(rl.run(mpi(), inputs, op="max").outputs[0], inputs.max(axis=0))
+
+
+@pytest.mark.parametrize(
+    "exchange",
+    [
+        "r = comm.Isend([out, MPI.DOUBLE], right); comm.Recv([got, len(got), MPI.DOUBLE], left); r.wait()",
+        "MPI.Request.Waitall([comm.Irecv(got, left), comm.Isend(out, right, 2**31 - 1)]); comm.barrier()",
+        "r = comm.Irecv(got, source=left); comm.Send(out, dest=right); r.Test()",
+        "RANK or comm.Recv(got, left); comm.Send(out, right); RANK and comm.Recv(got, left)",
+        "got = comm.sendrecv(out, dest=right, source=left)",
+        "_, got = comm.sendrecv((k, out), dest=right, source=left)",
+        "comm.Isend(out, right); s = MPI.Status(); comm.Recv(recv, left, status=s); got = recv[: s.count // 8]",
+        "comm.isend('x', right, 1); comm.Isend(out, right, 2); comm.Recv(got, left, 2); comm.recv(None, left, 1)",
+        "x = out.copy(); r = comm.Isend(x, right); comm.Recv(got, left); r.Wait(); x[:] = 0",
+    ],
+)
+def test_right_exchanges_pass(mpi, exchange):
+    verdict = rl.check(mpi(exchange), ranks=3)
+    assert verdict and not verdict.notes, verdict.full()
+
+
+@pytest.mark.parametrize(
+    ("exchange", "code", "says"),
+    [
+        ("comm.Send(out, right); comm.Recv(got, left)", "DEADLOCK", "unless sends are buffered"),
+        ("comm.Isend(out, right).Wait(); comm.Recv(got, left)", "DEADLOCK", "unless sends are buffered"),
+        ("comm.Recv(got, left); comm.Send(out, right)", "DEADLOCK", "rank 0 waits for rank 2"),
+        ("comm.Sendrecv(out, right, RANK, got, left, RANK)", "DEADLOCK", "waits for tag"),
+        (f"{SENDRECV}; RANK == 1 and k == 3 and comm.Barrier()", "DEADLOCK", "rank 1 waits in a barrier"),
+        ("got[:] = 1; comm.Isend(out, right); comm.Irecv(got, left)", "EXCEPTION", "never waited for"),
+        (f"got = got[1:]; {SENDRECV}", "EXCEPTION", "receive buffer holds"),
+        (f"got = np.zeros(len(got), int); {SENDRECV}", "EXCEPTION", "receive buffer is int64"),
+        ("comm.Isend(out[::2], right)", "EXCEPTION", "not contiguous"),
+        ("comm.Allreduce(send, recv)", "EXCEPTION", "Comm.Allreduce is not supported"),
+        ("MPI.Win.Create(got)", "EXCEPTION", "MPI.Win is not supported"),
+        ("comm.Recv(got)", "EXCEPTION", "ANY_SOURCE"),
+    ],
+)
+def test_mistakes_are_named_with_their_line(mpi, exchange, code, says):
+    verdict = rl.check(mpi(exchange), ranks=3)
+    assert verdict.verdict == code and says in verdict.lines[0] and "line 10" in repr(verdict), verdict.full()
+    assert verdict.hint
+
+
+def test_wrong_arithmetic_is_diagnosed_as_in_a_native_ring(mpi):
+    def native(chunks, rank, send, recv):
+        for k in range(6):
+            send(chunks[(rank - k) % 4], (rank + 1) % 4)
+            chunks[(rank - k - 1) % 4] += recv((rank - 1) % 4)
+        return chunks
+
+    ours, theirs = rl.check(native, ranks=4), rl.check(mpi(old="k < size - 1", new="True"), ranks=4)
+    assert (theirs.lines[0], theirs.family, theirs.credit) == (ours.lines[0], ours.family, ours.credit)
+
+
+def test_a_result_that_is_not_stored_and_a_stub(mpi):
+    assert "recv[:] = result" in repr(rl.check(mpi(old="recv[:] =", new="recv ="), ranks=2))
+    assert rl.check(rl.interop.from_mpi4py(lambda send, recv, comm: None)).verdict == "NOT_WRITTEN"
+
+
+def test_a_lost_remainder_is_wrong_unless_the_assignment_allows_it(mpi):
+    change = {"old": "split(work,", "new": "split(work[: len(work) // size * size],"}
+    assert rl.check(mpi(**change), ranks=3).verdict == "WRONG_RESULT"
+    assert rl.check(mpi(**change, divisible=True), ranks=3)
+    assert rl.run(mpi(**change, divisible=True), ranks=3).verdict is None
+
+
+def test_changing_a_buffer_before_the_wait_is_noted(mpi):
+    verdict = rl.check(mpi("x = out.copy(); r = comm.Isend(x, right); x[:] = 0; comm.Recv(got, left); r.Wait()"), 3)
+    assert len(verdict.notes) == 1 and "changes" in verdict.notes[0]
+
+
+def test_the_command_line_and_direct_calls_name_the_adapter(mpi, capsys):
+    words = ["check", f"{mpi().path}:ring", "--ranks", "1,2"]
+    assert __main__.main(words) == 1 and "--adapter mpi4py" in capsys.readouterr().out
+    assert __main__.main([*words, "--adapter", "mpi4py", "--dtype", "float32", "--at-most", "ring"]) == 0
+    for source, name in [("def ring(a, b, comm, op): pass", "mpi4py"), ("def ring(x): dist.send(x, 1)", "torch")]:
+        assert f"rl.interop.from_{name}(ring)" in repr(rl.check(in_a_cell(source)))
+        with pytest.raises(BadInput, match=f"from_{name}"):
+            rl.run(in_a_cell(source))
+
+
+@pytest.mark.parametrize("adapter", [rl.interop.from_torch, rl.interop.from_mpi4py])
+@pytest.mark.parametrize("f", [None, "ring", int, lambda: 0, lambda a, b, c, d, e: 0, rl.ring_allreduce])
+def test_other_signatures_are_refused(adapter, f):
+    with pytest.raises(BadInput):
+        adapter(f)
+
+
+@pytest.mark.slow
+@needs("mpi4py")
+def test_a_function_may_refer_to_the_real_mpi4py():
+    """In a process of its own, to keep MPI out of this one."""
+    ring = RING.replace("RANK = MPI.COMM_WORLD.rank", "WORLD, TYPE = MPI.COMM_WORLD, MPI.DOUBLE")
+    ring = ring.replace("EXCHANGE", SENDRECV.replace("out", "[out, TYPE]")).replace("RANK", "WORLD.rank")
+    program = f"{ring}\nimport ringlab as rl\nprint(rl.check(rl.interop.from_mpi4py(ring), ranks=3))"
+    env = {**os.environ, "MPI4PY_RC_INITIALIZE": "0"}
+    done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, env=env, check=False)
+    assert done.stdout.startswith("passed"), done.stdout + done.stderr
+
+
+@pytest.mark.slow
+@needs("torch")
+class TestTorch:
+    def test_the_result_equals_gloos_bit_for_bit(self):
+        import torch
+
+        ring, inputs = in_a_cell(TORCH_RING), np.random.default_rng(1).normal(size=(3, 11)).astype(np.float32)
+
+        def on_gloo(rank, size):
+            tensor = torch.tensor(inputs[rank])
+            ring(tensor)
+            return tensor.numpy()
+
+        run = rl.run(rl.interop.from_torch(ring), inputs)
+        assert np.array_equal(run.outputs, rl.interop.launch_torch(on_gloo, ranks=3, backend="gloo").outputs)
+        assert run.trace.holds(1) == rl.run("ring", inputs, wire="virtual").trace.holds(1)
+
+    def test_the_usual_forms_pass(self):
+        batch = "[w.wait() for w in dist.batch_isend_irecv([dist.P2POp(isend, out, right), P(dist.irecv, got, left)])]"
+        ring = in_a_cell(TORCH_RING + "P = dist.P2POp", batch)
+
+        def two_buffers(send, recv, verbose):
+            ring(recv.copy_(send))
+
+        def mean(tensor, rank, world_size):
+            ring(tensor)
+            return tensor / world_size
+
+        assert rl.check(rl.interop.from_torch(functools.partial(two_buffers, verbose=False)), (1, 3), at_most="ring")
+        assert rl.check(rl.interop.from_torch(mean), ranks=3, what="mean")
+        assert rl.check(rl.interop.from_torch(mean), ranks=3).family == "mean_not_sum"
+
+    @pytest.mark.parametrize(
+        ("exchange", "says"),
+        [
+            ("dist.send(out, right); dist.recv(got, left)", "unless sends are buffered"),
+            ("dist.all_reduce(tensor)", "torch.distributed.all_reduce is not supported"),
+        ],
+    )
+    def test_mistakes_are_named(self, exchange, says):
+        verdict = rl.check(rl.interop.from_torch(in_a_cell(TORCH_RING, exchange)), ranks=2)
+        assert says in verdict.lines[0] and verdict.finding.line == 10
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("library", ["mpi4py", pytest.param("torch", marks=needs("torch"))])
+def test_homework_can_be_graded(tmp_path, library):
+    answer = TORCH_RING.replace("EXCHANGE", ISEND)
+    if library == "mpi4py":
+        answer = RING.replace("RANK = MPI.COMM_WORLD.rank", "").replace("RANK", "comm.rank").replace("EXCHANGE", SENDRECV)
+    check = f"rl.check(rl.interop.from_{library}(ring), ranks=2)"
+    master = handed_in.save(tmp_path / "hw.ipynb", handed_in.SETUP, "def ring(*buffers): pass", check)
+    work = handed_in.save(tmp_path / "ada.ipynb", handed_in.SETUP, answer, check)
+    assert __main__.main(["grade", str(work), "--masters", str(master), "--csv", str(tmp_path / "g.csv")]) == 0
+    assert [row["verdict"] for row in handed_in.rows(tmp_path / "g.csv")] == ["PASSED"]
