@@ -182,7 +182,7 @@ def test_a_function_may_refer_to_the_real_mpi4py():
 @pytest.mark.slow
 @needs("torch")
 class TestTorch:
-    def test_the_result_equals_gloos_bit_for_bit(self):
+    def test_the_result_equals_gloos_bit_for_bit(self, capsys):
         import torch
 
         ring, inputs = in_a_cell(TORCH_RING), np.random.default_rng(1).normal(size=(3, 11)).astype(np.float32)
@@ -193,6 +193,7 @@ class TestTorch:
             return tensor.numpy()
 
         run = rl.run(rl.interop.from_torch(ring), inputs)
+        assert "Warning" not in "".join(capsys.readouterr())
         assert np.array_equal(run.outputs, rl.interop.launch_torch(on_gloo, ranks=3, backend="gloo").outputs)
         assert run.trace.holds(1) == rl.run("ring", inputs, wire="virtual").trace.holds(1)
 
@@ -228,7 +229,9 @@ class TestTorch:
 def test_homework_can_be_graded(tmp_path, library):
     answer = TORCH_RING.replace("EXCHANGE", ISEND)
     if library == "mpi4py":
-        answer = RING.replace("RANK = MPI.COMM_WORLD.rank", "").replace("RANK", "comm.rank").replace("EXCHANGE", SENDRECV)
+        answer = (
+            RING.replace("RANK = MPI.COMM_WORLD.rank", "").replace("RANK", "comm.rank").replace("EXCHANGE", SENDRECV)
+        )
     check = f"rl.check(rl.interop.from_{library}(ring), ranks=2)"
     master = handed_in.save(tmp_path / "hw.ipynb", handed_in.SETUP, "def ring(*buffers): pass", check)
     work = handed_in.save(tmp_path / "ada.ipynb", handed_in.SETUP, answer, check)

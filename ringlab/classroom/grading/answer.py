@@ -51,6 +51,7 @@ class Answer(LearnerFunction):
         self, name: str, parcel: Parcel, index: int, about: dict[str, Any], notebook: Notebook, alone: bool
     ) -> None:
         self.cell, self._parcel, self._index, self._alone = int(about["cell"]), parcel, index, alone
+        self.notebook_names = {bound for one in notebook.parsed[0] for bound in one.binds}
         text, lines = notebook.cells[self.cell - 1].source if self.cell else "", (1, 1)
         codes = (code for one in notebook.parsed[0] if one.cell == self.cell for code in _functions(one))
         if code := next((code for code in codes if code.co_firstlineno == about["line"]), None):

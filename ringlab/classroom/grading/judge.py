@@ -58,7 +58,7 @@ def _judge_copy(
     }
     for exercise in due.values():
         mark = _best_mark(notebook, edition, exercise, seed, assignment.allow)
-        yield _compare_with_saved_check(mark, notebook, exercise)
+        yield _compare_with_saved_check(mark, notebook, edition, exercise)
     original = {one.name for one in edition.exercises}
     covered = {edition.name, *(lesson for lesson, name in present if name in original)}
     for key, exercise in today.items():
@@ -126,7 +126,7 @@ def _syntax_errors(notebook: Notebook, exercise: Exercise) -> Iterator[Mark]:
             yield mark._replace(note=short(f"written in Python {notebook.python}"), disputed=True) if newer else mark
 
 
-def _compare_with_saved_check(mark: Mark, notebook: Notebook, exercise: Exercise) -> Mark:
+def _compare_with_saved_check(mark: Mark, notebook: Notebook, edition: Lesson, exercise: Exercise) -> Mark:
     """Flag a disagreement with what the student saw. Saved output can be edited, so it never earns points."""
     every, broken = notebook.parsed
     known = statements.aliases(every)
@@ -134,11 +134,14 @@ def _compare_with_saved_check(mark: Mark, notebook: Notebook, exercise: Exercise
     own |= {
         cell for cell in broken if any(f"def {name}(" in notebook.cells[cell - 1].source for name in exercise.answers)
     }
-    similar = {one.cell for one in every if exercise.checkers.intersection(asked.checkers_in(one, known))}
-    if asked.ALLREDUCE_CHECK in exercise.checkers:  # lessons use this one for demonstrations, too
-        similar &= {one.cell for one in every if not one.uses.isdisjoint(exercise.answers)}
-        if mark.share and any(notebook.cells[cell - 1].passed is False for cell in own):
-            similar = set()  # it passed an easier check, and the student saw the real one fail
+    # Other calls of the same check count if the student wrote both the call and the function.
+    written = [one for one in every if one.fingerprint not in edition.fingerprints]
+    others = {name for one in edition.exercises for name in one.answers}
+    names = {name for one in written if not isinstance(one.node, statements.IMPORTS) for name in one.binds} - others
+    names.update(exercise.answers)
+    similar = {one.cell for one in written if one.uses & names and exercise.checkers & {*asked.checkers_in(one, known)}}
+    if mark.share and any(notebook.cells[cell - 1].passed is False for cell in own & {one.cell for one in written}):
+        similar = set()  # it passed an easier check, and the student saw the real one fail
     saved = {cell: notebook.cells[cell - 1].passed for cell in sorted(own | similar)}
     passed = [f"the saved check in cell {cell} passed" for cell, state in saved.items() if state]
     if exercise.name in notebook.solved and False not in saved.values():

@@ -228,6 +228,8 @@ def _from_error(error, case):
         told = error.lines[0].partition(" raised ")[2].partition(" in round ")[0]
         kind, _, text = told.partition(": ")
         family, fill = "raised", {"error": told, "mend": mend(kind, text)}
+        if kind == "IndexError":  # the indices were right for equal chunks
+            fill["mend"] = f"It works for equal chunks. {case.why()} Check how the buffer is split and indexed."
     where = f"Look at {'the ranks' if error.rank is None else f'rank {error.rank}'}, with {case.in_words()}."
     return Finding(
         error.verdict,

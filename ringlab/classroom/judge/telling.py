@@ -57,6 +57,8 @@ def tell(judged):
 def _lines(judged, ranks, finding, milestones):
     """The few lines that a learner sees of what is wrong."""
     done = _progress(milestones)
+    if finding.family == "adapter":
+        return [f"not checked: {finding.text}"]
     if finding.family.startswith("not_written"):
         return [f"not written yet: {done}"]
     if finding.verdict == "OVER_BOUND":

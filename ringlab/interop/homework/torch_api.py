@@ -1,7 +1,7 @@
 """The point-to-point calls of torch.distributed, redirected to the mailbox while an adapted function runs."""
 
 import functools
-import inspect
+import types
 from collections.abc import Callable, Iterable
 from typing import Any
 
@@ -86,7 +86,8 @@ def install() -> None:
 
     home = dist.distributed_c10d  # where ``from torch.distributed import send`` is unpickled from
     for name in home.__all__:
-        if inspect.isfunction(original := getattr(home, name, None)) and not name.endswith("_available"):
+        original = getattr(home, name, None)  # isinstance() would make the deprecated `reduce_op` warn
+        if type(original) is types.FunctionType and not name.endswith("_available"):
             vars(dist)[name] = vars(home)[name] = _redirected(name, original, SUPPORTED.get(name))
     dist.P2POp.__new__ = _redirected("P2POp", dist.P2POp.__new__, lambda cls, *args, **more: p2p_op(*args, **more))
 

@@ -139,6 +139,8 @@ def test_a_saved_pass_earns_nothing_but_is_flagged(mark):
     found = mark(code(f"{TWO}\n{STAR_CHECK}", "passed: the counters agree"))
     assert (found.share, found.disputed, found.note) == (0, True, "the saved check in cell 5 passed")
     assert not mark(code(f"{TWO}\n{STAR_CHECK}", "not right yet")).disputed
+    assert mark(STAR_STUB, code(f"{TWO}\n{STAR_CHECK}".replace("door", "mine"), "passed")).disputed
+    assert not mark(STAR_STUB, code("rl.exercises.star.check(both_ways)", "passed")).disputed
     assert mark(STAR_STUB, "def door(p, k) => 3", language_info={"version": "3.99.0"}).disputed
 
 
