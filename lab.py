@@ -271,8 +271,8 @@ def set_up(extra, wheels, stamp):
     else:
         print("Bringing .venv up to date.")
     install(["setuptools"], wheels, "Preparing")
-    names = set(extra.split(",")) | set(stamp.get("extras", ())).intersection(extras())  # keep earlier ones current
-    names = sorted(names - {""})
+    earlier = set(stamp.get("extras", ())).intersection(extras())  # these are kept up to date too
+    names = sorted(earlier.union(extra.split(",")) - {""})
     if "torch" in extra.split(",") and sys.platform.startswith("linux"):
         print(
             "PyTorch's default build for Linux takes several GB; docs/installation.md shows how to get the CPU build."

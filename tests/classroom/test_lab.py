@@ -316,6 +316,7 @@ def test_half_a_pip_is_no_pip(made):
     assert not (packages(made) / "pip.py").exists()
 
 
+@pytest.mark.posix
 def test_an_older_venv_comes_back_when_no_new_one_can_be_made(made, monkeypatch):
     """Its Python was away for a while: a module that was not loaded, a disk that was not there."""
     python = Path(made.venv_python())
