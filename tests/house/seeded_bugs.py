@@ -1064,8 +1064,8 @@ BUGS = [
     Bug(
         "files are read as UTF-8, whatever they declare",
         "classroom/judge/learnerfile.py",
-        "with tokenize.open(given.place(path)) as file:",
-        'with open(given.place(path), encoding="utf-8") as file:',
+        "importlib.util.decode_source(",
+        "bytes.decode(",
         "runs/test_arguments.py::test_a_file_is_read_in_the_encoding_it_declares",
     ),
     Bug(
