@@ -189,7 +189,7 @@ def viewed(message, adder):
 def has_mask(x):
     """Whether `x` is a masked array, or a list that holds one: numpy drops masks where it makes arrays."""
     masks = sys.modules.get("numpy.ma")  # as long as nobody has loaded it, there are none
-    if masks is None:
+    if not hasattr(masks, "MaskedArray"):  # another thread may be in the middle of loading it
         return False
     if isinstance(x, (list, tuple)):
         kinds = set(map(type, x))

@@ -20,7 +20,7 @@ from fractions import Fraction
 
 import numpy as np
 
-from ..algorithms.chunks import Chunks, Row
+from ..algorithms.chunks import Chunks, Row, has_mask
 from .dtypes import dtype_of, name_of
 from .tensors import is_tensor, to_numpy, to_tensor
 
@@ -139,7 +139,7 @@ def base(array):
     """The numbers of an array of any class, in the same memory; NotPlain when it is more than its numbers."""
     if type(array) is np.ndarray:
         return array
-    if isinstance(array, np.ma.MaskedArray):
+    if has_mask(array):
         raise NotPlain("a masked array", "its mask would be lost; use x.filled(0), or x.data and x.mask")
     if getattr(array, "__dict__", None) and not isinstance(array, (np.memmap, np.matrix)):
         name = type(array).__name__
