@@ -304,8 +304,7 @@ class RealEndpoint:
 
     def empty(self, shape, dtype):
         """A new array, not initialised, which the wire can lend when it can lend at all."""
-        with self._lock:
-            return self._wire.empty(shape, dtype)
+        return self._wire.empty(shape, dtype)
 
     def clock(self, starts):
         """The `Clock` of this rank: `starts[i]` is the round of its event i, or None when nobody foretold them."""

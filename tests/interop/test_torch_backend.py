@@ -98,6 +98,23 @@ def test_a_bucket_is_reduced_while_backward_is_running():
     assert backward.start < events[0].start < events[-1].end < backward.end
 
 
+def test_buckets_move_to_shared_memory_unless_numpy_points_into_them():
+    def program(rank, size, exported):
+        import torch
+
+        layer = torch.nn.Linear(512, 512, bias=False)
+        model, addresses = torch.nn.parallel.DistributedDataParallel(layer, gradient_as_bucket_view=True), []
+        for step in range(4):
+            model.zero_grad(set_to_none=False)
+            model(torch.full((512,), 2.0 * rank + step)).sum().backward()
+            assert (layer.weight.grad == 1 + step).all()
+            addresses.append(layer.weight.grad.numpy().ctypes.data if exported else layer.weight.grad.data_ptr())
+        return len(set(addresses[1:]))
+
+    assert rl.interop.launch_torch(program, 2, "shm", args=(False,)) == [2, 2]
+    assert rl.interop.launch_torch(program, 2, "shm", args=(True,)) == [1, 1]
+
+
 def test_ddp_runs_over_the_users_algorithm():
     def leftward(chunks, rank, send, recv):
         p = len(chunks)

@@ -14,7 +14,8 @@ from ...wires.dtypes import is_short
 from ...wires.tensors import to_numpy
 from .messages import Messages
 from .observer import Observer
-from .private import GroupBase
+from .private import GroupBase, is_autograd_engine
+from .shared_buckets import share
 from .work import Scheduler
 
 NAME = "ringlab"
@@ -38,6 +39,8 @@ class RinglabGroup(GroupBase):
         """Reduce each tensor in place. Sums and averages use the launch's algorithm."""
         tensors = _listed(tensors)
         ops, name = [_op(opts, tensor) for tensor in tensors], self._observer.label(sys._getframe(), tensors)
+        if is_autograd_engine(sys._getframe().f_back):  # only DDP's reducer knows where these bytes are
+            share(tensors[0], self._comm)
 
         def run() -> None:
             for tensor, op in zip(tensors, ops, strict=True):

@@ -57,7 +57,7 @@ class Observer:
     def label(self, frame: FrameType, tensors: list[Any]) -> str:
         """Return "bucket N" if DDP or one of its communication hooks called the all-reduce running in `frame`."""
         caller = frame.f_back
-        if caller is not None and private.is_autograd_engine(caller):
+        if private.is_autograd_engine(caller):
             if tensors[0].dtype == torch.int32:
                 return Label("used parameters")
             if self._buckets is None:

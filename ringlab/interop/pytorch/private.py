@@ -60,9 +60,15 @@ def after_backward(callback: Callable[[], None]) -> None:
         torch.autograd.Variable._execution_engine.queue_callback(callback)
 
 
-def is_autograd_engine(frame: FrameType) -> bool:
+def move_storage(storage: Any, target: Any) -> None:
+    """Make `storage`, and with it every tensor that views it, use the memory of `target`."""
+    target.copy_(storage)
+    storage._swap_data_ptr_(target)
+
+
+def is_autograd_engine(frame: FrameType | None) -> bool:
     """Return whether `frame` runs the autograd engine, so that its callee was called from C++, as by DDP's reducer."""
-    return frame.f_code.co_name == "_engine_run_backward"
+    return frame is not None and frame.f_code.co_name == "_engine_run_backward"
 
 
 class GroupBase(dist.ProcessGroup):  # type: ignore[misc]

@@ -10,6 +10,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 import numpy as np
+import psutil
 
 from ...interop.pytorch.launcher import BACKENDS, launch_torch, require_torch
 from ...verdicts import given
@@ -30,7 +31,8 @@ class DdpRow:
     parameters: int
     seconds: list[float]  # the median over steps of the slowest rank
     cpu_seconds: list[float]  # of all threads, the mean over ranks
-    peak_bytes: int  # the largest growth of a rank's resident memory, shared memory included
+    peak_bytes: int  # the largest resident size of a rank, which counts its neighbour's shared buckets too
+    proportional_bytes: int  # after the last step, the mean over ranks; on Linux shared pages are counted once
     agrees: bool  # whether every rank's last gradient matches Gloo's
 
 
@@ -88,6 +90,7 @@ def measure(ranks: int, wire: str, args: Sequence[int], turns: int, say: Callabl
             [float(np.median(np.max([rank["seconds"] for rank in run], axis=0))) for run in found],
             [statistics.mean(rank["cpu"] for rank in run) for run in found],
             max(rank["peak"] for run in found for rank in run),
+            max(sum(rank["proportional"] for rank in run) // ranks for run in found),
             all(np.allclose(rank["gradient"], expected, rtol=1e-3, atol=0) for run in found for rank in run),
         )
         for backend, found in runs.items()
@@ -98,10 +101,11 @@ def table(rows: Sequence[DdpRow]) -> str:
     """Return the rows as text, each figure with its ratio to Gloo's."""
 
     def figures(row: DdpRow) -> list[float]:
-        return [1e3 * statistics.median(row.seconds), 1e3 * statistics.median(row.cpu_seconds), row.peak_bytes / 1e6]
+        times = [1e3 * statistics.median(seconds) for seconds in (row.seconds, row.cpu_seconds)]
+        return [*times, row.peak_bytes / 1e6, row.proportional_bytes / 1e6]
 
     gloo = {row.ranks: figures(row) for row in rows if row.backend == "gloo"}
-    heads = "".join(f"{head:>10}  /Gloo" for head in ("step ms", "CPU ms", "peak MB"))
+    heads = "".join(f"{head:>10}  /Gloo" for head in ("step ms", "CPU ms", "peak MB", "PSS MB"))
     lines = [f"ranks  backend{heads}  step ms by turn"]
     for row in rows:
         pairs = zip(figures(row), gloo[row.ranks], strict=True)
@@ -114,7 +118,6 @@ def table(rows: Sequence[DdpRow]) -> str:
 def _train(rank: int, world_size: int, layers: int, batch: int, steps: int) -> dict[str, Any]:
     import torch
 
-    before = _peak_memory()
     torch.manual_seed(rank)
     linears = [torch.nn.Linear(WIDTH, WIDTH) for _ in range(layers)]
     network = torch.nn.Sequential(*(module for linear in linears for module in (linear, torch.nn.Tanh())))
@@ -130,10 +133,13 @@ def _train(rank: int, world_size: int, layers: int, batch: int, steps: int) -> d
         optimizer.step()
         seconds.append(time.perf_counter() - start)
         cpu.append(time.process_time() - start_cpu)
+    memory = psutil.Process().memory_full_info()
+    torch.distributed.barrier()  # nobody frees its model before all have measured
     return {
         "seconds": seconds[WARM_UP:],
         "cpu": statistics.median(cpu[WARM_UP:]),
-        "peak": _peak_memory() - before,
+        "peak": _peak_memory(),
+        "proportional": getattr(memory, "pss", memory.rss),
         "parameters": sum(parameter.numel() for parameter in model.parameters()),
         "gradient": [parameter.grad.norm().item() for parameter in model.parameters()],
     }
@@ -142,8 +148,6 @@ def _train(rank: int, world_size: int, layers: int, batch: int, steps: int) -> d
 def _peak_memory() -> int:
     """Return the most resident memory that this process has had, in bytes."""
     if sys.platform == "win32":
-        import psutil
-
         return int(psutil.Process().memory_info().peak_wset)
     import resource
 
