@@ -8,6 +8,7 @@ from . import exposed as exposed
 from . import fedavg as fedavg
 from . import feedback as feedback
 from . import fit as fit
+from . import fsdp as fsdp
 from . import interval as interval
 from . import invariant as invariant
 from . import job_size as job_size

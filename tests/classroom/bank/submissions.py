@@ -27,6 +27,11 @@ def weighted_mean(comm, grad, count):
 """,
     "star": "def door(p, k): return 2 * (p + k - 2) / k",
     "my_ring": RING,
+    "fsdp": """
+def fsdp_bytes(shapes, p, reshard):
+    padded = sum(math.ceil(shape[0] / p) * p * math.prod(shape[1:]) for shape in shapes)
+    return (p - 1) / p * padded * (8 if reshard else 6)
+""",
     "invariant": """
 def contributors(p, rank, chunk, k):
     distance = (rank - chunk) % p
