@@ -12,7 +12,7 @@ from ..wires.casting import Casting
 from ..wires.codec import encode
 from ..wires.dtypes import quiet
 from ..wires.mismatches import TagMismatch, explain_hang, explain_unread
-from ..wires.virtual.endpoint import VirtualEndpoint
+from ..wires.virtual.endpoint import Marks, VirtualEndpoint
 from ..wires.virtual.failure import RankFailed
 from ..wires.virtual.wire import VirtualWire
 
@@ -70,9 +70,10 @@ def play_ours(ranks, network, play):
         raise Interrupted("the call was interrupted; your inputs are unchanged") from None
 
 
-def simulate_program(program, args, ranks, network, marks, watch=None, **wire_options):
+def simulate_program(program, args, ranks, network, marks=None, watch=None, **wire_options):
     """(what each rank returned, the VirtualWire after the run) of `program(comm, *args)` on every rank."""
     wire = _wire(ranks, network, watch, wire_options)
+    marks = marks or Marks(ranks)
     own = _for_each(ranks, (program, args))
 
     def play(rank):
