@@ -143,7 +143,7 @@ def _exercises(notebook: submission.Notebook) -> Iterator[Exercise]:
     known = statements.aliases(every)
     tags = {one: set(notebook.cells[one.cell - 1].tags) for one in every}
     tests = [one for one in every if _is_test(one, known) and "demo" not in tags[one]]
-    checks = {test: names for test in tests if (names := checkers_in(test, known))}
+    checks = {test: found for test in tests if (found := checkers_in(test, known))}
     called = {name for names in checks.values() for name in names}
 
     def is_answer(one: Statement) -> bool:

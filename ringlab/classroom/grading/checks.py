@@ -134,7 +134,8 @@ class _Run(ast.NodeTransformer):
         module = getattr(exercises, name.split(".")[2])
         fresh = hasattr(module, "fresh") and "questions" not in options and len(args) <= len(self._exercise.answers)
         parts = module.fresh(self._rng) if fresh else {"the lesson's questions": None}
-        passed, failures = [], []
+        passed: list[str] = []
+        failures = []
         for part, questions in parts.items():
             outcome = check(*args, **options, **({} if questions is None else {"questions": questions}))
             result = _of_outcome(name, outcome)

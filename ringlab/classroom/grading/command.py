@@ -255,6 +255,8 @@ def _maximum(out_of: float | None, roster: Roster | None, assignment: Assignment
         given.number("--out-of", out_of, "points", above=0)
         if listed and out_of > listed:
             raise BadInput(f"--out-of {out_of:g} exceeds the roster's maximum of {listed:g}", "leave it out")
+    elif roster and not listed:
+        raise BadInput(f"{roster.table.path} does not give the assignment's maximum", "add --out-of 10, for example")
     if (out_of or listed) and not assignment.lessons:  # or one student's extra lesson would lower all other grades
         flag = "--out-of" if out_of else "--roster"
         raise BadInput(f"{flag} needs to know what was assigned", "add --lesson 03, for example, or --exercise NAME")

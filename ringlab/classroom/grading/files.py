@@ -117,7 +117,8 @@ class _Collector:
             raise ValueError(f"archives are nested more than {MAX_ARCHIVE_DEPTH} deep")
         budget = min(budget, self._unpacked + MAX_NESTED_BYTES) if depth else budget
         with zipfile.ZipFile(path) as archive:
-            members, hidden = {}, set()
+            members: dict[Path, zipfile.ZipInfo] = {}
+            hidden = set()
             for member in archive.infolist():
                 parts = [part for part in re.split(r"[/\\]", _member_name(member)) if part.strip(".")]
                 system = next((index for index, part in enumerate(parts, 1) if _is_system(part)), 0)

@@ -77,7 +77,7 @@ def grade(
     """Grade one student. `points` are those of the assigned exercises, and `percent` is the penalty per day."""
     result = Grade(student)
     attempts: dict[Key, list[Entry]] = {key: [] for key in points}
-    excused = {}
+    excused: dict[Key, str] = {}
     for file, late in files.items():
         if decision.days_late is not None:
             late = Lateness(decision.days_late, "set by the teacher")

@@ -26,6 +26,10 @@ ALLOWED = frozenset(
 )
 RUN = frozenset(f"ringlab.{name}" for name in ("run", "Network", "ALGORITHMS", *algorithms.__all__))
 EXPERIMENT = RUN | {f"ringlab.{name}" for name in "launch numerics buckets compression cost scaling".split()}
+# These can do an exercise's work. Any other part of ringlab, such as a figure, is for the teacher to judge.
+SOLUTIONS = (EXPERIMENT - {"ringlab.Network", "ringlab.Chunks"}) | {
+    f"ringlab.{name}" for name in "algorithms bugs check classroom exercises federated gossip sharding".split()
+}
 MAY_USE = {f"{asked.EXERCISES}precision.check": RUN} | {f"{asked.ALLREDUCE_CHECK}:{card}": EXPERIMENT for card in CARDS}
 CALLS = frozenset("__import__ compile delattr eval exec getattr globals locals open setattr vars".split())
 INSIDES = frozenset(
@@ -82,7 +86,7 @@ class Screen(ast.NodeVisitor):
 
     def _object(self, node: ast.AST, what: str, verb: str = "uses") -> None:
         verdict, text = "LOOK", f"it {verb} {what}, which the grader does not allow"
-        if what.startswith("ringlab.") and not what.endswith("*"):
+        if ".".join(what.split(".")[:2]) in SOLUTIONS:
             verdict, text = "BORROWED", f"it uses ringlab's own {what.removeprefix('ringlab.')}"
         self._found.append(Doubt(verdict, text, self._cell, getattr(node, "lineno", 0)))
 

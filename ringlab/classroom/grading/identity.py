@@ -108,14 +108,16 @@ def _moodle_owner(name: str, number: str, roster: Roster | None, prefixes: Colle
     if student is None:
         return Owner(unknown, note="the roster has no such participant or group")
     written, listed = "".join(_words(name)), _words(student.name)
+    has_name = bool(listed) and all(word in written for word in listed)
     # Blind marking hides the name, and some sites add the user name to it.
-    if written == "participant" or listed[:1] == ["participant"] or all(word in written for word in listed):
+    if written == "participant" or listed[:1] == ["participant"] or has_name:
         return Owner((student,))
     return Owner(unknown, note=f"participant {number} is {student.name} in the roster; this may be a group")
 
 
 def _canvas_names(place: Path, shared: int, lessons: Collection[str]) -> list[_CanvasName]:
-    """All the ways to read the outermost part of a path that looks like a Canvas file name."""
+    """All the ways to read a part of the path as a Canvas file name, outermost first."""
+    readings = []
     for depth, part in enumerate(place.parts):
         if depth < shared and (not part.lower().endswith(".zip") or CANVAS_IDS.search(place.parts[shared])):
             continue  # above the submissions, unless the only submission is an archive
@@ -126,9 +128,8 @@ def _canvas_names(place: Path, shared: int, lessons: Collection[str]) -> list[_C
             if not re.search(r"_\d+_|_(LATE|late)_|^(LATE_)?anon(_|$)", name):  # Canvas removes _12_ from names
                 here = Path(*place.parts[: depth + 1])
                 found.append(_CanvasName(name, name != prefix, ids[1], ids[2] or "", ids[3] or "", here))
-        if found:
-            return [one for one in found if one.original.startswith(tuple(lessons))] or found
-    return []
+        readings += found[:1] if found and found[0].original.startswith(tuple(lessons)) else found  # 11_does_it_scale
+    return readings
 
 
 def _canvas_owner(readings: list[_CanvasName], users: dict[str, set[_CanvasName]], roster: Roster | None) -> Owner:
@@ -203,6 +204,8 @@ def _by_location(places: dict[File, Path], lessons: Collection[str], shared: int
             home = home.parent
         if ours.fullmatch(home.name):
             notes[file] = "nothing says whose it is, so it is graded separately; put it in a folder named after them"
+        elif home != homes[file] and file.path and homes[file].name.endswith(")"):
+            notes[file] = "it is numbered like a download, and was taken to belong to the student that its folder names"
         homes[file] = home
     neighbours: defaultdict[str, set[Path]] = defaultdict(set)
     keys = {

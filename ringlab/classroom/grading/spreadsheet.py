@@ -5,6 +5,7 @@ import datetime
 import io
 import itertools
 import re
+import unicodedata
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
@@ -21,7 +22,7 @@ FORMULA = re.compile(r"[\t\r]|\s*(?:[=+@]|-(?![\d.,]*%?$))")  # a spreadsheet wo
 
 def normalized(text: str) -> str:
     """Return a column name without differences in case and spacing."""
-    return re.sub(r"[\s_\ufeff-]", "", text).casefold()
+    return re.sub(r"[\s_\ufeff-]", "", unicodedata.normalize("NFKC", text)).casefold()
 
 
 @dataclass
@@ -44,8 +45,8 @@ class Table:
 
     def number(self, row: Sequence[str], name: str) -> float | None:
         """Return a number that has a decimal point or comma, or None for an empty cell."""
-        text = self.get(row, name)
-        if text and not re.fullmatch(r"\+?(\d{1,9}[.,]?|\d{0,9}[.,]\d{1,20})", text):
+        text = unicodedata.normalize("NFKC", self.get(row, name))
+        if text and not re.fullmatch(r"\+?(\d{1,9}[.,]?|\d{0,9}[.,]\d{1,20})([eE][+-]?0?\d)?", text):
             raise BadInput(f"{self.path}: {text[:40]!r} in the column {name!r} is not a number of 0 or more")
         return float(text.replace(",", ".")) if text else None
 

@@ -95,7 +95,7 @@ class Versions:
         return step
 
     def __iter__(self) -> Iterator[Version]:
-        seen = set()
+        seen: set[bytes] = set()
         for found in self._replays():
             self.doubts[:0] = [Doubt(*doubt) for doubt in reversed(found["doubts"])]
             fresh = [one for one in reversed(found["versions"]) if one["parcel"] not in seen]

@@ -23,7 +23,7 @@ class LearnerFunction:
     learners = True  # for `shipping`: though the class is ours, what it runs is not
     scope = None  # copies with different scopes execute the file separately, as the ranks of an MPI job do
 
-    def __init__(self, path, name, text, lines, signature=None):
+    def __init__(self, path, name, text, lines, signature=None) -> None:
         self.path, self.__name__, self.text, self.lines = path, name, text, lines
         if signature is not None:
             self.__signature__ = signature

@@ -188,7 +188,8 @@ def _array(spec: Any) -> Array:
         if datatype not in (array.dtype, np.uint8):
             raise TypeError(f"the MPI datatype is {datatype}, but the array is {array.dtype}: set the adapter's dtype")
         array = array.view(datatype)
-    count, start, *_ = *(rest[0] if rest and isinstance(rest[0], tuple) else rest or [None]), 0
+    extent = list(rest[0]) if rest and isinstance(rest[0], tuple) else rest
+    count, start = [*extent, None, None][:2]
     return array[start:][:count]
 
 

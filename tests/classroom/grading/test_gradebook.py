@@ -107,6 +107,12 @@ def test_without_a_roster_only_certain_ids_are_exported(grade):
     assert "could be 4 or 104" in said and len(set(column("g.csv", "learner"))) == len(names)
 
 
+def test_a_folder_with_numbers_in_its_name_is_not_a_student(grade):
+    work = {"week_105_2026_all/parkada_104_8_2_hw.ipynb": ALL, "de_witjan_103_9_x/roykim_105_1_x.ipynb": HALF}
+    grade(work, "--roster c.csv --assignment 7")
+    assert column("c.csv", "Rings (7)")[2:5] == ["10", "20", ""]
+
+
 def test_file_dates_are_no_submission_times(grade):
     assert "--due was not applied to 1 student" in grade({ZOE: ALL}, "--moodle new.csv --due 2020-01-01 --out-of 7")
     assert column("new.csv", "Grade") == ["7"]
@@ -123,6 +129,7 @@ def test_file_dates_are_no_submission_times(grade):
         ("a/hw_12_2026_x.ipynb b/hw_12_2027_x.ipynb", "a/hw_12_2026_x b/hw_12_2027_x", True),
         ("ring_2026_12_ines.ipynb ring_2026_12_otto.ipynb", "ring_2026_12_ines ring_2026_12_otto", True),
         ("mail/hw.ipynb mail/hw(1).ipynb", "hw hw(1)", True),
+        ("ada/hw.ipynb ada/hw(1).ipynb bob/hw.ipynb", "ada ada bob", True),
         ("ada/one.ipynb ada/two.ipynb bob/one.ipynb", "ada/one ada/two bob/one", True),
         ("a\x1b[2Jda.ipynb", r"a\x1b[2Jda", False),
     ],

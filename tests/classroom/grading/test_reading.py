@@ -184,6 +184,7 @@ def test_using_ringlab_is_borrowing(source):
     [
         *(
             "r = rl",
+            "def f(x): rl.show(x)",
             "getattr(np, 'o' + 's')",
             "getattr(np, 'os')",
             "getattr(np, 'pi', eval)",
