@@ -44,7 +44,8 @@ def wine(*command, utf8=False):
         "PYTHONUTF8": str(int(utf8)),
         "WINEPREFIX": str(PREFIX),
         "WINEDEBUG": "-all",
-        "WINEDLLOVERRIDES": "mscoree=;mshtml=;winedbg.exe=;winemenubuilder.exe=;ucrtbase=n,b",  # NumPy needs crealf
+        # NumPy needs crealf from the real C runtime. The mount manager makes every stat() a slow remote call.
+        "WINEDLLOVERRIDES": "mscoree=;mshtml=;winedbg.exe=;winemenubuilder.exe=;mountmgr.sys=;ucrtbase=n,b",
         "WINEPATH": ";".join(map(windows_path, [VENV / "Scripts", PYTHON, PYTHON / "Library/bin"])),
         "JUPYTER_PATH": windows_path(PACKAGES / "share/jupyter"),
         "JUPYTERLAB_DIR": windows_path(PACKAGES / "share/jupyter/lab"),
