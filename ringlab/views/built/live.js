@@ -61,29 +61,29 @@ cell,r={outline:"",bar:"",full:"",bad:""};return n.forEach((c,a)=>{let[l,u]=e.ce
 toFixed(1)} ${u.toFixed(1)}h${d.toFixed(1)}v${o.toFixed(1)}h${(-d).toFixed(1)}z`;r.outline+=i(s),c.most>1?r.bad+=i(s):c.
 complete?r.full+=i(s):r.bar+=i(s*c.ranks.length/t.P)}),Object.keys(r).map(c=>j("path",{class:`bars ${c}`,d:r[c]}))}function Et(t,e,[
 n,s],o){let r=e.length*6.6+8,c=j("rect",{x:n-r/2,y:s-8.5,width:r,height:17,rx:8});return j("g",{class:t,"data-hit":o},c,
-j("text",{x:n,y:s+4},e))}var U=(t,e,n)=>Math.min(n,Math.max(e,t)),yt=(t,e,n)=>t+(e-t)*n,ee=t=>t<.5?4*t**3:1-(-2*t+2)**3/2;function Ot(t,e,n,s,o){
-let r=t<=4||e>=11*t+6?t:Math.ceil(t/2),c=Math.ceil(t/r),a=U(Math.floor(2*(e-6)/r)/2,7,n),l=c>1?o:s;return{perRow:r,w:a,h:l,
-boxW:a*r+6,boxH:l*c+6}}function on({known:t,P:e}){return t?e<=8?"slots":e<=16?"counts":"bars":"none"}function sn(t,e,n){
-if(t==="slots")return Ot(e,n-(n<60?3:6),18,18,16);if(t==="counts")return{boxW:Math.min(n-4,60),boxH:22};let s=n-(n>8?2:1);
-return{boxW:s,boxH:s}}function ne(t,e,n=1/0){let{P:s,C:o}=t,r=on(t),c=s>16||s<2,a=!c&&e<(s>6?660:560),l=c||a?0:Math.round(
-e*(r==="none"?.6:.4)),u=!c&&t.neighbours&&(!a||s<=4)?1:0,i=(l?l+14:0)+(r==="bars"?40:33),d=U((e-i-4)/(s+u),4,r==="bars"?
-16:112),f=sn(r,s,d),x=a&&34+o*(f.boxH+10)+102>n,p=r==="bars"?d:f.boxH+(x?4:10),m={kind:r,alone:c,stacked:a,ghost:u,x0:i,
-y0:30,col:d,cell:f,pitch:p,width:e},$=r==="none"?0:m.y0+o*p+4;return m.height=Math.max(8,$),a?(m.card={w:Math.min(d-8,64),
-h:26},m.stripY=$+(x?42:46),m.height=m.stripY+(x?48:56)):l&&rn(m,s,l,$,n),m.colX=M=>i+M*d,m.rowY=M=>m.y0+M*p,m.cellAt=(M,w)=>[
-m.colX(M)+(d-f.boxW)/2,m.rowY(w)+(p-f.boxH)/2],m.place=M=>a?[m.colX(M)+d/2,m.stripY]:oe(m,2*Math.PI*M/s),m}function rn(t,e,n,s,o){
-t.terse=e>4&&n<330,e<=4?t.face=Ot(e,72,16,16,14):e<=8&&(t.face=Ot(e,t.terse?46:52,11,14,14));let r=e<=4?78:t.terse?50:70;
-t.card=t.face?{w:Math.max(t.face.boxW+4,r),h:t.face.boxH+22}:{w:28,h:28},t.rx=(n-t.card.w)/2-1;let c=3.4*t.card.h;t.height=
-Math.max(s,Math.min(n,2*t.rx+t.card.h,Math.max(c,o))+4),t.ry=Math.min(t.rx*1.25,(t.height-t.card.h)/2-2),t.y0+=Math.round(
-(t.height-Math.max(s,0))/2),t.ringW=n,t.cx=n/2,t.cy=t.height/2}var oe=(t,e)=>[t.cx+t.rx*Math.sin(e),t.cy-t.ry*Math.cos(e)];
-function Rt(t,e,n,s){let o=2*Math.PI/t.P;if(!e.stacked&&s===(n+1)%t.P)return f=>oe(e,(n+f)*o);let[r,c]=e.place(n),[a,l]=e.
-place(s),u=(r+a)/2,i=(c+l)/2;e.stacked?i+=(s>n?-1:1)*U(Math.abs(a-r)*.6,58,70):(u=yt(u,e.cx,.55)-(l-c)*.14,i=yt(i,e.cy,.55)+
-(a-r)*.14);let d=(f,x,p,m)=>(1-m)**2*f+2*m*(1-m)*x+m*m*p;return f=>[d(r,u,a,f),d(c,i,l,f)]}function se(t,e,n,s){let o=Rt(
-t,e,n,s),{w:r,h:c}=e.card,a=(w,T)=>{let[L,H]=e.place(w);return([W,I])=>Math.abs(W-L)<r/2+T&&Math.abs(I-H)<c/2+T},[l,u]=[
-a(n,3),a(s,5)],i=Array.from({length:61},(w,T)=>o(T/60)).filter(w=>!l(w)&&!u(w));if(i.length<2)return null;let d=([w,T])=>`${w.
-toFixed(1)} ${T.toFixed(1)}`,[[f,x],[p,m]]=[i.at(-1),i.at(-Math.min(4,i.length))],$=Math.atan2(x-m,f-p),M=w=>d([f-9*Math.
-cos($+w),x-9*Math.sin($+w)]);return{line:`M${i.map(d).join("L")}`,head:`M${d([f,x])}L${M(.45)}L${M(-.45)}Z`,middle:i[Math.
-floor(i.length*(s===(n+1)%t.P?.5:.36))]}}function re(t,e,[n,s]){if(e.stacked||t.P<=4)return[n,s];let[o,r]=[n-e.cx,s-e.cy],
-c=Math.hypot(o,r);return c<e.rx*.8?[n,s]:[U(n+14*o/c,16,e.ringW-4),s+14*r/c]}var jt=t=>String(t).replace(/\B(?=(\d{3})+$)/g,","),q=(t,e)=>`${jt(t)} ${e}${t===1?"":"s"}`,Lt=t=>t===2?"twice":`${t} ti\
+j("text",{x:n,y:s+4},e))}var U=(t,e,n)=>Math.min(n,Math.max(e,t)),yt=(t,e,n)=>t+(e-t)*n,ee=t=>t*t*(3-2*t);function Ot(t,e,n,s,o){let r=t<=4||e>=11*
+t+6?t:Math.ceil(t/2),c=Math.ceil(t/r),a=U(Math.floor(2*(e-6)/r)/2,7,n),l=c>1?o:s;return{perRow:r,w:a,h:l,boxW:a*r+6,boxH:l*
+c+6}}function on({known:t,P:e}){return t?e<=8?"slots":e<=16?"counts":"bars":"none"}function sn(t,e,n){if(t==="slots")return Ot(
+e,n-(n<60?3:6),18,18,16);if(t==="counts")return{boxW:Math.min(n-4,60),boxH:22};let s=n-(n>8?2:1);return{boxW:s,boxH:s}}function ne(t,e,n=1/0){
+let{P:s,C:o}=t,r=on(t),c=s>16||s<2,a=!c&&e<(s>6?660:560),l=c||a?0:Math.round(e*(r==="none"?.6:.4)),u=!c&&t.neighbours&&(!a||
+s<=4)?1:0,i=(l?l+14:0)+(r==="bars"?40:33),d=U((e-i-4)/(s+u),4,r==="bars"?16:112),f=sn(r,s,d),x=a&&34+o*(f.boxH+10)+102>n,
+p=r==="bars"?d:f.boxH+(x?4:10),m={kind:r,alone:c,stacked:a,ghost:u,x0:i,y0:30,col:d,cell:f,pitch:p,width:e},$=r==="none"?
+0:m.y0+o*p+4;return m.height=Math.max(8,$),a?(m.card={w:Math.min(d-8,64),h:26},m.stripY=$+(x?42:46),m.height=m.stripY+(x?
+48:56)):l&&rn(m,s,l,$,n),m.colX=M=>i+M*d,m.rowY=M=>m.y0+M*p,m.cellAt=(M,w)=>[m.colX(M)+(d-f.boxW)/2,m.rowY(w)+(p-f.boxH)/
+2],m.place=M=>a?[m.colX(M)+d/2,m.stripY]:oe(m,2*Math.PI*M/s),m}function rn(t,e,n,s,o){t.terse=e>4&&n<330,e<=4?t.face=Ot(
+e,72,16,16,14):e<=8&&(t.face=Ot(e,t.terse?46:52,11,14,14));let r=e<=4?78:t.terse?50:70;t.card=t.face?{w:Math.max(t.face.
+boxW+4,r),h:t.face.boxH+22}:{w:28,h:28},t.rx=(n-t.card.w)/2-1;let c=3.4*t.card.h;t.height=Math.max(s,Math.min(n,2*t.rx+t.
+card.h,Math.max(c,o))+4),t.ry=Math.min(t.rx*1.25,(t.height-t.card.h)/2-2),t.y0+=Math.round((t.height-Math.max(s,0))/2),t.
+ringW=n,t.cx=n/2,t.cy=t.height/2}var oe=(t,e)=>[t.cx+t.rx*Math.sin(e),t.cy-t.ry*Math.cos(e)];function Rt(t,e,n,s){let o=2*
+Math.PI/t.P;if(!e.stacked&&s===(n+1)%t.P)return f=>oe(e,(n+f)*o);let[r,c]=e.place(n),[a,l]=e.place(s),u=(r+a)/2,i=(c+l)/
+2;e.stacked?i+=(s>n?-1:1)*U(Math.abs(a-r)*.6,58,70):(u=yt(u,e.cx,.55)-(l-c)*.14,i=yt(i,e.cy,.55)+(a-r)*.14);let d=(f,x,p,m)=>(1-
+m)**2*f+2*m*(1-m)*x+m*m*p;return f=>[d(r,u,a,f),d(c,i,l,f)]}function se(t,e,n,s){let o=Rt(t,e,n,s),{w:r,h:c}=e.card,a=(w,T)=>{
+let[L,H]=e.place(w);return([W,I])=>Math.abs(W-L)<r/2+T&&Math.abs(I-H)<c/2+T},[l,u]=[a(n,3),a(s,5)],i=Array.from({length:61},
+(w,T)=>o(T/60)).filter(w=>!l(w)&&!u(w));if(i.length<2)return null;let d=([w,T])=>`${w.toFixed(1)} ${T.toFixed(1)}`,[[f,x],
+[p,m]]=[i.at(-1),i.at(-Math.min(4,i.length))],$=Math.atan2(x-m,f-p),M=w=>d([f-9*Math.cos($+w),x-9*Math.sin($+w)]);return{
+line:`M${i.map(d).join("L")}`,head:`M${d([f,x])}L${M(.45)}L${M(-.45)}Z`,middle:i[Math.floor(i.length*(s===(n+1)%t.P?.5:.36))]}}
+function re(t,e,[n,s]){if(e.stacked||t.P<=4)return[n,s];let[o,r]=[n-e.cx,s-e.cy],c=Math.hypot(o,r);return c<e.rx*.8?[n,s]:
+[U(n+14*o/c,16,e.ringW-4),s+14*r/c]}var jt=t=>String(t).replace(/\B(?=(\d{3})+$)/g,","),q=(t,e)=>`${jt(t)} ${e}${t===1?"":"s"}`,Lt=t=>t===2?"twice":`${t} ti\
 mes`,vt=t=>[t.slice(0,-1).join(", "),t.at(-1)].filter(e=>e!=="").join(" and ");function tt(t){return t<1e3?`${Math.round(
 t)} µs`:t<1e6?`${(t/1e3).toFixed(t<1e4?2:1)} ms`:`${(t/1e6).toFixed(2)} s`}function rt(t,e){if(!e.length)return"a messa\
 ge";if(e.length===t.C&&t.C>1)return"all chunks";if(e.length===1)return X(t,e[0]);let n=e.at(-1)-e[0]===e.length-1,s=e.map(

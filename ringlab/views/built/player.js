@@ -61,29 +61,29 @@ cell,r={outline:"",bar:"",full:"",bad:""};return n.forEach((c,i)=>{let[l,u]=e.ce
 toFixed(1)} ${u.toFixed(1)}h${d.toFixed(1)}v${o.toFixed(1)}h${(-d).toFixed(1)}z`;r.outline+=a(s),c.most>1?r.bad+=a(s):c.
 complete?r.full+=a(s):r.bar+=a(s*c.ranks.length/t.P)}),Object.keys(r).map(c=>j("path",{class:`bars ${c}`,d:r[c]}))}function Ot(t,e,[
 n,s],o){let r=e.length*6.6+8,c=j("rect",{x:n-r/2,y:s-8.5,width:r,height:17,rx:8});return j("g",{class:t,"data-hit":o},c,
-j("text",{x:n,y:s+4},e))}var U=(t,e,n)=>Math.min(n,Math.max(e,t)),vt=(t,e,n)=>t+(e-t)*n,ne=t=>t<.5?4*t**3:1-(-2*t+2)**3/2;function jt(t,e,n,s,o){
-let r=t<=4||e>=11*t+6?t:Math.ceil(t/2),c=Math.ceil(t/r),i=U(Math.floor(2*(e-6)/r)/2,7,n),l=c>1?o:s;return{perRow:r,w:i,h:l,
-boxW:i*r+6,boxH:l*c+6}}function ln({known:t,P:e}){return t?e<=8?"slots":e<=16?"counts":"bars":"none"}function fn(t,e,n){
-if(t==="slots")return jt(e,n-(n<60?3:6),18,18,16);if(t==="counts")return{boxW:Math.min(n-4,60),boxH:22};let s=n-(n>8?2:1);
-return{boxW:s,boxH:s}}function oe(t,e,n=1/0){let{P:s,C:o}=t,r=ln(t),c=s>16||s<2,i=!c&&e<(s>6?660:560),l=c||i?0:Math.round(
-e*(r==="none"?.6:.4)),u=!c&&t.neighbours&&(!i||s<=4)?1:0,a=(l?l+14:0)+(r==="bars"?40:33),d=U((e-a-4)/(s+u),4,r==="bars"?
-16:112),f=fn(r,s,d),x=i&&34+o*(f.boxH+10)+102>n,p=r==="bars"?d:f.boxH+(x?4:10),m={kind:r,alone:c,stacked:i,ghost:u,x0:a,
-y0:30,col:d,cell:f,pitch:p,width:e},$=r==="none"?0:m.y0+o*p+4;return m.height=Math.max(8,$),i?(m.card={w:Math.min(d-8,64),
-h:26},m.stripY=$+(x?42:46),m.height=m.stripY+(x?48:56)):l&&dn(m,s,l,$,n),m.colX=M=>a+M*d,m.rowY=M=>m.y0+M*p,m.cellAt=(M,w)=>[
-m.colX(M)+(d-f.boxW)/2,m.rowY(w)+(p-f.boxH)/2],m.place=M=>i?[m.colX(M)+d/2,m.stripY]:se(m,2*Math.PI*M/s),m}function dn(t,e,n,s,o){
-t.terse=e>4&&n<330,e<=4?t.face=jt(e,72,16,16,14):e<=8&&(t.face=jt(e,t.terse?46:52,11,14,14));let r=e<=4?78:t.terse?50:70;
-t.card=t.face?{w:Math.max(t.face.boxW+4,r),h:t.face.boxH+22}:{w:28,h:28},t.rx=(n-t.card.w)/2-1;let c=3.4*t.card.h;t.height=
-Math.max(s,Math.min(n,2*t.rx+t.card.h,Math.max(c,o))+4),t.ry=Math.min(t.rx*1.25,(t.height-t.card.h)/2-2),t.y0+=Math.round(
-(t.height-Math.max(s,0))/2),t.ringW=n,t.cx=n/2,t.cy=t.height/2}var se=(t,e)=>[t.cx+t.rx*Math.sin(e),t.cy-t.ry*Math.cos(e)];
-function Lt(t,e,n,s){let o=2*Math.PI/t.P;if(!e.stacked&&s===(n+1)%t.P)return f=>se(e,(n+f)*o);let[r,c]=e.place(n),[i,l]=e.
-place(s),u=(r+i)/2,a=(c+l)/2;e.stacked?a+=(s>n?-1:1)*U(Math.abs(i-r)*.6,58,70):(u=vt(u,e.cx,.55)-(l-c)*.14,a=vt(a,e.cy,.55)+
-(i-r)*.14);let d=(f,x,p,m)=>(1-m)**2*f+2*m*(1-m)*x+m*m*p;return f=>[d(r,u,i,f),d(c,a,l,f)]}function re(t,e,n,s){let o=Lt(
-t,e,n,s),{w:r,h:c}=e.card,i=(w,T)=>{let[L,H]=e.place(w);return([W,I])=>Math.abs(W-L)<r/2+T&&Math.abs(I-H)<c/2+T},[l,u]=[
-i(n,3),i(s,5)],a=Array.from({length:61},(w,T)=>o(T/60)).filter(w=>!l(w)&&!u(w));if(a.length<2)return null;let d=([w,T])=>`${w.
-toFixed(1)} ${T.toFixed(1)}`,[[f,x],[p,m]]=[a.at(-1),a.at(-Math.min(4,a.length))],$=Math.atan2(x-m,f-p),M=w=>d([f-9*Math.
-cos($+w),x-9*Math.sin($+w)]);return{line:`M${a.map(d).join("L")}`,head:`M${d([f,x])}L${M(.45)}L${M(-.45)}Z`,middle:a[Math.
-floor(a.length*(s===(n+1)%t.P?.5:.36))]}}function ae(t,e,[n,s]){if(e.stacked||t.P<=4)return[n,s];let[o,r]=[n-e.cx,s-e.cy],
-c=Math.hypot(o,r);return c<e.rx*.8?[n,s]:[U(n+14*o/c,16,e.ringW-4),s+14*r/c]}var St=t=>String(t).replace(/\B(?=(\d{3})+$)/g,","),q=(t,e)=>`${St(t)} ${e}${t===1?"":"s"}`,zt=t=>t===2?"twice":`${t} ti\
+j("text",{x:n,y:s+4},e))}var U=(t,e,n)=>Math.min(n,Math.max(e,t)),vt=(t,e,n)=>t+(e-t)*n,ne=t=>t*t*(3-2*t);function jt(t,e,n,s,o){let r=t<=4||e>=11*
+t+6?t:Math.ceil(t/2),c=Math.ceil(t/r),i=U(Math.floor(2*(e-6)/r)/2,7,n),l=c>1?o:s;return{perRow:r,w:i,h:l,boxW:i*r+6,boxH:l*
+c+6}}function ln({known:t,P:e}){return t?e<=8?"slots":e<=16?"counts":"bars":"none"}function fn(t,e,n){if(t==="slots")return jt(
+e,n-(n<60?3:6),18,18,16);if(t==="counts")return{boxW:Math.min(n-4,60),boxH:22};let s=n-(n>8?2:1);return{boxW:s,boxH:s}}function oe(t,e,n=1/0){
+let{P:s,C:o}=t,r=ln(t),c=s>16||s<2,i=!c&&e<(s>6?660:560),l=c||i?0:Math.round(e*(r==="none"?.6:.4)),u=!c&&t.neighbours&&(!i||
+s<=4)?1:0,a=(l?l+14:0)+(r==="bars"?40:33),d=U((e-a-4)/(s+u),4,r==="bars"?16:112),f=fn(r,s,d),x=i&&34+o*(f.boxH+10)+102>n,
+p=r==="bars"?d:f.boxH+(x?4:10),m={kind:r,alone:c,stacked:i,ghost:u,x0:a,y0:30,col:d,cell:f,pitch:p,width:e},$=r==="none"?
+0:m.y0+o*p+4;return m.height=Math.max(8,$),i?(m.card={w:Math.min(d-8,64),h:26},m.stripY=$+(x?42:46),m.height=m.stripY+(x?
+48:56)):l&&dn(m,s,l,$,n),m.colX=M=>a+M*d,m.rowY=M=>m.y0+M*p,m.cellAt=(M,w)=>[m.colX(M)+(d-f.boxW)/2,m.rowY(w)+(p-f.boxH)/
+2],m.place=M=>i?[m.colX(M)+d/2,m.stripY]:se(m,2*Math.PI*M/s),m}function dn(t,e,n,s,o){t.terse=e>4&&n<330,e<=4?t.face=jt(
+e,72,16,16,14):e<=8&&(t.face=jt(e,t.terse?46:52,11,14,14));let r=e<=4?78:t.terse?50:70;t.card=t.face?{w:Math.max(t.face.
+boxW+4,r),h:t.face.boxH+22}:{w:28,h:28},t.rx=(n-t.card.w)/2-1;let c=3.4*t.card.h;t.height=Math.max(s,Math.min(n,2*t.rx+t.
+card.h,Math.max(c,o))+4),t.ry=Math.min(t.rx*1.25,(t.height-t.card.h)/2-2),t.y0+=Math.round((t.height-Math.max(s,0))/2),t.
+ringW=n,t.cx=n/2,t.cy=t.height/2}var se=(t,e)=>[t.cx+t.rx*Math.sin(e),t.cy-t.ry*Math.cos(e)];function Lt(t,e,n,s){let o=2*
+Math.PI/t.P;if(!e.stacked&&s===(n+1)%t.P)return f=>se(e,(n+f)*o);let[r,c]=e.place(n),[i,l]=e.place(s),u=(r+i)/2,a=(c+l)/
+2;e.stacked?a+=(s>n?-1:1)*U(Math.abs(i-r)*.6,58,70):(u=vt(u,e.cx,.55)-(l-c)*.14,a=vt(a,e.cy,.55)+(i-r)*.14);let d=(f,x,p,m)=>(1-
+m)**2*f+2*m*(1-m)*x+m*m*p;return f=>[d(r,u,i,f),d(c,a,l,f)]}function re(t,e,n,s){let o=Lt(t,e,n,s),{w:r,h:c}=e.card,i=(w,T)=>{
+let[L,H]=e.place(w);return([W,I])=>Math.abs(W-L)<r/2+T&&Math.abs(I-H)<c/2+T},[l,u]=[i(n,3),i(s,5)],a=Array.from({length:61},
+(w,T)=>o(T/60)).filter(w=>!l(w)&&!u(w));if(a.length<2)return null;let d=([w,T])=>`${w.toFixed(1)} ${T.toFixed(1)}`,[[f,x],
+[p,m]]=[a.at(-1),a.at(-Math.min(4,a.length))],$=Math.atan2(x-m,f-p),M=w=>d([f-9*Math.cos($+w),x-9*Math.sin($+w)]);return{
+line:`M${a.map(d).join("L")}`,head:`M${d([f,x])}L${M(.45)}L${M(-.45)}Z`,middle:a[Math.floor(a.length*(s===(n+1)%t.P?.5:.36))]}}
+function ae(t,e,[n,s]){if(e.stacked||t.P<=4)return[n,s];let[o,r]=[n-e.cx,s-e.cy],c=Math.hypot(o,r);return c<e.rx*.8?[n,s]:
+[U(n+14*o/c,16,e.ringW-4),s+14*r/c]}var St=t=>String(t).replace(/\B(?=(\d{3})+$)/g,","),q=(t,e)=>`${St(t)} ${e}${t===1?"":"s"}`,zt=t=>t===2?"twice":`${t} ti\
 mes`,Mt=t=>[t.slice(0,-1).join(", "),t.at(-1)].filter(e=>e!=="").join(" and ");function tt(t){return t<1e3?`${Math.round(
 t)} µs`:t<1e6?`${(t/1e3).toFixed(t<1e4?2:1)} ms`:`${(t/1e6).toFixed(2)} s`}function rt(t,e){if(!e.length)return"a messa\
 ge";if(e.length===t.C&&t.C>1)return"all chunks";if(e.length===1)return K(t,e[0]);let n=e.at(-1)-e[0]===e.length-1,s=e.map(

@@ -4,7 +4,7 @@
 
 export const clamp = (x, low, high) => Math.min(high, Math.max(low, x));
 export const mix = (a, b, u) => a + (b - a) * u;
-export const smooth = (u) => (u < 0.5 ? 4 * u ** 3 : 1 - (-2 * u + 2) ** 3 / 2);
+export const smooth = (u) => u * u * (3 - 2 * u);
 
 // One chunk's slots in a box about `room` wide: one row of P, or two rows of half of them.
 /** @type {(P: number, room: number, widest: number, tall: number, low: number) => Slots} */

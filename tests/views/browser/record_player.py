@@ -12,7 +12,7 @@ from PIL import Image
 from playing import Shown
 
 GIF = harness.ROOT / "docs" / "images" / "player.gif"
-FRAME_MS, PAUSE_MS, END_MS = 60, 1300, 3500
+FRAME_MS, PAUSE_MS, END_MS = 100, 1300, 3500
 MAX_BYTES = 600_000
 
 
@@ -41,7 +41,7 @@ def record(page):
     """Save the animation of the player on this page."""
     images, durations = zip(*frames(page))
     # With one palette and no dithering, only the pixels that move are stored.
-    palette = images[len(images) // 2].quantize(64, Image.Quantize.MAXCOVERAGE, kmeans=1)
+    palette = images[len(images) // 2].quantize(32, Image.Quantize.MAXCOVERAGE, kmeans=1)
     first, *rest = (image.quantize(palette=palette, dither=Image.Dither.NONE) for image in images)
     GIF.parent.mkdir(parents=True, exist_ok=True)
     first.save(GIF, save_all=True, append_images=rest, duration=durations, loop=0, optimize=True)
