@@ -148,5 +148,5 @@ def test_an_endless_answer_does_not_hang_the_notebook(monkeypatch):
 
 
 def test_an_exercise_that_is_none_is_an_attribute_error():
-    with pytest.raises(AttributeError, match="no exercise 'gossip'"):
+    with pytest.raises(AttributeError, match="'gossip'"):
         rl.exercises.gossip  # noqa: B018

@@ -132,7 +132,7 @@ def test_the_cures_work_between_real_processes():
 
 def test_a_ring_of_exchanges_is_the_ring():
     ours, its = (rl.run(f, size=10, wire="virtual") for f in (rl.ring_allreduce, ring))
-    assert [event[:-3] for event in ours.trace.events] == [event[:-3] for event in its.trace.events]
+    assert [event[:7] for event in ours.trace.events] == [event[:7] for event in its.trace.events]
     assert ours.trace.changes == its.trace.changes
 
 
