@@ -115,6 +115,18 @@ def test_buckets_move_to_shared_memory_unless_numpy_points_into_them():
     assert rl.interop.launch_torch(program, 2, "shm", args=(True,)) == [1, 1]
 
 
+def test_a_compiled_model_with_buffers_trains():
+    def program(rank, size):
+        import torch
+
+        norm = torch.nn.BatchNorm1d(2)
+        model = torch.compile(torch.nn.parallel.DistributedDataParallel(norm), backend="eager")
+        model(torch.randn(2 + 2 * rank, 2)).sum().backward()
+        return norm.bias.grad.tolist()
+
+    assert rl.interop.launch_torch(program, 2) == [[3, 3]] * 2
+
+
 def test_ddp_runs_over_the_users_algorithm():
     def leftward(chunks, rank, send, recv):
         p = len(chunks)
@@ -239,8 +251,8 @@ if __name__ == "__main__":
     x = torch.tensor([SCALE ** int(os.environ["LOCAL_RANK"])])
     dist.all_reduce(x)
     if dist.get_rank() == 0:
-        with open("result.txt", "w") as file:
-            print(x.item(), dist.get_backend(), *sys.argv[1:], file=file)
+        print(x.item(), dist.get_backend(), *sys.argv[1:])
+        print("a warning", file=sys.stderr)
         if "hang" in sys.argv:
             dist.barrier()
     dist.destroy_process_group()
@@ -248,16 +260,20 @@ if __name__ == "__main__":
 """
 
 
-def test_torchrun_runs_a_script_and_saves_its_trace(tmp_path, monkeypatch, capsys):
+def test_torchrun_runs_a_script_and_saves_its_trace(tmp_path, monkeypatch, capfd):
+    rl.close()  # ranks inherit their output from the fork server
+    monkeypatch.setattr("ringlab.ranks.launching.forked.inherit_stderr", False)
     (tmp_path / "code").mkdir()
     (tmp_path / "code/train.py").write_text(SCRIPT, encoding="utf-8")
     (tmp_path / "code/neighbour.py").write_text("SCALE = 10.0", encoding="utf-8")
     monkeypatch.chdir(tmp_path)
     assert main(["torchrun", "--nproc_per_node=3", "--perfetto", "p.json", "code/train.py", "--ranks", "9"]) == 0
-    assert (tmp_path / "result.txt").read_text(encoding="utf-8") == "111.0 gloo --ranks 9\n"
+    printed = capfd.readouterr()
+    assert printed.out.strip() == "111.0 gloo --ranks 9"
+    assert "a warning" in printed.err
     assert [(one.kind, one.line) for one in rl.load("train.trace.json").collectives] == [("allreduce", 8)]
     events = json.loads((tmp_path / "p.json").read_text(encoding="utf-8"))["traceEvents"]
     assert [event["name"] for event in events if event["cat"] == "collective"] == ["allreduce"] * 3
     assert main(["torchrun", "--ranks", "2", "code/train.py", "hang"]) == 1
-    assert "train.py, line 13: dist.barrier()" in capsys.readouterr().err
+    assert "train.py, line 13: dist.barrier()" in capfd.readouterr().err
     assert rl.load("train.trace.json").failure["verdict"] == "MISMATCH"

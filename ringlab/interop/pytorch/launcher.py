@@ -118,6 +118,7 @@ def start(
         program = functools.partial(_main, function, dataclasses.replace(config, folder=folder))
         vars(program).update(__name__=name_of(function), __wrapped__=function)  # for traces and error messages
         result: Returned = world.launch(program, (*args, algorithm), **options)
+    vars(result)["network"] = options.get("network")  # so that figures say when the link was emulated
     return result
 
 

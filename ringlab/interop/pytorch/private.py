@@ -1,6 +1,7 @@
 """Every use of a private PyTorch API. Tested with PyTorch 2.13.0; look here first when a new version fails."""
 
 import contextlib
+import inspect
 from collections.abc import Callable, Iterator
 from types import FrameType
 from typing import Any
@@ -69,6 +70,17 @@ def move_storage(storage: Any, target: Any) -> None:
 def is_autograd_engine(frame: FrameType | None) -> bool:
     """Return whether `frame` runs the autograd engine, so that its callee was called from C++, as by DDP's reducer."""
     return frame is not None and frame.f_code.co_name == "_engine_run_backward"
+
+
+def hide_from_compiler(cls: type) -> None:
+    """Keep `torch.compile` out of a class's methods, which PyTorch expects to be C++.
+
+    Unlike `torch.compiler.disable`, this neither imports the compiler nor adds a frame to the stack.
+    """
+    frames = torch._C._dynamo.eval_frame
+    skip = frames._FrameExecStrategy(frames._FrameAction.SKIP, frames._FrameAction.SKIP)
+    for _, method in inspect.getmembers(cls, inspect.isfunction):
+        frames.set_code_exec_strategy(method.__code__, skip)
 
 
 class GroupBase(dist.ProcessGroup):  # type: ignore[misc]

@@ -9,6 +9,7 @@ from collections import Counter
 from pathlib import Path
 
 from ...algorithms import ALGORITHMS
+from ...ranks.launching import forked
 from ...trace.trace import Trace
 from ...verdicts import BadInput, RinglabError, given
 from ...verdicts.wording import plural
@@ -55,6 +56,7 @@ def command(options: argparse.Namespace) -> int:
         raise BadInput(f"the trace would overwrite {script}", "choose another file name")
     main = functools.partial(_run_script, str(script.absolute()), options.arguments, os.getcwd())
     vars(main)["__name__"] = script.name
+    forked.inherit_stderr = True  # for the script's logging, warnings and progress bars
     config = TorchConfig("ringlab", options.wire, not options.no_regions, initialize=False)
     limits = {"timeout": options.timeout, "deadline": given.LONGEST, "progress": False}
     try:

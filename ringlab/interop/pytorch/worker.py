@@ -18,7 +18,7 @@ from . import private
 from .backend import NAME, RinglabGroup
 from .config import TorchConfig
 from .observer import Observer
-from .work import Scheduler
+from .work import CollectiveWork, MessageWork, Scheduler
 
 
 def run(
@@ -73,4 +73,6 @@ def _register(world: Comm, config: TorchConfig, algorithm: Algorithm, scheduler:
         comm = world._subgroup(ranks, (NAME, created[tuple(ranks)])) if ranks else world
         return RinglabGroup(comm, name, algorithm, scheduler, observer, can_probe=config.wire != "mpi")
 
+    for cls in (RinglabGroup, CollectiveWork, MessageWork, Observer):
+        private.hide_from_compiler(cls)
     dist.Backend.register_backend(NAME, create, extended_api=True, devices=["cpu"])

@@ -96,6 +96,9 @@ class Forked:
             return len(self._said) >= size
 
 
+inherit_stderr = False  # whether ranks write to this process's descriptor 2; set it before the server starts
+
+
 class Server:
     """The fork server of this process."""
 
@@ -232,9 +235,9 @@ def _flags():
 
 
 def _descriptor_of_errors():
-    """Where ranks may write what does not go through Python: this process's standard error, if it has one."""
+    """Where ranks may write what does not go through Python; see `inherit_stderr`."""
     try:
         os.fstat(2)
-        return 2
+        return os.dup(2) if inherit_stderr else 2  # in the server, 2 is the file of its last words
     except OSError:
         return os.open(os.devnull, os.O_WRONLY)
