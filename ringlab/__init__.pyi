@@ -83,6 +83,7 @@ from .views import budget as budget
 from .views import busy_links as busy_links
 from .views import cables as cables
 from .views import drift_curves as drift_curves
+from .views import drift_grid as drift_grid
 from .views import filling as filling
 from .views import hop_curves as hop_curves
 from .views import journey as journey

@@ -9,6 +9,7 @@ virtual wire to the last digit. Where the seconds are an estimate, `least` and `
 them the wire's time lies.
 """
 
+import functools
 import math
 from fractions import Fraction
 from types import MappingProxyType
@@ -209,6 +210,7 @@ def two_way_ring(q):
     return Cost(seconds, q.optimum, (1 if own else 2) * q.optimum, least=1 if own or not q.gamma else Fraction(1, 2))
 
 
+@functools.lru_cache(1024)
 def square(p):
     """(longer, shorter) side of the grid of p ranks that is as square as p allows.
 

@@ -25,6 +25,7 @@ from . import cost
 from .closed_forms import WITH_SWITCH
 
 ELEMENTS = 4  # per chunk of the small buffer, so that it can be halved twice
+MAX_EVALUATIONS = 400_000  # of closed forms in one map: a few seconds
 BEST_OF = 3  # real runs of which the fastest counts, when times are asked for
 
 
@@ -62,7 +63,7 @@ class Comparison:
 
     def __repr__(self):
         measured = any(row.measured is not None for row in self.rows)
-        head = ["", "rounds", "S in a row", "busiest port", "time", *(["measured"] if measured else [])]
+        head = ["", "rounds", "path bytes", "busiest port", "time", *(["measured"] if measured else [])]
         table = [head]
         for row in self.rows:
             size = float(self.nbytes) or 1
@@ -179,13 +180,29 @@ def port_bytes(trace, network):
 
 
 @door
-def winners(network=None, names=cost.RIVALS, ranks=range(2, 66), smallest=1, largest=10**9):
-    """A map: which of `names` is fastest by its closed form, for each number of ranks and each size (a figure).
+def winners(network=None, names=cost.RIVALS, ranks=range(2, 66), smallest=1, largest=10**9, tolerance=0.01):
+    """Draw a map of the fastest algorithm, by closed form, for each number of ranks and buffer size.
 
-    names: by default all that know no groups and are made for one port per rank; of equals the first wins.  Sizes go
-    from `smallest` to `largest` bytes, eight per factor 10.  network: its alpha, beta and gamma count.
+    Parameters
+    ----------
+    network
+        A `Network`, of which alpha, beta and gamma are used. The default is 1 µs and 12.5 GB/s.
+    names
+        The algorithms to compare. The default is all that are designed for equal links and one port per rank.
+    ranks
+        The numbers of ranks: one column each.
+    smallest, largest
+        The range of buffer sizes in bytes, with eight rows per decade.
+    tolerance
+        A cell is drawn as a tie if the runner-up is slower by less than this fraction. 0 always names a winner.
+
+    Raises
+    ------
+    BadInput
+        If the map would need more than 400,000 evaluations (algorithms times columns times rows).
     """
     network = Network(1e-6, 1 / 12.5e9) if network is None else network
+    ranks = ranks[: MAX_EVALUATIONS + 1] if isinstance(ranks, range) else ranks  # refused below, without listing it
     names, ranks = given.several("names", names, "algorithms"), given.several("ranks", ranks, "numbers of ranks")
     smallest, largest = (
         given.number(f"{end}est", x, "bytes", above=0) for end, x in (("small", smallest), ("larg", largest))
@@ -194,15 +211,30 @@ def winners(network=None, names=cost.RIVALS, ranks=range(2, 66), smallest=1, lar
         raise BadInput("a map needs sizes from `smallest` up to a larger `largest`")
     network = need(network)
     steps = round(8 * math.log10(largest / smallest))
+    tolerance = given.number("tolerance", tolerance, most=1)
+    if len(names) * len(ranks) * (steps + 1) > MAX_EVALUATIONS:
+        raise BadInput(
+            f"This map needs more than {MAX_EVALUATIONS:,} evaluations of the cost model.",
+            "Use fewer rank counts, such as powers of two, or a narrower range of sizes.",
+        )
     sizes = [smallest * 10 ** (step / 8) for step in range(steps + 1)]
 
     def fastest(p, size):
         return cost.fastest(p, size, network.alpha, network.beta, network.gamma, names)
 
-    found = [[fastest(p, size) for p in ranks] for size in sizes]
-    winning = [name for name in names if any(name in row for row in found)]
+    def leaders(p, size):
+        times = {name: cost.seconds(name, p, size, network.alpha, network.beta, network.gamma) for name in names}
+        limit = (1 + max(tolerance, 1e-12)) * min(times.values())
+        return [name for name, time in times.items() if time <= limit][: None if tolerance else 1]
+
+    tie = f"tie (within {100 * tolerance:g}%)"
+    close = [[leaders(p, size) for p in ranks] for size in sizes]
+    found = [[tie if len(cell) > 1 else cell[0] for cell in row] for row in close]
+    winning = [name for name in (*names, tie) if any(name in row for row in found)]
     text = _in_words(fastest, ranks, sizes)
-    if losing := [name for name in names if name not in winning]:
+    if ties := found[-1].count(tie):
+        text += f"\nat {in_bytes(sizes[-1])}: a {tie} for {ties} of {len(ranks)} rank counts"
+    if losing := [name for name in names if not any(name in cell for row in close for cell in row)]:
         text += f"\nnowhere: {', '.join(losing)}"
     return winners_map([[winning.index(name) for name in row] for row in found], ranks, sizes, winning, text)
 

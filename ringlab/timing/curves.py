@@ -1,7 +1,7 @@
 """`rl.curves`: the time of an all-reduce against the number of ranks or against the size, log-log, and why.
 
-Two lines: what the messages cost and what the bytes cost; over them what both cost together. Areas would say nothing
-on a logarithmic axis, which has no zero. Where the two cross, P* (or S_half) stands as a line. Measured points lie over
+Three lines: the latency term, the bandwidth term (which includes additions) and their total. Areas would say nothing
+on a logarithmic axis, which has no zero. Where the two cross, P* (or S*) stands as a line. Measured points lie over
 the curve, from their fastest turn to their median, and below stands how far they are from it.
 """
 
@@ -11,9 +11,10 @@ from ..verdicts import BadInput, given
 from ..verdicts.door import door
 from ..verdicts.units import RATES, in_bytes, in_unit
 from ..verdicts.wording import plural
+from ..views.figures.cost_panel import CostModel, CostPanel
 from ..views.figures.figures import FIRST, INK, SECOND, THIRD, Figure, layout, log
 from ..views.figures.slider import one_at_a_time, slider
-from ..wires.network import PRESETS, need
+from ..wires.network import PRESETS, Network, need
 from . import cost
 from .closed_forms import WITH_SWITCH
 from .nccl import Log
@@ -22,18 +23,41 @@ SIZES = (10**6, 25 * 10**6, 10**8, 10**9)
 RANKS = (2, 8, 64, 512)
 FACTOR = 2.5  # what the lines below mark
 STEPS = 6  # points of a curve per factor 10
-PARTS = {"messages": (FIRST, "solid"), "bytes": (SECOND, "dash")}
+PARTS = {"latency term": (FIRST, "solid"), "bandwidth term": (SECOND, "dash")}
 
 
 @door
 def curves(network=None, against="ranks", ranks=None, nbytes=None, points=None, algorithm="ring", live=False):
-    """A figure of the time of `algorithm` on `network` against "ranks" or "bytes", with a slider for the other one.
+    """Draw the cost model of an all-reduce: its latency term, its bandwidth term and their total.
 
-    network: alpha, beta, gamma and ports count (default: preset "400G"); a switch has a port per worker.  ranks,
-    nbytes: of the states of the slider, a number or several; by default those of the points, if there are any.  points:
-    measured times to lay over it: a `Forecast` that was checked, a `Log` of nccl-tests, or a list of (ranks, nbytes,
-    seconds).  live: ipywidgets for alpha and the bandwidth, too, which need a kernel.  Its text is the table of the
-    curves.
+    A notebook shows time against ranks and against size, with the crossover marked and sliders for the latency, the
+    bandwidth, the size and the number of ranks. The sliders need no kernel. Where the time is not the sum of two
+    positive terms (one rank, a free network, or an algorithm other than the ring with gamma > 0), it shows one chart.
+
+    Parameters
+    ----------
+    network
+        A `Network`, of which alpha, beta, gamma and ports are used. The default is the preset "400G".
+    against
+        "ranks" or "bytes": the x axis of the first chart and of the text table.
+    ranks
+        The number of ranks to start with, or several to tabulate. The default comes from `points`, if given.
+    nbytes
+        The same for the buffer size per rank, in bytes.
+    points
+        Measurements to draw over the model: a list of ``(ranks, nbytes, seconds)``, a checked `Forecast`, or a log
+        from `read_nccl`.
+    algorithm
+        A name from `rl.ALGORITHMS`.
+    live
+        Return ipywidgets instead, whose values Python can read and set. These need a running kernel.
+
+    Examples
+    --------
+    >>> from ringlab import Network
+    >>> figure = curves(Network(alpha=1e-6, beta=1 / 50e9), nbytes=100e6)
+    >>> figure.text.splitlines()[0]
+    'ring, 100 MB each, 1 us per message, 50 GB/s: P* = 2,000'
     """
     network = PRESETS["400G"] if network is None else network
     need(network)
@@ -54,7 +78,37 @@ def curves(network=None, against="ranks", ranks=None, nbytes=None, points=None, 
         from ..views.widgets.sliders import with_sliders
 
         return with_sliders(network, against, states, lambda *state: figure_of([state], against, points, algorithm))
-    return figure_of([(network, state) for state in states], against, points, algorithm)
+    figure = figure_of([(network, state) for state in states], against, points, algorithm)
+    linear = algorithm == "ring" or not network.gamma  # other algorithms overlap additions with messages
+    if not (linear and network.alpha and network.beta and min(nbytes) > 0 and min(ranks) > 1):
+        return figure
+    return CostPanel(figure, _model(network, against, ranks, nbytes, points, algorithm))
+
+
+def _model(network: Network, against: str, ranks: list, nbytes: list, points: list, algorithm: str) -> CostModel:
+    """Tabulate the closed form's coefficients wherever the panel's sliders can stop."""
+    measured = [(int(p), float(size), float(seconds)) for p, size, seconds, _ in points if p > 1]
+    counts = {*(2**k for k in range(1, 11 if points else 16)), *map(int, ranks), *(point[0] for point in measured)}
+    if algorithm == "ring":  # other algorithms jump between powers of two
+        counts |= {3 * 2**k for k in range(9 if points else 14)}
+    sizes = {*map(float, nbytes), *(point[1] for point in measured)}
+    low, high = (min(sizes) / 5, max(sizes) * 5) if points else (min(1e3, *sizes), max(1e10, *sizes))
+    powers = range(math.floor(math.log10(low)), math.ceil(math.log10(high)) + 1)
+    sizes |= {size for k in powers for factor in (1, 2, 5) if low <= (size := factor * 10.0**k) <= high}
+    ports, units = None if algorithm in WITH_SWITCH else network.ports, ((1, 0, 0), (0, 1, 0), (0, 0, 1))
+    return CostModel(
+        algorithm=algorithm,
+        against=against,
+        alpha=float(network.alpha),
+        beta=float(network.beta),
+        gamma=float(network.gamma),
+        p=int(ranks[len(ranks) // 2]),
+        size=float(nbytes[len(nbytes) // 2]),
+        ranks=sorted(counts),
+        sizes=sorted(sizes),
+        coefficients=[[float(cost.seconds(algorithm, p, 1, *unit, ports)) for unit in units] for p in sorted(counts)],
+        points=measured,
+    )
 
 
 def figure_of(states, against, points, algorithm):
@@ -96,7 +150,7 @@ class Panel:
         )
 
     def _cross(self):
-        """P*, or the size S_half at which a ring of that many ranks is half latency; None for others."""
+        """P*, or the size S* at which a ring of that many ranks is half latency; None for others."""
         alpha, each = float(self.network.alpha), float(self.network.beta) + float(self.network.gamma) / 2
         if self.algorithm != "ring" or not alpha or not each or (self.against == "bytes" and self.state == 1):
             return None
@@ -133,11 +187,11 @@ class Panel:
                 }
             )
         both = [_short(parts[2]) for parts in at]
-        data.append({"type": "scatter", "mode": "lines", "name": "together", "x": self.x, "y": both})
+        data.append({"type": "scatter", "mode": "lines", "name": "total", "x": self.x, "y": both})
         data[-1]["line"] = {"color": INK, "width": 3}
         low = min((y for trace in data for y in trace["y"] if y), default=None)  # None: one rank alone costs nothing
         if self.cross and low and self.cross <= self.x[-1]:  # beyond that only the text names it
-            name = f"P* = {self.cross:,.0f}" if self.against == "ranks" else f"S_half = {in_bytes(self.cross)}"
+            name = f"P* = {self.cross:,.0f}" if self.against == "ranks" else f"S* = {in_bytes(self.cross)}"
             data.append({"type": "scatter", "mode": "lines", "name": name, "x": [self.cross] * 2, "y": [low, both[-1]]})
             data[-1]["line"] = {"color": INK, "width": 2, "dash": "dot"}
         if self.points:
@@ -171,9 +225,9 @@ class Panel:
         what = f"{in_bytes(self.state)} each" if self.against == "ranks" else plural(self.state, "rank")
         head = f"{self.algorithm}, {what}, {alpha} per message, {speed}"
         if self.cross:
-            crossing = f"P* = {self.cross:,.0f}" if self.against == "ranks" else f"S_half = {in_bytes(self.cross)}"
+            crossing = f"P* = {self.cross:,.0f}" if self.against == "ranks" else f"S* = {in_bytes(self.cross)}"
             head += f": {crossing}"
-        lines = [head, f"{self.against:>10} {'messages':>10} {'bytes':>10} {'together':>10}"]
+        lines = [head, f"{self.against:>10} {'latency':>10} {'bandwidth':>10} {'total':>10}"]
         if self.points:
             lines[-1] += f" {'measured':>10} {'factor':>7}"
         measured = sorted((point[0 if self.against == "ranks" else 1], point[2]) for point in self.points)
@@ -200,7 +254,7 @@ def _layout(against, algorithm, with_residuals):
     if with_residuals:
         look["height"] = 520
         look["yaxis"]["domain"] = [0.36, 1]
-        look["yaxis2"] = {**look["yaxis"], **log("factor"), "domain": [0, 0.26], "range": [-0.7, 0.7]}
+        look["yaxis2"] = {**look["yaxis"], **log("measured / model"), "domain": [0, 0.26], "range": [-0.7, 0.7]}
         look["yaxis2"] |= {"tickvals": [1 / FACTOR, 1, FACTOR]}
         look["xaxis"]["anchor"] = "y2"
     return look

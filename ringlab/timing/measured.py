@@ -73,11 +73,11 @@ class Measured(Network):
         low, high = self.intervals["alpha"]
         lines = [
             f"measured here: wire {self.wire}, {self.ranks} ranks on {self.cores:g} cores",
-            f"alpha  {_us(self.alpha)} us per message ({_us(low)} to {_us(high)})",
+            f"alpha   {_us(self.alpha)} us per message ({_us(low)} to {_us(high)})",
         ]
         for name, what in (("beta", "each way"), ("gamma", "added")):
             low, high = self.intervals[name]
-            lines.append(f"{name:<6} {_rate(getattr(self, name))} GB/s {what} ({_rate(high)} to {_rate(low)})")
+            lines.append(f"1/{name:<5} {_rate(getattr(self, name))} GB/s {what} ({_rate(high)} to {_rate(low)})")
         off = 1 / (1 + min(self.fits["message"].residuals))
         if off > BUSY:
             lines.append(

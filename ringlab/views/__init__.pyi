@@ -13,6 +13,7 @@ from .figures.drift import ulp_map as ulp_map
 from .figures.figures import link_map as link_map
 from .figures.figures import skyline as skyline
 from .figures.journey import journey as journey
+from .figures.drift_grid import drift_grid as drift_grid
 from .figures.plot import plot as plot
 from .figures.roads import roads as roads
 from .figures.ruler import ruler as ruler

@@ -182,7 +182,7 @@ def test_the_link_map_counts_each_link():
 
 
 def test_the_map_of_winners_has_stripes_at_powers_of_two():
-    figure = rl.winners(names=("doubling", "halving", "ring"))
+    figure = rl.winners(names=("doubling", "halving", "ring"), tolerance=0)
     (heat,) = figure.data
     largest = dict(zip(heat["x"], heat["z"][-1], strict=True))
     assert {heat["x"][i] for i, winner in enumerate(heat["z"][-1]) if winner == 1} == {4, 8, 16, 32, 64}

@@ -21,11 +21,11 @@ def named(figure, name, state=None):
 def test_p_star_of_100_megabytes_at_400g_is_2000_and_the_areas_cross_there():
     figure = rl.curves(NETWORK, nbytes=10**8)
     assert named(figure, "P* = 2,000", 0)["x"] == [pytest.approx(2000)] * 2
-    messages, nbytes = named(figure, "messages", 0), named(figure, "bytes", 0)
+    messages, nbytes = named(figure, "latency term", 0), named(figure, "bandwidth term", 0)
     assert messages["x"] == nbytes["x"]
     for p, one, other in zip(messages["x"], messages["y"], nbytes["y"]):
         assert (one < other) == (p < 2000)
-    together = named(figure, "together", 0)["y"]
+    together = named(figure, "total", 0)["y"]
     assert together == sorted(together)  # no minimum anywhere
     assert figure.text.splitlines()[0] == "ring, 100 MB each, 1 us per message, 50 GB/s: P* = 2,000"
     assert "sliders" not in figure.layout
@@ -35,12 +35,12 @@ def test_a_crossing_beyond_the_largest_ring_is_told_and_not_drawn():
     figure = rl.curves(rl.Network(1e-9, 1e-9), nbytes=10**9)  # beta S / alpha
     assert figure.text.splitlines()[0].endswith("P* = 1,000,000,000")
     assert named(figure, "P*") == []
-    assert named(figure, "together", 0)["x"][-1] == 2**20
+    assert named(figure, "total", 0)["x"][-1] == 2**20
 
 
 def test_against_bytes_the_areas_cross_at_s_half():
     figure = rl.curves(rl.Network(1e-6, 1 / 16.384e9), "bytes", ranks=8)
-    assert named(figure, "S_half = 131 kB", 0)["x"][0] == pytest.approx(8 * 16384)
+    assert named(figure, "S* = 131 kB", 0)["x"][0] == pytest.approx(8 * 16384)
     assert figure.layout["yaxis"]["type"] == figure.layout["xaxis"]["type"] == "log"
 
 
@@ -180,4 +180,4 @@ def test_live_sliders_change_the_curve():
 def test_what_costs_nothing_has_no_half():
     """Bytes that are free, and a ring of one, which sends none."""
     assert "1 us per message, no limit\n" in repr(rl.curves(rl.Network(1e-6, 0), nbytes=1000))
-    assert "S_half" not in repr(rl.curves(against="bytes", ranks=1))
+    assert "S*" not in repr(rl.curves(against="bytes", ranks=1))

@@ -28,9 +28,9 @@ def test_the_model_comes_back_and_disturbed_turns_do_not_count():
     assert mine.of("message")[0].middle == 2 * mine.of("message")[0].seconds
     assert repr(mine).splitlines() == [
         "measured here: wire pipe, 4 ranks on 2 cores",
-        "alpha  20 us per message (20 to 20)",
-        "beta   2 GB/s each way (2 to 2)",
-        "gamma  8 GB/s added (8 to 8)",
+        "alpha   20 us per message (20 to 20)",
+        "1/beta  2 GB/s each way (2 to 2)",
+        "1/gamma 8 GB/s added (8 to 8)",
     ]
     assert len(mine.table().splitlines()) == 1 + 2 * len(measuring.BUFFERS)
     assert [measured._us(seconds) for seconds in (2.4e-6, 75.53e-6, 0.01206)] == ["2.4", "75.53", "12,060"]

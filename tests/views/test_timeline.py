@@ -53,7 +53,7 @@ def test_the_critical_path_is_drawn_from_sender_to_receiver():
 def test_it_says_in_words_what_it_draws_and_whose_time_it_is():
     figure = rl.timeline(virtual())
     assert repr(figure) == "timeline of ring_allreduce, 4 ranks, virtual time: 24 messages, 24 us"
-    assert figure.layout["xaxis"]["title"]["text"] == "virtual time (us)"
+    assert figure.layout["xaxis"]["title"]["text"] == "virtual time (µs)"
     lines = figure.table().split("\n")
     assert lines[1].split() == ["from", "to", "virtual", "time", "(us)"]
     assert " 0.000   3.000  rank 2 sends c2 to rank 3, 16 bytes, round 0 *" in lines

@@ -5,6 +5,7 @@ from plotly.subplots import make_subplots
 
 from ...verdicts.atomic_write import save_file
 from ...verdicts.units import size_text, time_text
+from .escaping import literal
 from .ticks import log_ticks, tick_texts
 
 # lightness differs as well as colour, and dashes tell private from resident
@@ -27,6 +28,7 @@ def figure(rows):
         for (who, buffers, algorithm), points in curves.items():
             points.sort(key=lambda row: row.nbytes)
             name = who if algorithm == who else f"{who}, {buffers}" + ("" if "ring" in algorithm else f", {algorithm}")
+            name = literal(name)
             made.add_trace(
                 go.Scatter(
                     x=[row.nbytes for row in points],

@@ -48,7 +48,7 @@ def busy_links(run):
     }
     line["line"] = {"color": INK, "width": 2, "dash": "dash"}
     x = {**title("link"), "type": "category", "showgrid": False}
-    look = layout(f"How busy each link is (dashed: {mean:.0f} % on average)", x, title("busy (%)"), height=330)
+    look = layout(f"Link utilization (dashed: {mean:.0f} % on average)", x, title("utilization (%)"), height=330)
     look["yaxis"]["range"] = [0, 112]
     return Figure(
         "\n".join([head, *(f"{link:>8} {share:>5.0f} %" for link, share in shares.items())]), [bars, line], look

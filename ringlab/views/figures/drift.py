@@ -61,8 +61,9 @@ def drift_curves(drift=None, algorithms=("ring", "tree"), dtypes=("float16", "fl
                     "hovertemplate": f"{algorithm}, {name}<br>P = %{{x}}: %{{y:.1e}}<extra></extra>",
                 }
             )
-    x, y = {**log("ranks (P)"), "tickvals": ranks}, log("error, as a share of sum|x|")
-    look = layout("What rounding costs a sum over P ranks", x, y, height=480 if limits else 420)
+    x, y = {**log("ranks (P)"), "tickvals": ranks}, log("RMS error / Σ|x|")
+    origin = "stored simulation" if set(drift.rows) <= set(saved_drift().rows) else "simulated"
+    look = layout(f"Rounding error of a sum of {drift.data} inputs ({origin})", x, y, height=480 if limits else 420)
     text = f"error of a sum of P terms as a share of sum|x|, root mean square of {drift.n} elements\n{drift}"
     return Figure(text, data, look)
 
@@ -71,8 +72,8 @@ def _bounds(name, ranks, first):
     """Three thin lines for a dtype: what cannot be passed, what usually is not, and what a tree cannot pass."""
     kinds = [
         ("worst case, (P - 1) u", bounds.worst_bound, "dot"),
-        ("usual size, sqrt(P) u", bounds.typical_bound, "longdash"),
-        ("tree, ceil(log2 P) u", bounds.tree_bound, "dashdot"),
+        ("probabilistic bound, √P u", bounds.typical_bound, "longdash"),
+        ("tree, ⌈log₂ P⌉ u", bounds.tree_bound, "dashdot"),
     ]
     return [
         {
@@ -201,7 +202,7 @@ def sum_tree(run, *elements, rank=None, inputs=None):
     if elements:
         traces = [trace for place, tree in enumerate(drawn) for trace in tree.traces(place * (ranks + 0.5))]
         width = len(drawn) * (ranks + 0.5)
-        heading, more = f"{run.algorithm}: how {_and([tree.name for tree in drawn])} came about", {}
+        heading, more = f"{run.algorithm}: summation order of {_and([tree.name for tree in drawn])}", {}
     else:
         traces, shown = one_at_a_time([tree.traces(0) for tree in drawn])
         names, width = [str(element) for element in chosen], ranks

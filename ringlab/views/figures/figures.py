@@ -11,6 +11,7 @@ shows it without words for those who cannot see it. JupyterLab prefers plotly's 
 
 import base64
 import math
+import re
 import textwrap
 from html import escape, unescape
 
@@ -20,6 +21,8 @@ from ...verdicts.units import unit_for
 from ...verdicts.wording import plural
 from ..player.still import COLOURS
 from .axes import set_ticks, shown
+from .escaping import escape_labels
+from .escaping import literal as literal
 from .picture import heading, picture
 
 MIME = "application/vnd.plotly.v1+json"
@@ -28,11 +31,6 @@ FAINT = "rgba(125,125,133,0.3)"
 LETTERS, LINE = 55, 18  # of a line of the title, which a narrow notebook has room for; pixels of its height
 LARGEST, MOST = 40_000, 20_000  # bytes and numbers of a still picture: a run of thousands of messages stays text
 FIRST, SECOND, THIRD = "#5b9bea", "#f7b733", "#38b28a"
-
-
-def literal(text: object) -> str:
-    """Escape text so that Plotly shows it as typed, rather than as markup or TeX."""
-    return escape(str(text), quote=False).replace("$", "&#36;")
 
 
 def painted(colour, shape):
@@ -49,6 +47,7 @@ class Figure:
     def __init__(self, text, data, layout):
         self.text, self.data, self.layout = text, data, layout
         set_ticks(data, layout)
+        escape_labels(data, layout)
         top = 22 + LINE * _break_titles(layout)
         layout["height"] += max(0, top - 22 - 2 * LINE)  # low figures have room for two lines
         # From the container's top and not from the axes': plotly then makes room for as many rows as the legend has.
@@ -89,7 +88,7 @@ def _break_titles(layout):
     titles = [(layout["title"], "text")]
     for one in layout.get("sliders", ()):
         titles += [(step["args"][1], "title.text") for step in one["steps"] if "title.text" in step["args"][1]]
-    broken = [_in_lines(unescape(place[name])) for place, name in titles]
+    broken = [_in_lines(re.sub(r"(?<=\d )us\b", "µs", unescape(place[name]))) for place, name in titles]
     most = max(map(len, broken))
     for (place, name), lines in zip(titles, broken):
         place[name] = "<br>".join([*map(literal, lines), *[" "] * (most - len(lines))])
@@ -124,7 +123,7 @@ def layout(title, x, y, **more):
 
 def title(text):
     """The title of an axis."""
-    return {"title": {"text": text, "font": {"size": 13}, "standoff": 10}}
+    return {"title": {"text": text.replace("(us)", "(µs)"), "font": {"size": 13}, "standoff": 10}}
 
 
 def log(text, unit=""):
@@ -139,8 +138,8 @@ def bars(comparison):
     names = [row.algorithm for row in rows]
     rest = [max(0.0, float(row.seconds - row.latency - row.transfer)) for row in rows]
     parts = [
-        ("messages", [float(row.latency) for row in rows], FIRST, ""),
-        ("bytes", [float(row.transfer) for row in rows], SECOND, "/"),
+        ("latency term", [float(row.latency) for row in rows], FIRST, ""),
+        ("bandwidth term", [float(row.transfer) for row in rows], SECOND, "/"),
         ("adding and waiting", rest, THIRD, "x"),
     ]
     data = [
@@ -245,7 +244,8 @@ def link_map(run, nbytes=None):
 def winners_map(grid, ranks, sizes, names, text):
     """Who is fastest: `grid[size][ranks]` is an index into `names`; `text` says the same for some numbers of ranks."""
     count = len(names)
-    scale = [[edge, COLOURS[i % len(COLOURS)]] for i in range(count) for edge in (i / count, (i + 1) / count)]
+    colours = ["#c9c9d0" if name.startswith("tie") else COLOURS[i % len(COLOURS)] for i, name in enumerate(names)]
+    scale = [[edge, colours[i]] for i in range(count) for edge in (i / count, (i + 1) / count)]
     heat = {
         "type": "heatmap",
         "x": list(ranks),
@@ -270,7 +270,7 @@ def _names_on_the_map(grid, ranks, sizes, names):
     written = []
     for index, name in enumerate(names):
         rows = [i for i, winner in enumerate(column) if winner == index]
-        if rows:
+        if len(rows) > 4:  # a thinner band has no room for its name
             height = math.log10(sizes[rows[len(rows) // 2]])  # plotly wants a logarithm here
             font = {"color": "#141416", "size": 14}
             written.append({"x": ranks[place], "y": round(height, 3), "text": name, "showarrow": False, "font": font})

@@ -19,7 +19,7 @@ def of_sights(sights, text):
                 "x": [round(max(1e3 * time, 0.01), 3) for time in seconds.values()],
                 "y": [f"rank {rank}" for rank in seconds],
                 "marker": {"symbol": symbol, "size": 13, "color": colour, "line": {"color": INK, "width": 1}},
-                "hovertemplate": "%{y}: %{x:.3g} ms<extra>" + name + "</extra>",
+                "hovertemplate": "%{y}: %{x:.3g} ms<extra>%{fullData.name}</extra>",
             }
         )
     ticks = {

@@ -159,8 +159,9 @@ class _Picture:
         if y.axis.get("showgrid", not y.names):
             lines += "".join(f"M{left:.1f} {at:.1f}H{right:.1f}" for at, _ in upwards)
         parts.append(f'<path fill="none" stroke="{GRID}" d="{lines}"/>')
-        parts += [label(left - 6, at + 4, text, "end") for at, text in upwards]
-        if y.axis.get("title"):
+        own = y.axis.get("anchor") in (None, "x" + x.name[5:])  # a shared axis is labelled once
+        parts += [label(left - 6, at + 4, text, "end") for at, text in upwards if own]
+        if y.axis.get("title") and own:
             middle = f"{left - self._beside(y.name) + 6:.1f} {(top + bottom) / 2:.1f}"
             turned = f' class="s" transform="translate({middle}) rotate(-90)"'
             parts.append(label(0, 0, y.axis["title"]["text"], "middle", turned))
@@ -189,7 +190,7 @@ class _Picture:
 
     def _annotation(self, one):
         """A text at a place; on a logarithmic axis plotly gives the place as a logarithm."""
-        x, y = self.scales["xaxis"], self.scales["yaxis"]
+        x, y = self.scales.get(f"xaxis{one.get('xref', 'x')[1:]}", self.scales["xaxis"]), self.scales["yaxis"]
         a, b = x.pixels(one["x"]), y.pixels(one["y"])
         if "ax" not in one:
             return label(a, b + 4, one["text"], "middle")

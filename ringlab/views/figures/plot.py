@@ -10,9 +10,10 @@ from typing import Any
 import numpy as np
 from numpy.typing import ArrayLike
 
-from ...verdicts import BadInput
+from ...verdicts import BadInput, given
 from . import figures
-from .figures import INK, Figure, literal
+from .escaping import literal
+from .figures import INK, Figure
 from .ticks import UNITS, linear_ticks, log_ticks
 
 PALETTE = ("#3b82d9", "#e08a00", "#1f9e77", "#d6558e", "#9270dc", "#a9743f", "#22a5c4", "#8a9a1b")
@@ -116,6 +117,9 @@ def plot(
         raise BadInput("There is nothing to plot. Pass lines={'name': y} or points={'name': y}.")
     if len(names) > MAX_SERIES or sum(len(one.x) for one in series) > MAX_POINTS:
         raise BadInput(f"A plot holds at most {MAX_SERIES} series and {MAX_POINTS:,} points. Plot a sample.")
+    if not isinstance(dashed, Collection) or getattr(dashed, "ndim", 1) == 0:
+        raise BadInput("dashed must be a list of the names of lines.")
+    logx, logy = given.truth("logx", logx), given.truth("logy", logy)
     dashes = {str(name) for name in ([dashed] if isinstance(dashed, str) else dashed)}
     data = [_trace(one, names.index(one.name), one.name in dashes, logx, logy) for one in series]
     vlines = _mapping(vlines, "vlines")
@@ -155,9 +159,9 @@ def _numbers(values: Any, what: str) -> list[float]:
     raise BadInput(f"{what} must be a one-dimensional sequence of at most {MAX_POINTS:,} numbers.")
 
 
-def _read(given: Mapping[Any, Values] | None, kind: str, shared: ArrayLike | None) -> list[Series]:
+def _read(named: Mapping[Any, Values] | None, kind: str, shared: ArrayLike | None) -> list[Series]:
     found = []
-    for name, values in _mapping(given, "lines" if kind == "line" else kind).items():
+    for name, values in _mapping(named, "lines" if kind == "line" else kind).items():
         own = isinstance(values, tuple) and len(values) == 2 and isinstance(values[0], Collection)
         x, y = values if own else (shared, values)
         ys = _numbers(y, f"Series {name!r}")

@@ -68,7 +68,7 @@ class RunningSum:
 
     def __repr__(self):
         names = " ".join(f"{one.dtype:>12}{'exact':>14}{'off':>13}" for one in self.walks)
-        lines = [f"one element's sum round a ring of {self.ranks}", f"ranks  {names}"]
+        lines = [f"one element's sum around a ring of {self.ranks}", f"ranks  {names}"]
         last = {2**k - 1 for k in range(10)} | {self.ranks - 1}
         for step in sorted(step for step in last if step < self.ranks):
             cells = [
@@ -103,7 +103,9 @@ class RunningSum:
     def _frame(self, step):
         said, bits, heard = [], [], []
         for one in self.walks:
-            said.append(f"{one.dtype} has {one.sums[step]:.7g}, exactly it is {float(one.exact[step]):.9g}")
+            said.append(
+                f"{one.dtype} sum: {one.sums[step]:.7g} (exact sum of its inputs: {float(one.exact[step]):.7g})"
+            )
             bits += [
                 self._bits(one.terms[step], one.places[step], own=True),
                 self._bits(one.sums[step], one.places[step]),
@@ -111,7 +113,7 @@ class RunningSum:
             lost = sum(map(bits[-2].count, "oi"))
             drops = plural(lost, "bit") if lost else "nothing"
             heard.append(f"{one.dtype} drops {drops} of it and is {_share(self.errors[len(heard)][step])} off")
-        brings = f"Rank {step} brings {self.walks[-1].terms[step]:.4g}. {'; '.join(heard)}."
+        brings = f"Rank {step} adds {self.walks[-1].terms[step]:.4g}. {'; '.join(heard)}."
         x = self._x(step) - X0 + 2
         return {"said": said, "bits": bits, "heard": brings, "at": self._at(step), "wide": round(x, 1)}
 
@@ -145,7 +147,7 @@ class RunningSum:
         for number in range(len(self.walks)):
             y, rows = TOP + HIGH * number, last["bits"][2 * number : 2 * number + 2]
             parts.append(f'<text class="said w" x="{LEFT}" y="{y}">{last["said"][number]}</text>')
-            for name, bits, down in zip(("brings", "keeps"), rows, (8, 36)):
+            for name, bits, down in zip(("input", "sum"), rows, (8, 36)):
                 parts.append(f'<text class="e" x="{LEFT - 6}" y="{y + down + 13}">{name}</text>')
                 parts.append(self._row(bits, y + down))
         return "".join([*parts, "</svg>"])
@@ -194,7 +196,7 @@ class RunningSum:
     def _curve(self):
         """The error so far of every format against the ranks passed, and what is usual."""
         most = max([*map(abs, self.errors[0]), *self.usual.values()]) or 1
-        parts = [f'<text class="w" x="{X0 - 56}" y="16">how far the sum is off, as a share of it</text>']
+        parts = [f'<text class="w" x="{X0 - 56}" y="16">relative error of the partial sum</text>']
         parts.append(f'<path class="axis" d="M{X0} {MIDDLE}H{X1}M{X0} {MIDDLE - REACH}V{MIDDLE + REACH}"/>')
         for share, words in ((1, f"+{_share(most)}"), (0, "0"), (-1, f"-{_share(most)}")):
             parts.append(f'<text class="e" x="{X0 - 6}" y="{MIDDLE - share * REACH + 4}">{words}</text>')
@@ -210,11 +212,13 @@ class RunningSum:
         x = X0 - 56
         for one in self.walks:
             parts.append(f'<path class="line" style="stroke:{LINES.get(one.dtype, INK)}" d="M{x} 30h18"/>')
-            parts.append(f'<text x="{x + 24}" y="34">{one.dtype}</text>')
-            x += 86 if len(one.dtype) < 9 else 116
+            magnified = one is not self.walks[0] and self._finer() > 1
+            other = f' data-magnified="{one.dtype} × {self._finer()}"' if magnified else ""
+            parts.append(f'<text x="{x + 24}" y="34"{other}>{one.dtype}</text>')
+            x += (86 if len(one.dtype) < 9 else 116) + 50 * magnified
         if self.usual:
             parts.append(f'<path class="axis" d="M{x} 25h8m-4 0v10m-4 0h8"/>')
-            parts.append(f'<text x="{x + 14}" y="34">usual, of 1,024 sums</text>')
+            parts.append(f'<text x="{x + 14}" y="34">RMS error (stored)</text>')
         return "".join(parts)
 
     def _line(self, number):

@@ -28,6 +28,7 @@ export function mountWalk(host, { frames, start, zoom, table }) {
   const all = (selector) => [...drawing.querySelectorAll(selector)];
   const [dots, captions, rows] = [all(".dot"), all(".said"), all(".bits").map((row) => [...row.children])];
   const flat = all("[data-small]").map((line) => [line, line.getAttribute("transform")]);
+  const names = all("[data-magnified]").map((name) => [name, name.textContent]);
 
   const play = button("", toggle, { class: "play" });
   const slider = html("input", { type: "range", min: 0, max: last, "aria-label": "ranks that the sum has passed" });
@@ -90,9 +91,10 @@ export function mountWalk(host, { frames, start, zoom, table }) {
 
   const step = (by) => jump(now + by);
   slider.addEventListener("input", () => jump(+slider.value));
-  box.addEventListener("change", () =>
-    flat.forEach(([line, usual]) => line.setAttribute("transform", box.checked ? line.dataset.small : usual)),
-  );
+  box.addEventListener("change", () => {
+    flat.forEach(([line, usual]) => line.setAttribute("transform", box.checked ? line.dataset.small : usual));
+    names.forEach(([name, usual]) => (name.textContent = box.checked ? name.dataset.magnified : usual));
+  });
   keepToItself(host);
   makeTheme(host, frame, (target, name, act) => target.addEventListener(name, act)).watch();
   stop();

@@ -10,9 +10,9 @@ def with_sliders(network, against, states, figure_of):
     states: the choices of the slider: numbers of bytes when `against` is "ranks", else of ranks.  figure_of(network,
     state) gives the Figure.
     """
-    alpha = ipywidgets.FloatLogSlider(float(network.alpha) * 1e6 or 1.0, min=-2, max=5, description="alpha, us")
+    alpha = ipywidgets.FloatLogSlider(float(network.alpha) * 1e6 or 1.0, min=-2, max=5, description="α (µs)")
     rate = 1e-9 / float(network.beta) if network.beta else 1e3
-    bandwidth = ipywidgets.FloatLogSlider(rate, min=-2, max=3, description="GB/s")
+    bandwidth = ipywidgets.FloatLogSlider(rate, min=-2, max=3, description="1/β (GB/s)")
     label = "buffer" if against == "ranks" else "ranks"
     named = [(f"{state:,}", state) for state in states]
     state = ipywidgets.SelectionSlider(options=named, value=states[min(2, len(states) - 1)], description=label)

@@ -9,6 +9,7 @@ SHOWN = {  # what a cell shows, and the element that says that it is there
     "asked = rl.predict('How many?', ['one', 'two'])": ".ringlab-choices button",
     "rl.show(rl.run('ring', wire='virtual'))": ".ringlab-player[data-steps]",
     "rl.check(lambda chunks, rank, send, recv: chunks, ranks=2)": ".ringlab-hints button",
+    "rl.curves()": ".ringlab-cost .selected",
     "rl.running_sum()": ".ringlab-walk .who",
     "rl.claims('before')": "input[type=radio]",
     "rl.explore()": ".ringlab-explorer .ringlab-player[data-steps]",

@@ -20,7 +20,7 @@ def test_it_steps_by_mouse_and_by_keyboard(page):
     assert who.inner_html() == "rank 1"
     page.get_by_role("button", name="Forward").click()
     assert who.inner_html() == "rank 2"
-    assert said.inner_text().startswith("Rank 2 brings 0.03231. float16 drops 4 bits of it and is 0.050 % off")
+    assert said.inner_text().startswith("Rank 2 adds 0.03231. float16 drops 4 bits of it and is 0.050 % off")
     assert said.get_attribute("aria-live") == "polite"
     page.get_by_role("slider").focus()
     for key, rank in (("End", 63), ("ArrowLeft", 62), ("Home", 0)):
@@ -34,6 +34,7 @@ def test_float32_is_flat_until_it_is_magnified(page):
     assert "scale" in line.get_attribute("transform")
     page.get_by_label("magnify float32 8,192 times").check()
     assert "scale" not in line.get_attribute("transform")
+    assert page.locator("[data-magnified]").text_content() == "float32 × 8192"
 
 
 def test_it_plays_and_pauses(show):

@@ -36,6 +36,7 @@ async function scripts() {
     build({ ...common, ...text("player"), plugins }),
     build({ ...common, ...text("agree"), plugins }),
     build({ ...common, ...text("walk"), plugins }),
+    build({ ...common, ...text("cost"), plugins }),
     build({ ...common, entryPoints: inViews(["page/page.js"]), format: "iife", entryNames: "[name]" }),
     build({ ...common, entryPoints: inViews(widgets), entryNames: "[name]", format: "esm", plugins }),
   ]);

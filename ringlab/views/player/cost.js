@@ -1,0 +1,193 @@
+// The cost model under four sliders: time against ranks and against buffer size. It needs no kernel.
+//
+// mountCost(host, data): data comes from figures/cost_panel.py. Python supplies the coefficients of α, β and γ for
+// every rank count, so no algorithm's formula is repeated here.
+
+import { keepToItself } from "../widgets/keeping.js";
+import STYLE from "./cost.css";
+import { button, makeTheme } from "./frame.js";
+import { html, label, svg } from "./glyphs.js";
+
+const [WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM] = [420, 310, 62, 404, 28, 266];
+const CURVES = { latency: "latency term", bandwidth: "bandwidth term", total: "total" };
+
+const digits = (x) => x.toLocaleString("en-US", { maximumSignificantDigits: 3 });
+const count = (x) => x.toLocaleString("en-US");
+const inUnits = (names, smallest) => (x) => {
+  const step = Math.min(Math.max(Math.floor(Math.log10((x / smallest) * 1.0005) / 3), 0), names.length - 1);
+  return `${digits(x / smallest / 1000 ** step)} ${names[step]}`;
+};
+const time = inUnits(["ns", "µs", "ms", "s"], 1e-9);
+const bytes = inUnits(["B", "kB", "MB", "GB", "TB"], 1);
+const logScale = ([low, high], from, to) => (x) => from + ((to - from) * Math.log(x / low)) / Math.log(high / low);
+
+function decades([low, high], most) {
+  const [first, last] = [Math.ceil(Math.log10(low) - 1e-9), Math.floor(Math.log10(high) + 1e-9)];
+  const every = Math.ceil((last - first + 1) / most);
+  const powers = Array.from({ length: last - first + 1 }, (_, i) => first + i);
+  return powers.filter((power) => power % every === 0).map((power) => 10 ** power);
+}
+
+function grid(view, span, range, x, y) {
+  const parts = [label("heading", (LEFT + RIGHT) / 2, 15, view.heading)];
+  for (const at of decades(span, 6))
+    parts.push(
+      svg("path", { class: "grid", d: `M${x(at)} ${TOP}V${BOTTOM}` }),
+      label("", x(at), BOTTOM + 17, view.format(at)),
+    );
+  for (const at of decades(range, 9))
+    parts.push(
+      svg("path", { class: "grid", d: `M${LEFT} ${y(at)}H${RIGHT}` }),
+      label("end", LEFT - 6, y(at) + 4, time(at)),
+    );
+  const turned = { transform: `translate(11 ${(TOP + BOTTOM) / 2}) rotate(-90)` };
+  return [...parts, label("", (LEFT + RIGHT) / 2, HEIGHT - 6, view.axis), label("", 0, 0, "time", turned)];
+}
+
+// The two regimes as tinted areas, and the crossover between them.
+function regimes({ crossover, symbol, format, order }, x) {
+  if (!crossover) return [];
+  const edge = Math.min(Math.max(x(crossover), LEFT), RIGHT);
+  const parts = [[LEFT, edge], [edge, RIGHT]].flatMap(([from, to], i) => [
+    svg("rect", { class: `regime ${order[i]}`, x: from, y: TOP, width: to - from, height: BOTTOM - TOP }),
+    to - from > 108 ? label("", (from + to) / 2, TOP + 15, `${order[i]}-bound`) : null,
+  ]);
+  if (edge === LEFT || edge === RIGHT) return parts;
+  const flip = edge > RIGHT - 95;
+  const text = `${symbol} = ${format(crossover)}`;
+  return [
+    ...parts,
+    svg("path", { class: "crossover", d: `M${edge} ${TOP}V${BOTTOM}` }),
+    label(`name ${flip ? "end" : "start"}`, edge + (flip ? -5 : 5), BOTTOM - 7, text),
+  ];
+}
+
+// Each term is named at the end where it lies farthest below the total.
+function curveLabels(costs, y) {
+  const ends = [costs[0], costs.at(-1)];
+  return Object.keys(CURVES).map((key) => {
+    const [left, right] = ends.map((cost) => cost[key] / cost.total);
+    if (key === "total") return label("name start", LEFT + 6, y(costs[costs.length >> 3].total) - 9, CURVES[key]);
+    const height = Math.min(y(ends[+(right < left)][key]) + 17, BOTTOM - 24);
+    if (right < left) return label(`name end ${key}`, RIGHT - 6, height, CURVES[key]);
+    return label(`name start ${key}`, LEFT + 22, height, CURVES[key]);
+  });
+}
+
+function chart(view, range) {
+  const span = [view.stops[0], view.stops.at(-1)];
+  const [x, y] = [logScale(span, LEFT, RIGHT), logScale(range, BOTTOM, TOP)];
+  const costs = view.stops.map(view.cost);
+  const curve = (key) =>
+    svg("polyline", { class: key, points: costs.map((cost, i) => `${x(view.stops[i])},${y(cost[key])}`).join(" ") });
+  const box = { x: LEFT, y: TOP, width: RIGHT - LEFT, height: BOTTOM - TOP };
+  const curves = ["total", "latency", "bandwidth"].map(curve);
+  const point = ([at, seconds]) =>
+    svg("path", { class: "measured", d: `M${x(at)} ${y(seconds) - 5}l5 5-5 5-5-5z` }, svg("title", {}, time(seconds)));
+  return svg(
+    "svg",
+    { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "img", "aria-label": view.heading },
+    ...grid(view, span, range, x, y),
+    ...regimes(view, x),
+    svg("svg", { ...box, viewBox: Object.values(box).join(" ") }, ...curves), // clips them
+    ...curveLabels(costs, y),
+    ...view.points.map(point),
+    svg("circle", { class: "selected", cx: x(view.selected), cy: y(view.cost(view.selected).total), r: 7 }),
+  );
+}
+
+function slider(name, stops, initial, format, redraw) {
+  const start = stops.indexOf(initial);
+  const input = html("input", { type: "range", min: 0, max: stops.length - 1, value: start, "aria-label": name });
+  const shown = html("b", {});
+  input.addEventListener("input", redraw);
+  return {
+    node: html("label", {}, html("span", {}, `${name} `, shown), input),
+    reset: () => (input.value = start),
+    read() {
+      shown.textContent = format(stops[input.value]);
+      input.setAttribute("aria-valuetext", shown.textContent);
+      return stops[input.value];
+    },
+  };
+}
+
+function summary(now, gamma, ratios) {
+  const regime = now.latency > now.bandwidth ? "latency-bound" : "bandwidth-bound";
+  const reduction = gamma ? `, including additions at ${bytes(1 / gamma)}/s` : "";
+  const terms = ` = ${time(now.latency)} (latency term) + ${time(now.bandwidth)} (bandwidth term${reduction}): `;
+  const parts = ["○ ", html("b", {}, `T = ${time(now.total)}`), terms, html("b", {}, regime), "."];
+  if (!ratios.length) return parts;
+  const spread = `${digits(Math.min(...ratios))} to ${digits(Math.max(...ratios))}`;
+  return [...parts, html("br", {}), html("span", { class: "measured" }, "◆"), ` Measured: ${spread} times the model.`];
+}
+
+export function mountCost(host, data) {
+  const { ranks, sizes, coefficients, gamma, points } = data;
+  const around = (value) => Array.from({ length: 81 }, (_, i) => value * 10 ** ((i - 40) / 20));
+  const sliders = [
+    slider("Latency α", around(data.alpha), data.alpha, time, draw),
+    slider("Bandwidth 1/β", around(1 / data.beta), 1 / data.beta, (rate) => `${bytes(rate)}/s`, draw),
+    slider("Buffer size S", sizes, data.size, bytes, draw),
+    slider("Ranks P", ranks, data.p, count, draw),
+  ];
+  const [charts, status] = [html("div", { class: "charts" }), html("p", { role: "status" })];
+  let range; // of the time axes: it only grows, so that the curves move rather than the axes
+
+  function draw() {
+    const [alpha, rate, size, p] = sliders.map((one) => one.read());
+    function cost(atRanks, atSize) {
+      const [rounds, sent, added] = coefficients[ranks.indexOf(atRanks)];
+      const [latency, bandwidth] = [rounds * alpha, atSize * (sent / rate + added * gamma)];
+      return { latency, bandwidth, total: latency + bandwidth };
+    }
+    const now = cost(p, size);
+    const byRanks = {
+      heading: `${data.algorithm}: time against ranks, S = ${bytes(size)}`,
+      axis: "ranks P",
+      symbol: "P*",
+      format: digits,
+      order: ["bandwidth", "latency"],
+      stops: ranks,
+      selected: p,
+      cost: (at) => cost(at, size),
+      crossover: data.algorithm === "ring" ? (p * now.bandwidth) / now.latency : 0, // its ratio falls as 1/P
+      points: points.filter((point) => point[1] === size).map((point) => [point[0], point[2]]),
+    };
+    const bySize = {
+      heading: `${data.algorithm}: time against size, P = ${count(p)}`,
+      axis: "buffer size per rank S",
+      symbol: "S*",
+      format: bytes,
+      order: ["latency", "bandwidth"],
+      stops: sizes,
+      selected: size,
+      cost: (at) => cost(p, at),
+      crossover: (size * now.latency) / now.bandwidth,
+      points: points.filter((point) => point[0] === p).map((point) => [point[1], point[2]]),
+    };
+    const views = data.against === "ranks" ? [byRanks, bySize] : [bySize, byRanks];
+    const totals = views.flatMap((view) => view.stops.map((at) => view.cost(at).total));
+    totals.push(...points.map((point) => point[2]));
+    const [low, high] = [Math.min(...totals), Math.max(...totals)];
+    range = range ? [Math.min(range[0], low / 3), Math.max(range[1], high * 1.5)] : [low / 100, high * 5];
+    charts.replaceChildren(...views.map((view) => chart(view, range)));
+    const ratios = points.map(([atRanks, atSize, seconds]) => seconds / cost(atRanks, atSize).total);
+    status.replaceChildren(...summary(now, gamma, ratios));
+  }
+
+  const reset = button("Reset", () => {
+    sliders.forEach((one) => one.reset());
+    range = undefined;
+    draw();
+  });
+  const controls = html("div", { class: "controls" }, ...sliders.map((one) => one.node), reset);
+  const table = html("pre", { tabindex: 0 }, data.table);
+  const details = html("details", {}, html("summary", {}, "Initial values as a table"), table);
+  const frame = html("div", { class: "frame" }, charts, controls, status, details);
+  const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
+  root.replaceChildren(html("style", {}, STYLE), frame, html("slot", {}));
+  keepToItself(host);
+  makeTheme(host, frame, (target, name, act) => target.addEventListener(name, act)).watch();
+  draw();
+}

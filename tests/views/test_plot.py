@@ -1,0 +1,87 @@
+"""`rl.plot`, `rl.drift_grid`, and user text in the labels of any figure."""
+
+import json
+import math
+
+import numpy as np
+import plotly.graph_objects as go
+import pytest
+
+import ringlab as rl
+from ringlab.verdicts import BadInput
+
+MARKUP = "a<b>c $x$"
+
+
+def test_points_share_the_colour_and_label_of_their_line():
+    figure = rl.plot([1, 2], {"a": [1, 2], "b": [3, 4]}, {"b": ([5], [6])})
+    first, second, points = figure.data
+    assert points["marker"]["color"] == second["line"]["color"] != first["line"]["color"]
+    assert [(one["text"], one["x"], one["y"]) for one in figure.layout["annotations"]] == [("a", 2, 2), ("b", 5, 6)]
+    go.Figure(figure.data, figure.layout)  # Plotly validates every property
+
+
+def test_only_the_text_alternative_depends_on_the_values():
+    one, other = (rl.plot(lines={"t": [1, value]}, vlines={f"{value}": value}) for value in (2, 3))
+    assert repr(one) == repr(other)
+    assert "(0, 1), (1, 3)" in other.still()
+
+
+def test_labels_of_coinciding_curves_do_not_overlap():
+    labels = rl.plot(lines={name: [0, 1] for name in "abcd"}).layout["annotations"]
+    assert np.diff(sorted(label["ay"] for label in labels)).min() >= 15
+
+
+@pytest.mark.parametrize("log", [False, True])
+@pytest.mark.parametrize("y", [[], [0], [5, 5], [math.nan, math.inf], [-1, None, 2], [1e-200, 1e200], [1, 1 + 1e-15]])
+def test_awkward_values_give_valid_json(y, log):
+    figure = rl.plot(lines={"y": y}, logy=log, vlines={"here": 1})
+    json.dumps(figure._repr_mimebundle_(), allow_nan=False)
+    assert len(figure.data[0]["y"]) == len(y)
+
+
+@pytest.mark.parametrize(
+    ("arguments", "cause"),
+    [
+        ({}, "nothing to plot"),
+        ({"lines": [1, 2]}, "must be a dict"),
+        ({"x": [1], "lines": {"a": [1, 2]}}, "2 y values for 1 x values"),
+        ({"lines": {"a": np.eye(2)}}, "one-dimensional"),
+        ({"lines": {"a": range(10**12)}}, "at most 200,000"),
+        ({"lines": {"a": [1]}, "logy": True, "ylim": (0, 1)}, "positive on a logarithmic axis"),
+    ],
+)
+def test_bad_input_names_its_cause(arguments, cause):
+    with pytest.raises(BadInput, match=cause):
+        rl.plot(**arguments)
+
+
+def test_drift_grid_puts_each_curve_in_its_chart_on_a_common_scale():
+    errors = {(kind, name, "ring", p): u * p for kind in "xy" for name, u in (("a", 1e-3), ("b", 1e-7)) for p in (8, 2)}
+    figure = rl.drift_grid(errors, measured={("y", "b", "ring", 2): 2e-7}, theory={("x", "a", "ring", 2): math.inf})
+    assert [t["xaxis"] + t["yaxis"] for t in figure.data] == ["xy", "xy2", "x2y", "x2y2", "x2y2"]
+    assert (figure.data[0]["x"], figure.data[0]["y"]) == ([2, 8], [2e-3, 8e-3])
+    assert [t["name"] for t in figure.data if t["showlegend"]] == ["ring, simulated", "ring, real processes"]
+    assert np.ptp(figure.layout["yaxis"]["range"]) == pytest.approx(np.ptp(figure.layout["yaxis2"]["range"]))
+    go.Figure(figure.data, figure.layout)
+
+
+def test_user_text_is_escaped_exactly_once_in_every_kind_of_label():
+    def named(chunks, rank, send, recv):
+        return rl.ring_allreduce(chunks, rank, send, recv)
+
+    named.__name__ = MARKUP
+    run = rl.run(named, ranks=2, wire="virtual")
+    trained = rl.training.train(2, "virtual", 1, batch=512, progress=False)
+    for figure in (
+        rl.plot(lines={MARKUP: [1]}, title=MARKUP, xlabel=MARKUP, ylabel=MARKUP, vlines={MARKUP: 1}),
+        rl.drift_grid({(MARKUP, MARKUP, MARKUP, 2): 0.1}),
+        rl.compare([named], ranks=2).figure(),
+        rl.skyline(run, run),
+        rl.timeline(run),
+        trained.curves(names=[MARKUP]),
+        rl.budget(trained, names=[MARKUP]),
+    ):
+        text = json.dumps([figure.data, figure.layout])
+        assert "a&lt;b&gt;c" in text
+        assert "a<b>c" not in text and "$" not in text and "&amp;" not in text
