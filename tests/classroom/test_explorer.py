@@ -79,7 +79,7 @@ def test_a_fault_is_in_both_lines():
         ({"network": "500G"}, "500G"),
         ({"slow": (3, 4)}, "slow=(3, 4) is not in this run"),
         ({"slow": (0, 1), "network": None}, "a slow link needs a network"),
-        ({"fault": ("crash", 1, 1)}, "virtual ranks are no processes that could die"),
+        ({"fault": ("crash", 1, 1)}, "this fault needs real processes"),
         ({"fault": ("explode", 1, 1), "wire": "pipe"}, "fault=('explode', 1, 1) is not known"),
     ],
 )
@@ -104,7 +104,7 @@ def test_where_the_model_is_an_estimate_it_says_so():
     """Two ranks of a double tree take one exchange, and the form counts two."""
     setup = Setup(ranks=2, algorithm="double_tree")
     told = words.told_of(setup, setup.run(), None)
-    assert "<b>3.311 us of virtual time</b>. The model estimates <b>6.621 us</b>." in told
+    assert "<b>3.311 µs (simulated)</b>. The model estimates <b>6.621 µs</b>." in told
 
 
 # ---- pressed and turned ----------------------------------------------------------------------------------------------
@@ -116,14 +116,14 @@ def test_a_change_on_the_virtual_wire_is_answered_when_it_returns():
     exploration.change(ranks=8)
     assert (exploration.state, exploration.outcome.ranks, exploration.waits) == ("idle", 8, False)
     assert exploration.before[0].ranks == 4
-    assert "2.05 times as long as before. The model says <b>16.29 us</b>." in words.answer(exploration)
+    assert "2.05 times as long as before. The model says <b>16.29 µs</b>." in words.answer(exploration)
 
 
 def test_a_network_that_is_thousands_of_times_slower_is_told_without_an_exponent():
     exploration = Watched()
     exploration.run()
     exploration.change(network="home upload")
-    assert "159.3 ms of virtual time</b>, 20,000 times as long as before." in words.answer(exploration)
+    assert "159.3 ms (simulated)</b>, 20,000 times as long as before." in words.answer(exploration)
 
 
 def test_a_large_virtual_run_needs_no_run_button_but_a_thread():
@@ -177,7 +177,7 @@ def test_a_killed_rank_is_the_verdict_with_its_trace_and_the_setup_stays():
     assert (exploration.outcome.verdict, exploration.outcome.rank) == ("KILLED", 2)
     assert exploration.outcome.trace.events
     assert "<b>KILLED</b>: rank 2" in words.answer(exploration)
-    assert words.answer(exploration).endswith("This run was on real processes: only they can be killed.")
+    assert words.answer(exploration).endswith("This run used real processes, so that one could be killed.")
     assert exploration.setup == Setup(nbytes=64) and exploration.shown.fault == ("crash", 2, 1)
     exploration.run()
     assert exploration.outcome.verdict is None
@@ -186,7 +186,7 @@ def test_a_killed_rank_is_the_verdict_with_its_trace_and_the_setup_stays():
 def test_a_refused_change_says_why_and_leaves_the_setup():
     exploration = Watched()
     exploration.change(fault=("crash", 1, 1))
-    assert "<b>BAD_INPUT</b>: virtual ranks are no processes" in words.answer(exploration)
+    assert "<b>BAD_INPUT</b>: this fault needs real processes" in words.answer(exploration)
     assert exploration.setup == Setup()
     exploration.change(ranks=5)
     assert exploration.wrong is None and exploration.outcome.ranks == 5
@@ -209,7 +209,7 @@ def test_the_table_has_headings_and_a_caption():
 
 def test_sizes_and_times_in_words():
     assert [units.in_unit(n, units.BUFFERS) for n in (64, 1536, 2**20)] == ["64 bytes", "1.5 KiB", "1 MiB"]
-    assert [words.duration(s) for s in (3e-6, 0.25, 2)] == ["3 us", "250 ms", "2 s"]
+    assert [words.duration(s) for s in (3e-6, 0.25, 2)] == ["3 µs", "250 ms", "2 s"]
     assert words.duration(14, "round") == "14 rounds"
 
 
@@ -217,10 +217,11 @@ def test_the_panel_turns_with_its_knobs_and_leaves_a_still():
     explorer = rl.explore()
     assert repr(explorer) == "explorer: ring, 4 ranks, 65536 bytes"
     explorer._knobs["ranks"].value = 8
-    assert "16.29 us of virtual time" in explorer._answer.value
+    assert "16.29 µs (simulated)" in explorer._answer.value
     assert explorer._player.data["P"] == 8 and explorer._player.step == 0
     assert len(explorer._victim.options) == 8
-    (shown,) = explorer._times.outputs
+    explorer._view.value = "Timeline"
+    (shown,) = explorer._figure.outputs
     assert shown["data"]["text/plain"].startswith("timeline of ring_allreduce, 8 ranks, virtual time")
     explorer._step.click()
     assert explorer._player.step == 1
@@ -240,7 +241,7 @@ def test_the_panel_turns_with_its_knobs_and_leaves_a_still():
 def test_a_number_of_ranks_that_cannot_be_is_said_and_taken_back():
     explorer = rl.explore()
     explorer._knobs["ranks"].value = 1000
-    assert "BAD_INPUT</b>: ranks=1000 is out of range<br>the knob goes from 1 to 16" in explorer._answer.value
+    assert "BAD_INPUT</b>: ranks=1000 is out of range<br>this field accepts 1 to 16" in explorer._answer.value
     assert (explorer._knobs["ranks"].value, explorer.state.setup.ranks) == (4, 4)
     explorer._knobs["ranks"].value = -3
     assert "ranks=-3 is out of range" in explorer._answer.value and explorer._knobs["ranks"].value == 4
@@ -248,7 +249,7 @@ def test_a_number_of_ranks_that_cannot_be_is_said_and_taken_back():
 
 def test_twice_the_ranks_take_twice_as_long_only_for_few_bytes():
     explorer = rl.explore()
-    assert "so few bytes cost less at any number of ranks" in explorer._answer.value
+    assert "at this size, latency dominates for every P" in explorer._answer.value
     for nbytes, times in ((2**16, 2.05), (2**22, 1.22)):
         four, eight = (Setup(ranks=ranks, nbytes=nbytes).run().seconds for ranks in (4, 8))
         assert eight / four == pytest.approx(times, abs=0.005)
@@ -262,9 +263,14 @@ def test_one_may_start_from_a_question():
     explorer._start.value = slow
     assert slow.question in explorer._question.value
     assert explorer.line == "rl.explore(ranks=8, nbytes=262144, algorithm='ring', slow=(2, 3))"
-    assert "which knows nothing of a link that is 10 times slower" in explorer._answer.value
+    assert "ignoring a link that is 10 times slower" in explorer._answer.value
+    assert explorer._details.layout.display == explorer._rest.layout.display == "none", "both name the slow link"
     explorer._start.value = crossing
+    assert explorer.state.before is None, "scenarios are not compared with each other"
+    *_, total, point, marker = explorer._figure.outputs[0]["data"]["application/vnd.plotly.v1+json"]["data"]
+    assert point["y"] == [pytest.approx(total["y"][total["x"].index(4)])]
+    assert marker["x"][0] == pytest.approx(2**18 / 50e9 / 1e-6)
     # 256 KiB at 50 GB/s take 5.24 us, a message 1 us: 6 messages, and 1.5 times the bytes
-    said = "Messages cost 6 us of it, bytes 7.864 us: the same at P* = 5.24 ranks."
+    said = "Latency term 6 µs, bandwidth term 7.864 µs: they are equal at P* = 5.24 ranks."
     assert said in explorer._answer.value
     assert broken.setup.run_line().endswith("wraps=[rl.faults.crash(rank=2, round=1, number=9)])")

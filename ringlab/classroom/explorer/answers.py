@@ -19,9 +19,9 @@ def answer(exploration):
     outcome = exploration.outcome
     if isinstance(outcome, RinglabError | Interrupted):
         real = exploration.shown.wire != "virtual" == exploration.setup.wire
-        return _verdict(outcome) + ("<br>This run was on real processes: only they can be killed." if real else "")
+        return _verdict(outcome) + ("<br>This run used real processes, so that one could be killed." if real else "")
     told = "" if outcome is None else told_of(exploration.shown, outcome, exploration.before)
-    return f"{told} <b>You have changed something: press Run.</b>" if exploration.waits else told
+    return f"{told} <b>The settings have changed: press Run.</b>" if exploration.waits else told
 
 
 def told_of(setup, run, before):
@@ -32,7 +32,9 @@ def told_of(setup, run, before):
         times = float(run.seconds / before[1].seconds)
         compared = f", {short(times)} times as long as before" if short(times) != "1" else ", as long as before"
     model = setup.form(run.wire_dtype.itemsize)
-    time = duration(run.seconds, unit) + ("" if unit == "round" else f" of {unit} time")
+    time = duration(run.seconds, unit) + (
+        "" if unit == "round" else " (measured)" if unit == "real" else " (simulated)"
+    )
     said = f"<b>{time}</b>{compared}. {_model(setup, model, unit)}{_shares(setup, run)}"
     most = max(run.sent, default=0)
     if setup.nbytes:
@@ -46,8 +48,8 @@ def _model(setup, form, unit):
         return f"No closed form: {why}."
     apart = [f"a link that is {SLOWER} times slower"] if setup.slow is not None else []
     apart += ["a fault"] if setup.fault is not None else []
-    but = f", which knows nothing of {' and '.join(apart)}" if apart else ""
-    emulated = " (the network is emulated, so Python's own time comes on top)" if unit == "real" else ""
+    but = f", ignoring {' and '.join(apart)}" if apart else ""
+    emulated = " (the network is emulated, which adds Python's overhead)" if unit == "real" else ""
     time = duration(form.seconds, "virtual" if setup.network else _unit(setup))
     exact = form.least == form.most == 1
     return f"The model {'says' if exact else 'estimates'} <b>{time}</b>{but}{emulated}."
@@ -62,8 +64,10 @@ def _shares(setup, run):
     starts = 2 * (setup.ranks - 1) * float(network.alpha)
     moving = 2 * (setup.ranks - 1) / setup.ranks * nbytes * float(network.beta)
     equal = float(cost.crossover(nbytes, network.alpha, network.beta))
-    same = f"the same at P* = {short(equal)} ranks" if equal >= 2 else "so few bytes cost less at any number of ranks"
-    return f" Messages cost {duration(starts)} of it, bytes {duration(moving)}: {same}."
+    same = (
+        f"they are equal at P* = {short(equal)} ranks" if equal >= 2 else "at this size, latency dominates for every P"
+    )
+    return f" Latency term {duration(starts)}, bandwidth term {duration(moving)}: {same}."
 
 
 def _unit(setup):
@@ -72,10 +76,10 @@ def _unit(setup):
 
 
 def duration(seconds, unit="real"):
-    """'3.7 us'; '14 rounds' in the unit "round"."""
+    """'3.7 µs'; '14 rounds' in the unit "round"."""
     if unit == "round":
         return f"{float(seconds):g} round{'' if seconds == 1 else 's'}"
-    return in_unit(seconds)
+    return in_unit(seconds).replace("us", "µs")
 
 
 def _verdict(error):
@@ -101,9 +105,9 @@ def table(run):
     )
 
 
-def in_words(timeline):
-    """A timeline's table, folded away."""
+def in_words(name, text):
+    """The text alternative of a figure, folded away."""
     return (
-        "<details><summary>The timeline in words</summary>"
-        f'<pre tabindex="0" role="region" aria-label="The timeline in words">{escape(timeline.table())}</pre></details>'
+        f"<details><summary>The {name} in words</summary>"
+        f'<pre tabindex="0" role="region" aria-label="The {name} in words">{escape(text)}</pre></details>'
     )

@@ -25,12 +25,15 @@ from ...views.widgets.widget import Widget, text_of
 from ...wires import WIRES
 from ...wires.network import PRESETS
 from . import answers as words
+from .cost_curve import cost_curve
 from .starts import STARTS
 from .state import DTYPES, FAULTS, Exploration, Setup
 
 HERE = Path(__file__).parent
 SIZES = tuple(2**k for k in range(6, 23))  # 64 bytes to 4 MiB: questions say "double"
 MOST_RANKS = 16  # by the knob: a change is answered at once, and the timeline of more takes seconds to draw
+VIEWS = ("Animation", "Timeline", "Cost curve", "Details")
+TALLEST = 420  # pixels of a figure: the panel fits a screen 768 pixels high
 NONE = "none"  # the choice of nothing: a dropdown shows None as an empty place
 FAULT_NAMES = {"crash": "is killed", "stop": "freezes", "delay": "is late", "drop": "loses a message"}
 
@@ -38,11 +41,26 @@ FAULT_NAMES = {"crash": "is killed", "stop": "freezes", "delay": "is late", "dro
 def explore(
     ranks=4, nbytes=65536, algorithm="ring", wire="virtual", network="400G", dtype="float64", slow=None, fault=None
 ):
-    """A panel to play with: turn a knob and see the ring, the timeline, bytes and messages, and what the model says.
+    """Open a panel that runs an all-reduce and shows its animation, timeline and cost curve.
 
-    ranks, nbytes (of one rank's buffer), algorithm: the three knobs.  wire, network (name of a preset, or None to
-    count rounds), dtype, slow=(src, dst) for a link ten times slower, fault=("crash", rank, round): behind More.
-    The panel's last line is the call that opens it where it stands. BadInput names what cannot be.
+    Parameters
+    ----------
+    ranks
+        The number of ranks, from 1 to 64.
+    nbytes
+        The buffer size per rank, in bytes.
+    algorithm
+        A name from `rl.ALGORITHMS`.
+    wire
+        "virtual" for a simulation, or a transport between real processes, such as "pipe".
+    network
+        The name of a `Network` preset, or None to count rounds.
+    dtype
+        "float64", "float32", "float16" or "int32".
+    slow
+        ``(source, destination)`` of a link that is ten times slower than the others.
+    fault
+        ``(kind, rank, round)``, where the kind is "crash", "stop", "delay" or "drop".
     """
     return Explorer(Setup(ranks, nbytes, algorithm, wire, network, dtype, slow, fault))
 
@@ -118,7 +136,8 @@ class Explorer(Panel):
         picture = show(run)._repr_html_().partition("<script>")[0] if moved else ""
         numbers = words.table(run) if hasattr(run, "outputs") else ""
         question, line = html.escape(self._begun.question), html.escape(self.line)
-        return f"<p><b>{question}</b></p><p>{said}</p>{picture}{numbers}<p><code>{line}</code></p>"
+        details = f"<details><summary>Details</summary>{numbers}<p><code>{line}</code></p></details>"
+        return f"<p><b>{question}</b></p><p>{said}</p>{picture}{details}"
 
     # ---- the widgets ---------------------------------------------------------------------------------------
 
@@ -127,7 +146,7 @@ class Explorer(Panel):
         self._knobs = {
             "ranks": ipywidgets.IntText(setup.ranks, description="ranks"),
             "nbytes": _choice(
-                "bytes", [(in_unit(n, BUFFERS), n) for n in sorted({*SIZES, setup.nbytes})], setup.nbytes
+                "buffer size", [(in_unit(n, BUFFERS), n) for n in sorted({*SIZES, setup.nbytes})], setup.nbytes
             ),
             "algorithm": _choice("algorithm", list(ALGORITHMS), setup.algorithm),
             "wire": _choice("wire", list(WIRES), setup.wire),
@@ -136,56 +155,47 @@ class Explorer(Panel):
             "slow": _choice("slow link", [NONE], NONE),
             "fault": _choice("fault", [NONE], NONE),
         }
-        self._knobs["ranks"].layout.width, self._knobs["ranks"].style.description_width = "105px", "initial"
+        self._knobs["ranks"].layout.width, self._knobs["ranks"].style.description_width = "auto", "initial"
         self._refill()
         for name, knob in self._knobs.items():
             knob.observe(self._turned(name), "value")
-        self._run = _button("Run", "Run it again", self.state.run)
-        self._step = _button("Step", "One step of the ring", self._go_on)
-        self._stop = _button("Stop", "Give the run up", self.state.stop)
-        self._victim = _choice("rank", [0], 0, width="120px")
+        self._run = _button("Run", "Run the all-reduce again", self.state.run)
+        self._step = _button("Step", "Advance the animation by one round", self._go_on)
+        self._stop = _button("Stop", "Abort the run", self.state.stop)
+        self._victim = _choice("rank", [0], 0, width="88px")
         self._kill = _button("Kill rank", "Kill the process of this rank", lambda: self.state.kill(self._victim.value))
-        self._more = ipywidgets.ToggleButton(description="More knobs", tooltip="Wire, network, dtype, slow link, fault")
-        self._rest = _row([self._knobs[name] for name in ("wire", "network", "dtype", "slow", "fault")])
+        self._more = ipywidgets.ToggleButton(description="More settings", layout={"width": "auto"})
+        self._rest = ipywidgets.VBox([self._knobs[name] for name in ("wire", "network", "dtype", "slow", "fault")])
         hidden = setup == Setup(setup.ranks, setup.nbytes, setup.algorithm)
-        self._more.layout.width = "auto"
         self._more.value, self._rest.layout.display = not hidden, "none" if hidden else "flex"
         self._more.observe(self._unfold, "value")
-        self._start = _choice("start from", [(start.name, start) for start in STARTS], self._begun)
+        self._start = _choice("scenario", [(start.name, start) for start in STARTS], self._begun)
         self._start.observe(lambda change: self._begin(change["new"]), "value")
         self._question, self._answer = ipywidgets.HTML(), ipywidgets.HTML()
-        self._stage = ipywidgets.VBox()
-        self._times = ipywidgets.Output(layout={"min_height": "330px"})
-        self._numbers, self._spoken = ipywidgets.HTML(), ipywidgets.HTML()
-        self._copy = CopyLine()
-        self.panel = ipywidgets.VBox(
-            [
-                _row([self._start]),
-                self._question,
-                _row([self._knobs[name] for name in ("ranks", "nbytes", "algorithm")]),
-                _row([self._run, self._step, self._stop, self._kill, self._victim, self._more]),
-                self._rest,
-                self._answer,
-                self._stage,
-                self._numbers,
-                self._times,
-                self._spoken,
-                self._copy,
-            ]
-        )
-        self.panel.add_class("ringlab-explorer")
+        self._view = ipywidgets.ToggleButtons(options=VIEWS, value=self._begun.view, style={"button_width": "auto"})
+        self._view.observe(lambda _: self._show_view(), "value")
+        self._stage, self._figure = ipywidgets.VBox(), ipywidgets.Output()
+        self._numbers, self._spoken, self._copy = ipywidgets.HTML(), ipywidgets.HTML(), CopyLine()
+        self._details = ipywidgets.VBox([self._numbers, self._copy])
+        self._show_view()
+
+        settings = [self._start, *(self._knobs[name] for name in ("ranks", "nbytes", "algorithm"))]
+        buttons = [_row([self._run, self._step, self._stop]), _row([self._kill, self._victim])]
+        controls = ipywidgets.VBox([*settings, *buttons, self._more, self._rest]).add_class("ringlab-controls")
+        results = ipywidgets.VBox([self._answer, self._view, self._stage, self._figure, self._spoken, self._details])
+        both = ipywidgets.HBox([controls, results.add_class("ringlab-results")], layout={"flex_flow": "row wrap"})
+        self.panel = ipywidgets.VBox([self._question, both]).add_class("ringlab-explorer")
 
     def _begin(self, start):
-        """Put every knob where a start has it, and run that."""
-        self._begun = start
-        self.state.change(**vars(start.setup))
-        if not start.setup.free:
-            self.state.run()
+        """Apply a scenario's settings and run it. The extra settings are folded, since they may hold its answer."""
+        self._begun, self._more.value = start, False
+        self.state.restart(start.setup)
+        self._view.value = start.view
 
     def _turned(self, name):
         def turned(change):
             if name == "ranks" and not self._turning and change["new"] > self._most:
-                more = f"the knob goes from 1 to {self._most}; rl.explore(ranks=...) takes up to 64"
+                more = f"this field accepts 1 to {self._most}; rl.explore(ranks=...) takes up to 64"
                 self.state.wrong = BadInput(f"ranks={change['new']} is out of range", more)
                 self._draw()
             elif not self._turning:
@@ -198,6 +208,7 @@ class Explorer(Panel):
 
     def _go_on(self):
         if self._player is not None:
+            self._view.value = "Animation"
             self._player.step += 1
 
     def _refill(self):
@@ -244,17 +255,37 @@ class Explorer(Panel):
         self._step.disabled = trace is None
         self._numbers.value = words.table(outcome) if hasattr(outcome, "outputs") else ""
         if trace is None or not trace.events:
-            self._stage.children, self._player, self._times.outputs, self._spoken.value = (), None, (), ""
-            return
-        if self._player is None:
-            self._player = LivePlayer(outcome)
-            self._stage.children = (self._player,)
+            self._stage.children, self._player = (), None
         else:
-            self._player.show(outcome)
-        figure = timeline(outcome)
-        self._spoken.value = words.in_words(figure)
-        data = figure._repr_mimebundle_()
-        self._times.outputs = ({"output_type": "display_data", "data": data, "metadata": {}},)
+            if self._player is None:
+                self._player = LivePlayer(outcome)
+                self._stage.children = (self._player,)
+            else:
+                self._player.show(outcome)
+            if trace.failure:
+                self._player.step = 2 * trace.rounds + 1  # past the end: the player stops at the failure
+            for name, most in (("ringlab-small", 4), ("ringlab-smaller", 8)):
+                (self._stage.add_class if trace.ranks > most else self._stage.remove_class)(name)
+        self._show_view()
+
+    def _show_view(self):
+        """Show the selected view. A figure is made only while it is visible."""
+        view, outcome, setup, figure = self._view.value, self._drawn, self.state.shown, None
+        if view == "Timeline" and self._player is not None:
+            figure = timeline(outcome)
+            figure.layout["height"] = min(figure.layout["height"], TALLEST)
+        elif view == "Cost curve" and hasattr(outcome, "outputs"):
+            figure = cost_curve(setup, setup.size * outcome.wire_dtype.itemsize, float(outcome.seconds))
+        elif view == "Cost curve":
+            figure = cost_curve(setup, setup.nbytes, None)
+        for box, name in ((self._stage, "Animation"), (self._details, "Details")):
+            box.layout.display = None if view == name else "none"
+        self._spoken.layout.display = None if figure else "none"
+        if figure is None:
+            self._figure.outputs = ()
+            return
+        self._spoken.value = words.in_words(view.lower(), figure.table() if view == "Timeline" else figure.in_words())
+        self._figure.outputs = ({"output_type": "display_data", "data": figure._repr_mimebundle_(), "metadata": {}},)
 
 
 def _choice(name, options, value, width="auto"):
@@ -269,7 +300,7 @@ def _button(name, tooltip, press):
 
 
 def _row(children):
-    return ipywidgets.HBox(children, layout={"flex_flow": "row wrap", "align_items": "center", "grid_gap": "4px 12px"})
+    return ipywidgets.HBox(children, layout={"flex_flow": "row wrap", "align_items": "center", "grid_gap": "4px"})
 
 
 def _on_this_loop():

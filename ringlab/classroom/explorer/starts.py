@@ -11,27 +11,30 @@ class Start(NamedTuple):
     name: str
     question: str
     setup: Setup
+    view: str = "Animation"
 
 
 STARTS = (
     Start(
         "Twice the ranks",
-        "Double the ranks. Does it take twice as long? Guess, then try. And with 4 MiB?",
+        "Does the time double when you double the ranks? Predict, then try. Repeat with 4 MiB.",
         Setup(),
     ),
     Start(
-        "Why is this slow?",
-        "One slow link holds all eight ranks up. Which? Find it in the timeline, then mend it behind More knobs.",
+        "Why is it slow?",
+        "One slow link delays all eight ranks. Find it in the timeline, then remove it under More settings.",
         Setup(ranks=8, nbytes=2**18, slow=(2, 3)),
+        "Timeline",
     ),
     Start(
-        "Break it",
-        "Rank 2 is killed in the middle. Who notices first, and how? Then let it only be late.",
+        "A rank fails",
+        "Rank 2 is killed during the run. Which rank is blocked first? Then make rank 2 late instead (More settings).",
         Setup(nbytes=64, wire="pipe", network=None, fault=("crash", 2, 1)),
     ),
     Start(
-        "Make P* appear",
-        "At P* ranks, messages cost a ring as much as bytes. Turn the ranks until they do; then change the bytes.",
+        "The crossover",
+        "At P* ranks, the latency term equals the bandwidth term. How does P* move when you double the buffer size?",
         Setup(nbytes=2**18),
+        "Cost curve",
     ),
 )

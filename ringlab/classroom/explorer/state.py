@@ -62,7 +62,7 @@ class Setup:
             self._check_ranks("fault", self.fault[1:2], 1)
             given.whole("fault", self.fault[2], 0)
             if self.wire == "virtual" and self.fault[0] != "delay":
-                raise BadInput("virtual ranks are no processes that could die", "choose a wire of real processes: pipe")
+                raise BadInput("this fault needs real processes", "choose the pipe wire first")
 
     def _check_ranks(self, field, ranks, count):
         found = [given.as_whole(rank) for rank in ranks] if isinstance(ranks, (tuple, list)) else []
@@ -165,6 +165,7 @@ class Exploration:
         self.shown, self.outcome, self.before, self.wrong = self.setup, None, None, None
         self.state, self.on_change, self._later = "idle", on_change, later
         self._world, self._ticket, self._pending = None, 0, False
+        self._baseline: Setup | None = None
 
     @property
     def waits(self):
@@ -183,6 +184,13 @@ class Exploration:
             self._pending = True
             return self.on_change()
         return self.run() if self.setup.free else self.on_change()
+
+    def restart(self, setup: Setup) -> None:
+        """Switch to an unrelated setup and run it, without comparing it with the previous run."""
+        self._baseline = setup
+        self.change(**vars(setup))
+        if not setup.free:
+            self.run()
 
     def _fitting(self, chosen):
         """The setup without what the number of ranks that was chosen leaves no place for."""
@@ -246,7 +254,9 @@ class Exploration:
             return
         if self.state == "stopping":
             outcome = Interrupted("you stopped this run; the next one starts on fresh ranks")
-        if hasattr(self.outcome, "outputs"):
+        if setup == self._baseline:
+            self.before = self._baseline = None
+        elif hasattr(self.outcome, "outputs"):
             self.before = self.shown, self.outcome
         self.state, self.shown, self.outcome, self._world = "idle", setup, outcome, None
         self.on_change()

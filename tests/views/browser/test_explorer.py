@@ -40,32 +40,36 @@ class Panel:
 @pytest.fixture
 def panel(lesson):
     panel = Panel(lesson("explorer").run_all())
-    panel.says("7.966 us of virtual time")
-    panel["svg.main-svg"].first.wait_for()
+    panel.says("7.966 µs (simulated)")
+    panel[".ringlab-player[data-steps]"].wait_for()
     return panel
 
 
 def test_a_knob_is_answered_a_run_is_stopped_a_rank_is_killed_and_the_line_is_copied(panel):
     page = panel.page
+    page.set_viewport_size({"width": 1366, "height": 768})
     # A knob, by keyboard: the answer, the ring, the timeline and the numbers are those of another run.
     panel.knob("ranks").fill("8")
     panel.knob("ranks").press("Enter")
-    panel.says("16.29 us of virtual time, 2.05 times as long as before. The model says 16.29 us.")
-    panel["svg.main-svg"].filter(has_text="virtual time: 112 messages, 16.29 us").first.wait_for()
+    panel.says("16.29 µs (simulated), 2.05 times as long as before. The model says 16.29 µs.")
+    panel.press("Details")
     panel["table.ringlab-ranks"].filter(has_text="114,688").wait_for()
     assert panel["table.ringlab-ranks tbody tr"].first.inner_text().split() == ["bytes", "sent", *["114,688"] * 8]
     page.wait_for_function("document.querySelector('.ringlab-explorer .ringlab-player').dataset.steps")
     panel.press("Step")
     page.wait_for_function("document.querySelector('.ringlab-explorer .ringlab-player').dataset.step == 1")
+    assert panel.host.bounding_box()["height"] <= page.locator(".jp-Notebook").bounding_box()["height"]
+    panel.press("Timeline")
+    panel["svg.main-svg"].filter(has_text="112 messages, 16.29 µs").first.wait_for()
     panel["summary"].filter(has_text="The timeline in words").click()
     assert "critical path: 14 messages" in panel["pre[aria-label]"].inner_text()
     assert panel.findings() == []
     # Behind More: real processes, over a network so slow that there is time to stop them.
-    panel.press("More knobs")
+    panel.press("More settings")
     panel.knob("wire").select_option("pipe")
     panel.knob("network").select_option("home upload")
-    panel.knob("bytes").select_option("4 MiB")
-    panel.says("You have changed something: press Run.")
+    panel.knob("buffer size").select_option("4 MiB")
+    panel.says("The settings have changed: press Run.")
     panel.press("Run")
     panel.says("Running.")
     panel.knob("rank").select_option("3")  # the page is not frozen
@@ -76,8 +80,11 @@ def test_a_knob_is_answered_a_run_is_stopped_a_rank_is_killed_and_the_line_is_co
     panel.says("KILLED: rank 3")
     panel["svg.main-svg"].filter(has_text="ended by KILLED").first.wait_for()
     assert panel.findings() == []
+    panel.press("Animation")
+    panel[".say"].filter(has_text="killed").wait_for()
     # The line that opens the explorer here.
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
+    panel.press("Details")
     panel.press("Copy")
     panel["[role=status]"].filter(has_text="copied").wait_for()
     line = "rl.explore(ranks=8, nbytes=4194304, algorithm='ring', wire='pipe', network='home upload')"
