@@ -4,6 +4,7 @@ They use `len(chunks)`, `+`, assignment to `chunks[i]`, and the pair, and know n
 message is a chunk, or a list of chunks that travels as one. `name.lends` says whether a wire may lend its chunks
 instead of copying them, `name.pieces` into how many equal pieces it cuts them (1 when it is not said), so that its
 trace can follow these, `name.postcondition` what holds at the end ("allreduce" when it is not said).
+`name.sends_partial_sums` is False if only inputs and complete sums travel, so that a narrow wire rounds just those.
 Gossip ends with about the mean (postcondition "mean"): exponential.py, neighbours.py, pairwise.py, push_sum.py.
 """
 

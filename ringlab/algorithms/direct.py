@@ -49,3 +49,4 @@ def direct_allreduce(chunks, rank, send, recv):
 # only when that comes back from the rank that has read it.
 direct_reduce_scatter.lends = direct_all_gather.lends = direct_allreduce.lends = True
 direct_reduce_scatter.postcondition, direct_all_gather.postcondition = "reduce_scatter", "all_gather"
+direct_allreduce.sends_partial_sums = False

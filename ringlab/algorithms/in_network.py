@@ -68,3 +68,4 @@ def nvls_allreduce(chunks, rank, send, recv):
 
 switch_allreduce.lends = True  # a worker writes what comes back, after it was read; the switch nothing it has sent
 nvls_allreduce.lends = False  # the switch hands on what an owner has sent, and the owner then writes it once more
+switch_allreduce.sends_partial_sums = nvls_allreduce.sends_partial_sums = False

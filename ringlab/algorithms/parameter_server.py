@@ -40,3 +40,4 @@ def parameter_server_allreduce(chunks, rank, send, recv, servers=2):
 
 
 parameter_server_allreduce.lends = True  # a share is written again only when it comes back from the server that read it
+parameter_server_allreduce.sends_partial_sums = False

@@ -24,3 +24,4 @@ def pass_around_allreduce(chunks, rank, send, recv):
 
 
 pass_around_allreduce.lends = False  # it adds into the chunks of its first parcel while the receiver may still read
+pass_around_allreduce.sends_partial_sums = False

@@ -51,3 +51,4 @@ def pipelined_star_allreduce(chunks, rank, send, recv):
 
 # Lending is safe: a leaf writes only what comes back, and that has been read; the root writes nothing it has sent.
 star_allreduce.lends = pipelined_star_allreduce.lends = True
+star_allreduce.sends_partial_sums = pipelined_star_allreduce.sends_partial_sums = False

@@ -130,7 +130,13 @@ def run(
         function, arrays, buffers, dtypes, wire, limits, op, wraps, adopt, network, eager, world, views, choice, lossy
     )
     probe = probe_of(function, ranks, limits)
-    return report(spec, probe, execute(spec, probe))
+    outcome = execute(spec, probe)
+    result = report(spec, probe, outcome)
+    summed = op in ("sum", "mean") and getattr(function, "postcondition", "allreduce") == "allreduce"
+    if summed and result.verdict is None:
+        explicit = accumulate is not None and getattr(function, "sends_partial_sums", True)
+        number_warnings.on_narrow_wire(arrays, outcome.returned[0], dtypes.wire, explicit)
+    return result
 
 
 def execute(spec: RunSpec, probe: Provenance | None) -> Outcome:

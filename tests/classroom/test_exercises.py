@@ -28,7 +28,16 @@ NO_ANSWERS = {
 @pytest.mark.parametrize(
     ("exercise", "arguments"),
     [
-        *(("bits", 2), ("bytes", 3), ("cost", 4), ("exposed", 6), ("feedback", 3), ("fit", 2), ("mean", 3)),
+        *(
+            ("bits", 2),
+            ("bytes", 3),
+            ("cost", 4),
+            ("torus", 5),
+            ("exposed", 6),
+            ("feedback", 3),
+            ("fit", 2),
+            ("mean", 3),
+        ),
         *(("plan", 3), ("precision", 1), ("replicas", 1), ("sharded", 4), ("star", 2), ("threshold", 3), ("zero", 3)),
         *(("quantize", 3), ("launch_order", 2), ("accumulation", 3), ("job_size", 4), ("fedavg", 3)),
         *(("blame", 1), ("interval", 3), ("retry", 3), ("mixing", 1), ("nat", 2), ("push_sum", 6), ("slow_link", 1)),
@@ -67,7 +76,7 @@ def test_an_answer_is_a_number_of_any_make_and_an_error_has_the_learners_line():
 
 def test_a_cost_that_is_nan_is_no_time():
     assert repr(rl.exercises.cost.check(lambda p, nbytes, alpha, beta: float("nan"))) == (
-        "not right yet: cost(4, 64, 1e-06, 1e-09) gives nan, where seconds are asked for"
+        "not right yet: cost(4, 64, 1e-06, 1e-09) gives nan, but it should return seconds"
     )
 
 

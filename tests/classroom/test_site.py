@@ -70,7 +70,7 @@ def test_a_question_without_an_answer_and_code_that_is_no_python_stay_as_they_ar
 def course(tmp_path_factory):
     """(folder of two lessons and a guide, folder of their site)"""
     masters, site = tmp_path_factory.mktemp("clone") / "notebooks", tmp_path_factory.mktemp("made") / "site"
-    figure = rl.curves(rl.Network(1e-6, 1 / 50e9))
+    figure = rl.plot([2, 4], {"ring": [1, 1.5]}, xlabel="ranks (P)")
     masters.mkdir()
     first = text(
         "# 01 · First <b>things</b>\n\n**The question.** Who sends\n*what*?\n\n"

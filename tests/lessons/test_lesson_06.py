@@ -1,11 +1,10 @@
 """Lesson 06: what it prints follows from the model, its exercises have solutions and name what is wrong."""
 
 import json
-from pathlib import Path
-from types import SimpleNamespace
 
 import numpy as np
 import pytest
+from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab.__main__ import main
@@ -21,23 +20,23 @@ def cost(p, nbytes, alpha, beta):
 
 def test_the_ring_costs_what_the_virtual_wire_takes():
     assert check_cost(cost)
-    assert repr(check_cost(cost)) == "passed: the virtual wire takes as long, for P = 1 to 9"
+    assert repr(check_cost(cost)) == "passed: your formula matches simulated runs for P = 1 to 9"
 
 
 @pytest.mark.parametrize(
     ("wrong", "said"),
     [
         (lambda p, n, a, b: a + b * n, "That is a single message"),
-        (lambda p, n, a, b: (p - 1) * (a + b * n / p), "That is adding."),
+        (lambda p, n, a, b: (p - 1) * (a + b * n / p), "That is only the reduce-scatter."),
         (lambda p, n, a, b: 2 * (p - 1) * (a + b * n), "A message is one chunk"),
-        (lambda p, n, a, b: 2 * (p - 1) * a + b * n, "Do the bytes grow with P"),
+        (lambda p, n, a, b: 2 * (p - 1) * a + b * n, "How many bytes does a rank send"),
         (lambda p, n, a, b: 2 * p * (p - 1) * (a + b * n / p), "the work of all ranks"),
         (lambda p, n, a, b: 2 * (a + b * n * (p - 1) / p), "How many messages"),
         (lambda p, n, a, b: a + 2 * b * n * (p - 1) / p, "How many messages"),
-        (lambda p, n, a, b: 2 * (p - 1) * a + b * n / p, "Mind the brackets."),
+        (lambda p, n, a, b: 2 * (p - 1) * a + b * n / p, "Check the parentheses."),
         (lambda p, n, a, b: 2 * (p - 1) * (a + n / p / b), "beta is seconds per byte"),
         (lambda p, n, a, b: 1 / (p - 4), "ZeroDivisionError"),
-        (lambda p, n, a, b: "fast", "gives fast, where seconds"),
+        (lambda p, n, a, b: "fast", "gives fast, but it should return seconds"),
         (lambda p: p, "does not take that"),
     ],
 )
@@ -81,7 +80,9 @@ def of_whole_times(nbytes, seconds):
 
 
 def test_the_fit_of_the_a100s_has_a_solution():
-    assert repr(check_fit(fit)) == "passed: 4.0 us per message and 210.6 GB/s, and no point is more than 36 % off"
+    assert (
+        repr(check_fit(fit)) == "passed: the A100s fit a latency of 4.0 µs and a bandwidth of 210.6 GB/s, to within 36%"
+    )
 
 
 def fit_whole(nbytes, seconds):
@@ -91,12 +92,15 @@ def fit_whole(nbytes, seconds):
 @pytest.mark.parametrize(
     ("wrong", "said"),
     [
-        (of_seconds, "you say 10.6 us, 235.1 GB/s; it is 4.0 us, 210.6 GB/s\nThese are least squares of seconds"),
-        (of_whole_times, "That is a line through the whole times."),
+        (
+            of_seconds,
+            "you return 10.6 µs, 235.1 GB/s; the best fit is 4.0 µs, 210.6 GB/s\nYou minimized the absolute error",
+        ),
+        (of_whole_times, "These are the intercept and slope of the total time."),
         (lambda n, t: (5e-6, 100e9), "beta is seconds per byte"),
         (lambda n, t: fit(n, t)[::-1], "alpha comes first"),
         (fit_whole, "Which one is the solution?"),
-        (lambda n, t: 5e-6, "where (alpha, beta) is asked for"),
+        (lambda n, t: 5e-6, "but it should return (alpha, beta)"),
         (lambda n, t: n[99], "IndexError"),
     ],
 )
@@ -109,17 +113,43 @@ def test_wrong_fits_are_told_why(wrong, said):
 # ---- the numbers of the lesson ---------------------------------------------------------------------------------------
 
 
-def test_126_messages_as_a_share_of_a_step():
-    latency = rl.cost.seconds("ring", 64, 0, 1e-6, 0)
-    assert latency == pytest.approx(126e-6)
-    assert [round(100 * latency / step, 2) for step in (10e-3, 30e-3, 50e-3)] == [1.26, 0.42, 0.25]
-    assert 161 * latency == pytest.approx(20.3e-3, rel=1e-3)  # an all-reduce for each tensor
-    assert rl.cost.seconds("ring", 64, 0, 14e-6, 0) / 30e-3 == pytest.approx(0.059, abs=5e-4)
+def test_the_lessons_formula_matches_a_simulated_ring_with_additions():
+    for p in (2, 5, 8):
+        run = rl.run("ring", [np.ones(400)] * p, wire="virtual", network=rl.Network(3e-6, 2e-9, 5e-10))
+        assert definitions("06").ring_time(p, 3200, 3e-6, 2e-9, 5e-10) == pytest.approx(run.seconds)
 
 
-def test_what_16_kib_take():
-    times = [16384 / rate for rate in (1.25e9, 12.5e9, 50e9, 450e9)]
-    assert [round(1e6 * t, 3) for t in times] == [13.107, 1.311, 0.328, 0.036]
+def test_the_lessons_fit_is_numpys_weighted_fit():
+    sizes = 4 ** np.arange(2, 12)
+    times = (5e-5 + 1e-9 * sizes) * np.random.default_rng(0).uniform(0.7, 1.3, 10)
+    np.testing.assert_allclose(definitions("06").fit_line(sizes, times), np.polyfit(sizes, times, 1, w=1 / times)[::-1])
+
+
+def test_the_worked_problems():
+    def seconds(p, nbytes):
+        return rl.cost.seconds("ring", p, nbytes, 5e-6, 1 / 25e9)
+
+    found = [seconds(512, 14e9), seconds(64, 1e8), 161 * seconds(64, 1e8 / 161)]
+    assert found == pytest.approx([1.12 + 5.1e-3, 8.5e-3, 109e-3], rel=0.005)
+    assert rl.cost.busbw("allreduce", 64, 72e6, seconds(64, 72e6)) == pytest.approx(0.9 * 25e9)
+
+
+@pytest.mark.parametrize(
+    ("answer", "feedback"),
+    [
+        (lambda r, c, n, a, b: cost(c, n, a, b) + cost(r, n / c, a, b), "passed"),
+        (lambda r, c, n, a, b: np.float32(2 * (r + c - 2) * a + cost(r * c, n, 0, b)), "passed"),
+        (lambda r, c, n, a, b: cost(r * c, n, a, b), "one ring over all ranks"),
+        (lambda r, c, n, a, b: cost(c, n, a, b) + cost(r, n, a, b), "only a part of the buffer"),
+        (lambda r, c, n, a, b: cost(c, n, a, b) / 2 + cost(r, n / c, a, b), "rows work twice"),
+        (lambda r, c, n, a, b: None, "not written yet"),
+    ],
+)
+def test_the_torus_exercise(answer, feedback):
+    torus = rl.exercises.torus
+    for cases in (torus.CASES, *torus.fresh(np.random.default_rng(0)).values()):
+        outcome = torus.check(answer, questions=cases)
+        assert bool(outcome) == (feedback == "passed") and feedback in repr(outcome)
 
 
 def test_busbw_with_size_follows_s_half():
@@ -203,16 +233,6 @@ def test_the_slowest_link_sets_the_pace_and_the_others_look_idle(factor):
     (shares, mean) = (trace["y"] for trace in rl.busy_links(bad).data)
     assert shares == [pytest.approx(100 if link == 3 else 100 / factor, abs=0.01) for link in range(8)]
     assert mean[0] == pytest.approx((100 + 700 / factor) / 8, abs=0.01)
-
-
-def test_a_link_that_is_turned_to_a_thousand_is_told_without_an_exponent():
-    master = Path(__file__).parents[2] / "notebooks/06_time_alpha_beta_gamma.ipynb"
-    sources = ["".join(cell["source"]) for cell in json.loads(master.read_text("utf-8"))["cells"]]
-    (knob,) = [source for source in sources if "turn this knob" in source]
-    told = []
-    here = {"rl": rl, "network": rl.Network.preset("400G"), "g": SimpleNamespace(reveal=told.append)}
-    exec(knob.replace("factor = 10 ", "factor = 1000 "), here)
-    assert told == ["1000 times as long"]
 
 
 def test_busy_links_need_a_network():

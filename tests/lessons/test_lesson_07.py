@@ -1,6 +1,7 @@
 """Lesson 07: golf has a solution, and what is over par is told so; the rivals' numbers."""
 
 import pytest
+from lesson_definitions import definitions
 
 import ringlab as rl
 
@@ -139,15 +140,32 @@ def test_the_map_in_words_has_the_switch_points():
     assert "P = 64   doubling, halving from 18.6 kB" in lines
     assert "P = 8    doubling, halving from 30 kB" in lines
     assert "P = 48   doubling, halving from 20.6 kB, torus from 75 kB" in lines
-    assert lines[-1] == "nowhere: direct, tree, star, pipelined_star"
+    assert lines[-1] == "nowhere: tree, star, pipelined_star"
 
 
-def test_the_ring_is_the_fastest_for_primes_alone():
-    network = rl.Network(1e-6, 1 / 12.5e9)
-    primes = {3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47, 53, 59, 61}
-    for p in range(3, 66):
-        expected = "ring" if p in primes else "halving" if p in (4, 8, 16, 32, 64) else "torus"
-        assert rl.cost.fastest(p, 10**9, network.alpha, network.beta) == expected, p
+def test_at_a_gigabyte_the_map_shows_a_tie_for_every_rank_count():
+    (heat,) = rl.winners(ranks=range(3, 66), smallest=9e8).data
+    assert heat["colorbar"]["ticktext"] == ["tie (within 1%)"]
+
+
+def test_the_map_handles_a_million_ranks_but_refuses_a_million_columns():
+    assert rl.winners(ranks=[10**6]).data[0]["x"] == [10**6]
+    with pytest.raises(rl.verdicts.BadInput, match="evaluations"):
+        rl.winners(ranks=range(2, 10**12))
+
+
+@pytest.mark.parametrize("p", [2, 8])
+def test_the_lessons_code_and_cost_table_match_runs(p):
+    lesson = definitions("07")
+    for name, seconds in lesson.model_times(p, 512, 1e-6, 1e-9).items():
+        algorithm = lesson.recursive_doubling if name == "doubling" else name
+        run = rl.run(algorithm, ranks=p, size=64, wire="virtual", network=rl.Network(1e-6, 1e-9))
+        assert run.verdict is None and run.seconds == pytest.approx(seconds)
+
+
+def test_nearest_first_passes_and_loads_a_physical_ring_with_half_a_buffer_per_round():
+    assert golf(rl.rabenseifner_allreduce)
+    assert rl.in_a_circle(rl.run("rabenseifner", ranks=16, size=16, wire="virtual")) == 2 * (3 / 2 + 1 / 4)
 
 
 @pytest.mark.slow

@@ -4,6 +4,7 @@ import re
 
 import numpy as np
 import pytest
+from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab import numerics
@@ -112,13 +113,13 @@ ORDERS = {
     "one early": (lambda chunk, p: [(chunk - 1 + k) % p for k in range(p)], "begins one rank early"),
     "downwards": (lambda chunk, p: [(chunk - k) % p for k in range(p)], "travels to the next higher rank"),
     "backwards": (lambda chunk, p: [(chunk + k) % p for k in range(p)][::-1], "against the direction"),
-    "not round the corner": (lambda chunk, p: [chunk + k for k in range(p)], "each of the 4 ranks belongs in it once"),
+    "not round the corner": (lambda chunk, p: [chunk + k for k in range(p)], "each of the 4 ranks must appear once"),
     "right for 4 only": (
         lambda chunk, p: [(chunk + k) % 4 for k in range(4)],
         r"order\(0, 2\) says \[0, 1, 2, 3\]; each of the 2",
     ),
     "a number": (lambda chunk, p: 3, "says 3; each of the 4 ranks"),
-    "no ranks": (lambda chunk, p: [None] * p, "belongs in it once"),
+    "no ranks": (lambda chunk, p: [None] * p, "must appear once"),
     "a stub": (lambda chunk, p: [], r"not written yet: order\(2, 4\) gives \[\]"),
     "raises": (lambda chunk, p: [1 // 0], "raised ZeroDivisionError"),
     "too few arguments": (lambda chunk: [], "does not take that"),
@@ -155,9 +156,9 @@ DRIFTS = {
     "equal or NaN": (ranks_where(lambda a, b: not np.array_equal(a, b, equal_nan=True)), "0 and -0"),
     "the neighbour": (
         lambda outputs: [r for r in range(1, len(outputs)) if outputs[r].tobytes() != outputs[r - 1].tobytes()],
-        r"the pass-around .*\n?.*you say \[1, 2\], they differ on \[1\]",
+        r"the pass-around .*\n?.*you return \[1, 2\], but the ranks that differ are \[1\]",
     ),
-    "yes or no": (lambda outputs: True, "you say True"),
+    "yes or no": (lambda outputs: True, "you return True"),
     "a stub": (lambda outputs: None, "not written yet"),
 }
 
@@ -168,6 +169,15 @@ def test_the_exercise_on_drift(name):
     outcome = rl.exercises.replicas.check(answer)
     assert outcome.passed == (said is None), outcome
     if said is None:
-        assert repr(outcome) == "passed: 7 sets of replicas, every drift found and no false one"
+        assert repr(outcome) == "passed: 7 sets of replicas, all classified correctly"
     else:
         assert re.search(said, repr(outcome)), outcome
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_float_sums_differ_within_the_bound_and_fixed_point_sums_do_not_differ(seed):
+    lesson, terms = definitions("08"), numerics.normals(seed, (24, 240)).astype(np.float32)
+    totals = [lesson.distributed_sum(terms, 4, *options) for options in (["ring"], ["tree"], ["ring", 2])]
+    assert len({total.tobytes() for total in totals}) == 3
+    assert (abs(totals - numerics.fsum(terms)) <= 8 * 2.0**-24 * abs(terms).sum(axis=0)).all()
+    assert lesson.reproducible_sum(terms, 4).tobytes() == lesson.reproducible_sum(terms[::-1], 2, "tree").tobytes()

@@ -4,6 +4,7 @@ import re
 
 import numpy as np
 import pytest
+from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab import numerics
@@ -12,6 +13,29 @@ from ringlab.training import model
 from ringlab.training.handwritten import digits, split
 
 # ---- what the lesson says --------------------------------------------------------------------------------------------
+
+
+@pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.LowPrecision")
+@pytest.mark.parametrize("name", ["bf16", "fp16", "fp32"])
+def test_the_lessons_simulation_has_the_bits_of_a_full_run(name):
+    lesson, x = definitions("09"), numerics.normals(1, (16, 64)).astype(numerics.dtype_of(name))
+    for algorithm, simulate in (("ring", lesson.ring_sum), ("tree", lesson.tree_sum)):
+        assert rl.run(algorithm, list(x), wire="virtual", accumulate=name).outputs[0].tobytes() == simulate(x).tobytes()
+
+
+@pytest.mark.parametrize("seed", [1, 2, 3])
+@pytest.mark.parametrize("name", ["fp16", "fp32"])
+@pytest.mark.parametrize(
+    ("draw", "moments", "growth"),
+    [(numerics.uniforms, (1 / 4, 1 / 12), (256 / 3, 2)), (numerics.normals, (0, 1), (256 / 2, 8))],
+)
+def test_the_derived_growth_holds_for_other_seeds(seed, name, draw, moments, growth):
+    lesson, u = definitions("09"), numerics.format_of(name).u
+    x = draw(seed, (256, 512)).astype(numerics.dtype_of(name))
+    for algorithm, simulate, factor in zip(("ring", "tree"), (lesson.ring_sum, lesson.tree_sum), growth):
+        expected = lesson.expected_error(algorithm, 256, u, *moments)
+        assert expected == pytest.approx(0.4 * u * factor**0.5, rel=0.02)
+        assert lesson.relative_error(simulate(x), x) == pytest.approx(expected, rel=0.5)
 
 
 def test_five_thousand_ones_in_float16():
@@ -103,7 +127,7 @@ def test_nearly_all_of_a_tiny_gradient_vanishes_in_float16():
 
 def test_a_thousand_hundredths():
     hundredths = [0.01] * 1000
-    sums = {name: f"{numerics.in_order(hundredths, name):.6f}" for name in ("fp32", "fp16", "bf16")}
+    sums = {name: f"{float(numerics.in_order(hundredths, name)):.6f}" for name in ("fp32", "fp16", "bf16")}
     assert sums == {"fp32": "10.000134", "fp16": "9.953125", "bf16": "4.000000"}
     assert f"{numerics.in_order(np.float16(hundredths), 'fp32'):.6f}" == "10.002136"
     assert float(numerics.kahan(hundredths, "bf16")) == 10
@@ -175,13 +199,13 @@ ANSWERS = {
     "as a list": (as_a_list, None),
     "after": (
         lambda grads: added(grads, wire_dtype="float16") / len(grads),
-        "the mean of 64 times 2000 came out as inf\nThe sum is more than float16 can carry",
+        "the mean of 64 times 2000 came out as inf\nA partial sum overflowed float16",
     ),
     "before": (
         lambda grads: added([grad / len(grads) for grad in grads], wire_dtype="float16"),
-        "the mean of 64 times 1e-06 came out as 0\nA part of it is less",
+        "the mean of 64 times 1e-06 came out as 0\nThe scaled inputs underflowed",
     ),
-    "float32 on the wire": (lambda grads: added(grads, op="mean"), "travelled in float32; float16 is asked for"),
+    "float32 on the wire": (lambda grads: added(grads, op="mean"), "it was sent in float32"),
     "bfloat16 on the wire": (
         lambda grads: added([np.float32(g) / 2 for g in grads], wire_dtype="bf16") * 2 / len(grads),
         "the mean of 64 times 2000 came out as 2040\n",
@@ -189,7 +213,7 @@ ANSWERS = {
     "no ranks": (lambda grads: np.mean(np.float32(grads), axis=0), "no all-reduce was seen"),
     "the sum": (
         lambda grads: added([np.float32(grad) / 8 for grad in grads], wire_dtype="fp16"),
-        "the mean of 64 times 2000 came out as .*\nBefore and after, it must have been divided by 64 in all",
+        "the mean of 64 times 2000 came out as .*\nThe two divisors must multiply to 64",
     ),
     "right for 64 only": (
         lambda grads: added([np.float32(grad) / 8 for grad in grads], wire_dtype="fp16") / 8,
@@ -203,8 +227,8 @@ ANSWERS = {
         lambda grads: rl.run("ring", grads, wire="virtual").outputs,
         "a mean for every rank. They are all alike: return one of them",
     ),
-    "a number": (lambda grads: 5.0, "an array of 10 numbers is due"),
-    "text": (lambda grads: "5", "an array of 10 numbers is due"),
+    "a number": (lambda grads: 5.0, "an array of 10 numbers is expected"),
+    "text": (lambda grads: "5", "an array of 10 numbers is expected"),
     "changes its input": (changes_its_input, "changed the gradients it was given"),
     "a stub": (lambda grads: None, "^not written yet: safe_mean"),
     "raises": (lambda grads: 1 // 0, "raised ZeroDivisionError: .*, at line "),
@@ -218,7 +242,7 @@ def test_the_exercise(name):
     outcome = rl.exercises.precision.check(answer)
     assert outcome.passed == (said is None), outcome
     if said is None:
-        assert repr(outcome) == "passed: 64 times 2000 stays finite, a millionth is still there, float16 on the wire"
+        assert repr(outcome) == "passed: no overflow and no underflow, with float16 on the wire"
     else:
         assert re.search(said, repr(outcome)), outcome
 

@@ -367,3 +367,20 @@ def test_formats_without_infinity_are_refused():
             rl.run("ring", **{argument: "float4_e2m1fn"})
     with pytest.raises(BadInput, match="rank 0's input has dtype float6_e2m3fn, which has nothing to show"):
         rl.run("ring", [np.ones(2, dtype_of("float6_e2m3fn"))] * 2)
+
+
+@pytest.mark.parametrize(("wire_dtype", "large"), [("bf16", 256), ("fp16", 2048)])
+@pytest.mark.parametrize("accumulate", ["fp32", None])
+def test_a_narrow_wire_that_undoes_wide_accumulation_warns(wire_dtype, large, accumulate):
+    inputs = [np.float32([large])] + [np.float32([1])] * 6
+    options = {"wire": "virtual", "wire_dtype": wire_dtype, "accumulate": accumulate}
+    with pytest.warns(LowPrecision, match="undoes accumulation in float32"):
+        assert rl.run("ring", inputs, **options).outputs[0] == large
+    assert rl.run("direct", inputs, **options).outputs[0] == large + 6  # no warning, which would be an error here
+    assert rl.run("ring", inputs, op="max", **options).outputs[0] == large
+
+
+def test_asking_for_wide_accumulation_over_a_narrow_wire_warns_before_anything_is_lost():
+    rl.run("ring", [np.ones(4)] * 4, wire="virtual", wire_dtype="bf16")
+    with pytest.warns(LowPrecision, match="rounded to bfloat16"):
+        rl.run("ring", [np.ones(4)] * 4, wire="virtual", wire_dtype="bf16", accumulate="fp32")

@@ -136,7 +136,7 @@ GOOD = {
         algorithm="ring",
     ),
     rl.compare: call(names=("ring", "star"), nbytes=1000, network=NETWORK, ranks=2, wire=None),
-    rl.winners: call(network=NETWORK, names=("ring", "doubling"), ranks=(2, 4), smallest=1, largest=100),
+    rl.winners: call(network=NETWORK, names=("ring", "doubling"), ranks=(2, 4), smallest=1, largest=100, tolerance=0),
     rl.card: call(name="ring"),
     rl.in_a_circle: call(run=RUN),
     rl.plan: call(
@@ -156,6 +156,8 @@ GOOD = {
     rl.fit_cluster: call(logs=rl.A100, per_host=8, nics=8),
     rl.sum_tree: call(run=RUN, rank=1, inputs=RUN.outputs),
     rl.ulp_map: call(one=RUN, other=RUN, inputs=None),
+    rl.drift_grid: call(simulated={("signed", "fp16", "ring", 2): 1e-4}, measured=None, theory=None),
+    rl.plot: call(x=[1, 2], lines={"a": [1, 2]}, points=None, logx=False, dashed=(), vlines=None, xticks=None),
     rl.drift_curves: call(drift=None, algorithms=("ring",), dtypes=("float16",)),
     rl.training.digits_figure: call(ranks=4, count=4),
     rl.training.seesaw_figure: call(shards=((1, 2), (3,)), weights=((1, 1), (2, 1)), gradients=((3, 1), (-1, 3))),

@@ -27,5 +27,6 @@ from . import sharded as sharded
 from . import slow_link as slow_link
 from . import star as star
 from . import threshold as threshold
+from . import torus as torus
 from . import zero as zero
 from .outcome import Outcome as Outcome

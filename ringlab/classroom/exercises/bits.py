@@ -44,9 +44,7 @@ def check(order, questions=None):
         if isinstance(said, Raised):
             return Outcome(False, f"not right yet: order{question} raised {said.text}, at line {said.line}")
         if not isinstance(said, list) or sorted(map(repr, said)) != sorted(map(repr, range(p))):
-            return Outcome(
-                False, f"not right yet: order{question} says {said}; each of the {p} ranks belongs in it once"
-            )
+            return Outcome(False, f"not right yet: order{question} says {said}; each of the {p} ranks must appear once")
         if swapped(_as_added(said)) != swapped(traced(p)[chunk]):
             said_as = f"not right yet: order{question} says {said}, the trace says {traced(p)[chunk]}"
             return Outcome(False, "\n".join([said_as, *_hint(chunk, p, said)]))
@@ -66,8 +64,11 @@ def _hint(chunk, p, said):
     hints = [
         (list(range(p)), "That is how a star adds: every chunk in the same order."),
         (cyclic[::-1], "That is against the direction in which the chunk travels."),
-        ([(chunk + 1 + k) % p for k in range(p)], "That begins one rank late. Who sends this chunk in round 0?"),
-        ([(chunk - 1 + k) % p for k in range(p)], "That begins one rank early. Who sends this chunk in round 0?"),
+        ([(chunk + 1 + k) % p for k in range(p)], "That begins one rank late. Which rank sends this chunk in round 0?"),
+        (
+            [(chunk - 1 + k) % p for k in range(p)],
+            "That begins one rank early. Which rank sends this chunk in round 0?",
+        ),
         ([(chunk - k) % p for k in range(p)], "The chunk starts there, but it travels to the next higher rank."),
     ]
     return [words for guess, words in hints if guess == said][:1]

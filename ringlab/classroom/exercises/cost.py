@@ -19,7 +19,7 @@ CASES = [
     (4, 320, 0, 2),
     (4, 320, 5, 0),
 ]
-FEW = "The bytes are right. How many messages come one after the other?"
+FEW = "The bandwidth term is correct. How many messages are on the critical path?"
 
 
 def on_the_wire(p, nbytes, alpha, beta):
@@ -54,28 +54,28 @@ def check(cost, questions=CASES):
         if isinstance(said, Raised):
             return Outcome(False, f"not right yet: cost{question} raised {said.text}, at line {said.line}")
         if isinstance(said, bool) or not isinstance(said, (int, float)):
-            return Outcome(False, f"not right yet: cost{question} gives {said}, where seconds are asked for")
+            return Outcome(False, f"not right yet: cost{question} gives {said}, but it should return seconds")
         right = float(on_the_wire(*case))
         if abs(said - right) > 1e-9 * max(right, 1e-6):
             return Outcome(False, _wrong(said, right, *question))
-    return Outcome(True, "passed: the virtual wire takes as long, for P = 1 to 9")
+    return Outcome(True, "passed: your formula matches simulated runs for P = 1 to 9")
 
 
 def _wrong(said, right, p, nbytes, alpha, beta):
-    text = f"not right yet: P = {p}, {nbytes} bytes, {1e6 * alpha:g} us per message, {1e9 * beta:g} ns per byte: "
-    text += f"you say {1e6 * said:.4f} us, a ring takes {1e6 * right:.4f}"
+    text = f"not right yet: P = {p}, {nbytes} bytes, alpha = {1e6 * alpha:g} µs, beta = {1e9 * beta:g} ns/byte: "
+    text += f"you return {1e6 * said:.6g} µs, but the ring takes {1e6 * right:.6g} µs"
     if p == 1:
         return f"{text}\nA single rank sends nothing."
     chunk, moved = alpha + beta * nbytes / p, 2 * (p - 1) * beta * nbytes / p
     hints = [
         (alpha + beta * nbytes, "That is a single message with the whole buffer. A ring sends chunks, in many rounds."),
-        ((p - 1) * chunk, "That is adding. Every chunk must go round once more, to be copied."),
-        (2 * p * chunk, "P - 1 rounds bring each chunk past all the others; the P-th would bring it home."),
+        ((p - 1) * chunk, "That is only the reduce-scatter. The all-gather takes as many rounds again."),
+        (2 * p * chunk, "Each phase takes P - 1 rounds, not P."),
         (2 * (p - 1) * (alpha + beta * nbytes), "A message is one chunk, not the whole buffer."),
         *((moved + paid, FEW) for paid in (0, alpha, 2 * alpha)),
-        (2 * (p - 1) * alpha + chunk - alpha, "In how many rounds does a chunk travel? Mind the brackets."),
+        (2 * (p - 1) * alpha + chunk - alpha, "A chunk is sent in every round. Check the parentheses."),
         (2 * (p - 1) * (alpha + nbytes / p / (beta or 1)), "beta is seconds per byte, not bytes per second."),
-        (2 * (p - 1) * alpha + beta * nbytes, "The messages are right. Do the bytes grow with P, and up to what?"),
+        (2 * (p - 1) * alpha + beta * nbytes, "The latency term is correct. How many bytes does a rank send?"),
         (2 * p * (p - 1) * chunk, "That is the work of all ranks. They work at the same time."),
     ]
     hint = next((words for value, words in hints if abs(said - value) <= 1e-9 * max(value, 1e-6)), None)

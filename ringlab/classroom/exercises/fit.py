@@ -46,17 +46,17 @@ def check(fit, questions=(TRUTH, None)):
     if answers[0] is None:
         return not_written("fit(nbytes, seconds) gives None", fit)
     for truth, points, said in zip(questions, asked, answers):
-        where = "on times of the model" if truth else "on the A100s"
+        where = "on synthetic times" if truth else "on the A100s"
         if isinstance(said, Raised):
             return Outcome(False, f"not right yet: {where} it raised {said.text}, at line {said.line}")
         if not _pair(said):
             hint = "\n`np.linalg.lstsq` returns four things. Which one is the solution?"
             hint = hint if isinstance(said, list) and len(said) == 4 else ""
-            return Outcome(False, f"not right yet: {where} it gives {said}, where (alpha, beta) is asked for{hint}")
+            return Outcome(False, f"not right yet: {where} it gives {said}, but it should return (alpha, beta){hint}")
         right = truth or fit_allreduce("ring", RANKS, *points).values
         if not _close(said, right):
             return Outcome(False, _wrong(said, right, where, points))
-    return Outcome(True, "passed: 4.0 us per message and 210.6 GB/s, and no point is more than 36 % off")
+    return Outcome(True, "passed: the A100s fit a latency of 4.0 µs and a bandwidth of 210.6 GB/s, to within 36%")
 
 
 def _pair(said):
@@ -71,24 +71,27 @@ def _close(said, right, tolerance=2e-3):
 def _wrong(said, right, where, points):
     def shown(pair):
         rate = f"{1e-9 / pair[1]:.1f} GB/s" if pair[1] > 0 else "no bandwidth"
-        return f"{1e6 * pair[0]:.1f} us, {rate}"
+        return f"{1e6 * pair[0]:.1f} µs, {rate}"
 
-    text = f"not right yet: {where} you say {shown(said)}; it is {shown(right)}"
+    text = f"not right yet: {where} you return {shown(said)}; the best fit is {shown(right)}"
     rounds, share = 2 * (RANKS - 1), 2 * (RANKS - 1) / RANKS
     plain = fit_allreduce("ring", RANKS, points[0], points[1], relative=False).values
     hints = [
-        (plain, "These are least squares of seconds: the longest times win. Divide each equation by its time."),
+        (
+            plain,
+            "You minimized the absolute error, which the longest times dominate. Divide each equation by its time.",
+        ),
         (
             (right[0] * rounds, right[1] * share),
-            "That is a line through the whole times. The ring has 14 messages in it.",
+            "These are the intercept and slope of the total time. Convert them to those of one message.",
         ),
         (
             (plain[0] * rounds, plain[1] * share),
-            "A line through the whole times, and the longest win. Two steps to go.",
+            "Minimize the relative error, and convert the intercept and slope to those of one message.",
         ),
-        ((right[0], right[1] * share), "alpha is right. How many of the S bytes pass one after the other?"),
-        ((right[0] * rounds, right[1]), "beta is right. How many messages are in a ring of 8?"),
-        (right[::-1], "The two are right, and in the other order: alpha comes first."),
+        ((right[0], right[1] * share), "alpha is right. What multiple of S does each rank send?"),
+        ((right[0] * rounds, right[1]), "beta is right. How many rounds does a ring of 8 take?"),
+        (right[::-1], "The values are swapped: alpha comes first."),
         ((right[0], 1 / right[1]), "beta is seconds per byte: one over the bandwidth."),
     ]
     hint = next((words for guess, words in hints if _close(said, guess)), None)

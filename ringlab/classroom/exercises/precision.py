@@ -56,7 +56,7 @@ def check(safe_mean, questions=tuple((ranks, VALUES) for ranks in RANKS)):
         wrong = answer if isinstance(answer, str) else _wrong(ranks, values, *answer)
         if wrong:
             return Outcome(False, f"not right yet: {ranks} ranks: {wrong}")
-    return Outcome(True, "passed: 64 times 2000 stays finite, a millionth is still there, float16 on the wire")
+    return Outcome(True, "passed: no overflow and no underflow, with float16 on the wire")
 
 
 def _watched(function, ranks, values):
@@ -90,7 +90,7 @@ def _watched(function, ranks, values):
     if mean.shape == (ranks, due):
         return "that is a mean for every rank. They are all alike: return one of them, run.outputs[0]"
     if mean.shape != (due,) or mean.dtype.kind not in "iufV":
-        return f"an array of {due} numbers is due, shaped as each rank's gradient"
+        return f"an array of {due} numbers is expected, shaped like each rank's gradient"
     same = all((old == grad).all() for old, grad in zip(gradients(ranks, values), grads))
     return mean.astype(np.float64).tolist(), seen, same
 
@@ -102,13 +102,13 @@ def _wrong(ranks, values, mean, wires, unchanged):
             continue
         words = f"the mean of {ranks} times {value:g} came out as {said:.4g}"
         if not np.isfinite(said):
-            return f"{words}\nThe sum is more than float16 can carry. Divide before it gets there."
+            return f"{words}\nA partial sum overflowed float16. Scale the inputs down before the all-reduce."
         if said == 0:
-            return f"{words}\nA part of it is less than float16 can carry. Divide less before, and the rest after."
-        return f"{words}\nBefore and after, it must have been divided by {ranks} in all, and not in too short a format."
+            return f"{words}\nThe scaled inputs underflowed. Divide by less first, and by the rest afterwards."
+        return f"{words}\nThe two divisors must multiply to {ranks}, and neither may discard too many bits."
     if not wires:
-        return "right, but no all-reduce was seen: let rl.run add up what the ranks hold"
+        return "the mean is correct, but no all-reduce was seen. Compute the sum with rl.run."
     wide = [name for name in wires if name != "float16"]
     if wide:
-        return f"right, but it travelled in {wide[0]}; float16 is asked for: wire_dtype="
+        return f"the mean is correct, but it was sent in {wide[0]}. Pass wire_dtype='float16'."
     return None if unchanged else "right, but it changed the gradients it was given"

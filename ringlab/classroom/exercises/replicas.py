@@ -26,15 +26,15 @@ def cases():
     around = run("pass_around", huge, wire="virtual").outputs
     return [
         (around, [1], "the pass-around of 1e8, -1e8 and 1", "Rank 0 and rank 2 hold 0, rank 1 holds 1."),
-        ([x, x.copy(), x.copy()], [], "three equal replicas", "Nobody differs from rank 0 here."),
+        ([x, x.copy(), x.copy()], [], "three equal replicas", "No rank differs from rank 0 here."),
         (
             [x, x.copy(), x.copy(), last],
             [3],
             "one last bit",
-            "Nearly equal is not equal: replicas drift on from there.",
+            "A tolerance hides a difference of one ulp. Compare the bits.",
         ),
         ([x, swapped, x.copy()], [1], "two elements swapped", "Their sum is the same. Compare element by element."),
-        ([hole, hole.copy()], [], "NaN in the same place", "NaN == NaN is false. Its bits are the same all the same."),
+        ([hole, hole.copy()], [], "NaN in the same place", "NaN == NaN is false, even when the bits are identical."),
         ([plus, plus.copy(), zero], [2], "0 and -0", "0 == -0 is true, but the bits differ: 1/x tells them apart."),
         (lossy, [1, 2, 3], "a lossy wire whose owners keep their exact copy", "There all ranks differ from rank 0."),
     ]
@@ -77,5 +77,7 @@ def check(drifted, questions=None):
         if isinstance(said, Raised):
             return Outcome(False, f"not right yet: {name}: it raised {said.text}, at line {said.line}")
         if not isinstance(said, list) or sorted(map(repr, said)) != sorted(map(repr, right)):
-            return Outcome(False, f"not right yet: {name}: you say {said}, they differ on {right}\n{hint}")
-    return Outcome(True, f"passed: {len(every)} sets of replicas, every drift found and no false one")
+            return Outcome(
+                False, f"not right yet: {name}: you return {said}, but the ranks that differ are {right}\n{hint}"
+            )
+    return Outcome(True, f"passed: {len(every)} sets of replicas, all classified correctly")

@@ -8,7 +8,7 @@ import functools
 import numpy as np
 
 from ...algorithms.chunks import REDUCE
-from ...wires.dtypes import format_of, is_short
+from ...wires.dtypes import format_of, is_float, is_short
 from ...wires.record import own_block
 from ..call_sites import warn
 from ..remarks import LowPrecision, NotFinite, Overflow, WrappedAround, tell
@@ -23,6 +23,29 @@ def on_options(accumulate, default):
         form = format_of(accumulate)
         text = f"sums in {form.name} stop growing at {2**form.digits} when every term is 1"
         warn(f"{text}: leave out accumulate= to add in {default.name}", LowPrecision, advice=True)
+
+
+def on_narrow_wire(inputs: list[np.ndarray], total: np.ndarray, wire_dtype: np.dtype, explicit: bool) -> None:
+    """Warn when rounding the messages defeats accumulation in a wider format.
+
+    A caller who passed `accumulate=` (`explicit`) is always warned. Anyone else is warned when the error is twice
+    what rounding only the inputs and the result could cause. `total` is a rank's flat sum, as it was accumulated.
+    """
+    if not (is_short(wire_dtype) and is_float(inputs[0].dtype) and is_float(total.dtype)):
+        return
+    wire, wide = format_of(wire_dtype), format_of(total.dtype)
+    if wire.digits >= wide.digits or len(inputs) < 3 or total.size != inputs[0].size or not np.isfinite(total).all():
+        return
+    if not explicit:
+        exact = sum(array.astype(np.float64).ravel() for array in inputs)
+        weight = sum(np.abs(array.astype(np.float64)).ravel() for array in inputs)
+        if (np.abs(total - exact) <= 4 * wire.u * weight + len(inputs) * wire.smallest).all():
+            return
+    warn(
+        f"Every partial sum that is sent is rounded to {wire.name}, which undoes accumulation in {wide.name}. "
+        "Omit wire_dtype=, or use the 'direct' algorithm, which sends no partial sums.",
+        LowPrecision,
+    )
 
 
 def on_numbers(arrays, outputs, flat, op, accumulate, wire_dtype):

@@ -63,6 +63,10 @@ def mine(x, rank, p, send, recv):
     return recv((rank - 1) % p)
 """,
     "cost": "def cost(p, nbytes, alpha, beta):\n    return 2 * (p - 1) * (alpha + beta * nbytes / p)",
+    "torus": """
+def torus_cost(rows, columns, nbytes, alpha, beta):
+    return 2 * (rows + columns - 2) * alpha + 2 * (1 - 1 / (rows * columns)) * nbytes * beta
+""",
     "fit": """
 def fit(nbytes, seconds):
     n, t = np.array(nbytes), np.array(seconds)
