@@ -16,7 +16,8 @@ GUESTS = {
     "ipywidgets": ("views", "classroom.explorer"),
     "anywidget": ("views", "classroom.explorer"),
     "mpi4py": ("timing.bench.peer", "wires.mpi", "ranks.mpi.mpi_job", "ranks.mpi.engine"),
-    "multiprocess": ("ranks", "wires.shm.segment", "classroom.lab.doctor"),  # the last two start no ranks
+    # only the first of these starts processes
+    "multiprocess": ("ranks", "wires.shm.segment", "classroom.lab.doctor", "classroom.exercises.pipes"),
 }
 
 
