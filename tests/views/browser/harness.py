@@ -33,6 +33,9 @@ FLAGS = [
     "--disable-features=OptimizationHints,MediaRouter,Translate,AutofillServerCommunication,InterestFeedContentSuggestions",
 ]
 SECONDS = 300  # for a lesson to run; a busy machine is slow, and a wait that is over goes on at once
+# A cell whose source is folded shows no execution count, so its output has to tell.
+HAS_RUN = r"""(/\[\d+\]/.test(cell.querySelector('.jp-InputPrompt')?.textContent ?? '')
+    || !!(cell.querySelector('.jp-InputPlaceholder') && cell.querySelector('.jp-OutputArea-output')))"""
 
 
 class Refusing(socketserver.ThreadingTCPServer):
@@ -211,10 +214,10 @@ class Lesson:
         self.page.wait_for_function(
             r"""([code, red]) => {
                 const cells = [...document.querySelectorAll('.jp-Notebook .jp-Cell')];
-                const ran = number => /\[\d+\]/.test(cells[number]?.querySelector('.jp-InputPrompt')?.textContent);
+                const ran = number => cells[number] && (cell => HAS_RUN)(cells[number]);
                 const stderr = '[data-mime-type="application/vnd.jupyter.stderr"]';
                 return code.every(ran) || cells.some((cell, at) => !red.includes(at) && cell.querySelector(stderr));
-            }""",
+            }""".replace("HAS_RUN", HAS_RUN),
             arg=[self.code(), self.red()],
             timeout=1000 * SECONDS,
         )
@@ -245,7 +248,7 @@ class Lesson:
         )
 
     def cells_run(self):
-        return self.numbers(r"/\[\d+\]/.test(cell.querySelector('.jp-InputPrompt')?.textContent ?? '')")
+        return self.numbers(HAS_RUN)
 
     def cells_in_red(self):
         """Those that show an error, or anything on the error stream."""
