@@ -31,7 +31,6 @@ from .algorithms import push as push
 from .algorithms import push_sum as push_sum
 from .algorithms import rabenseifner_allreduce as rabenseifner_allreduce
 from .algorithms import reduce as reduce
-from .algorithms import rabenseifner_allreduce as rabenseifner_allreduce
 from .algorithms import reduce_scatter as reduce_scatter
 from .algorithms import ring_allreduce as ring_allreduce
 from .algorithms import sites_allreduce as sites_allreduce
@@ -82,6 +81,7 @@ from .views import barcodes as barcodes
 from .views import budget as budget
 from .views import busy_links as busy_links
 from .views import cables as cables
+from .views import device_mesh as device_mesh
 from .views import drift_curves as drift_curves
 from .views import drift_grid as drift_grid
 from .views import filling as filling

@@ -7,6 +7,7 @@ from .figures.compressing import filling as filling
 from .figures.compressing import hop_curves as hop_curves
 from .figures.compressing import paths as paths
 from .figures.compressing import time_spent as time_spent
+from .figures.device_mesh import device_mesh as device_mesh
 from .figures.drift import drift_curves as drift_curves
 from .figures.drift import sum_tree as sum_tree
 from .figures.drift import ulp_map as ulp_map

@@ -14,7 +14,9 @@ def define(module, source):
     filename = f"<cell-{hash(source)}>"
     linecache.cache[filename] = len(source), None, (source + "\n").splitlines(keepends=True), filename
     tree = ast.parse(source)
-    tree.body = [node for node in tree.body if isinstance(node, (ast.Import, ast.ImportFrom, ast.FunctionDef))]
+    tree.body = [
+        node for node in tree.body if isinstance(node, (ast.Import, ast.ImportFrom, ast.FunctionDef, ast.ClassDef))
+    ]
     exec(compile(tree, filename, "exec"), vars(module))
 
 

@@ -1,76 +1,45 @@
-"""Lesson 15: clusters. What it says, computed; its exercise with solutions and wrong answers.
-
-(The formulas for two kinds of links and the planner have their own tests: test_hosts.py, test_planning.py.)
-"""
-
-import functools
+"""Lesson 15: the parallel rings and the NCCL model in its cells, and the feedback of its exercise."""
 
 import numpy as np
 import pytest
+from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab.classroom.exercises import slow_link
-from ringlab.timing import hosts
+from ringlab.timing import channels, hosts
+from ringlab.timing.cluster import NVLINK_LATENCY, Cluster, Link
+from ringlab.timing.cluster_fit import DEFAULT
 
-ONE = rl.Network(alpha=1e-6, beta=1e-10)
-HOSTS = ONE.but(groups=(8, 1e-5, 1e-9))
-
-# ---- what the lesson says ----------------------------------------------------------------------------------
-
-
-def untimed(run):
-    """What a run did, without its times and its lines of source."""
-    return [event._replace(start=0, end=0, line=0) for event in run.trace.events]
+LESSON = definitions("15", alpha_in=1e-6, beta_in=1e-10, alpha_net=1e-5, beta_net=1e-9)
 
 
-def test_two_ranks_that_move_out_change_times_only_and_everybodys():
-    near, apart = (rl.run("ring", wire="virtual", network=one) for one in (ONE, ONE.but(groups=(2, 1e-5, 1e-9))))
-    assert untimed(near) == untimed(apart)
-    assert apart.seconds / near.seconds == pytest.approx(10)
-    ends = [max(event.end for event in apart.trace.events if event.rank == rank) for rank in range(4)]
-    assert min(ends) > 0.8 * max(ends)
+@pytest.mark.parametrize(("ranks", "per_host", "count"), [(4, 2, 2), (9, 3, 2), (8, 4, 4)])
+def test_parallel_rings_give_the_sum_in_the_derived_time(ranks, per_host, count):
+    inputs = np.random.default_rng(0).integers(100, size=(ranks, 10 * ranks * count)).astype(float)
+
+    def program(comm, multi_ring=LESSON.multi_ring):
+        return multi_ring(comm, inputs[comm.rank].copy(), per_host, count)
+
+    result = rl.launch(program, ranks, "virtual", network=LESSON.cluster(per_host))
+    assert (np.array(result.outputs) == inputs.sum(axis=0)).all()
+    assert result.seconds == pytest.approx(2 * (ranks - 1) * (1e-5 + 80 * 1e-9))
 
 
-@pytest.mark.slow
-def test_the_ring_of_rings_has_28_rounds_and_half_of_them_leave_the_host():
-    plain, tiers = (rl.run(name, ranks=64, size=64, wire="virtual", network=HOSTS) for name in ("ring", "hierarchical"))
-    assert (plain.rounds, tiers.rounds) == (126, 7 + 7 + 7 + 7)
-    maps = rl.cables(plain, tiers)
-    assert maps.between == [15.75, 14]  # 8 * 126/64 S, and 64 * 14/64 S
-    assert "8 links between hosts, 1.969 S on each, 15.75 S in all; 126 of 126 rounds wait for one" in repr(maps)
-    assert "64 links between hosts, 0.2188 S on each, 14 S in all; 14 of 28 rounds wait for one" in repr(maps)
+@pytest.mark.parametrize(("ranks", "per_host"), [(16, 4), (64, 8), (256, 4)])
+def test_algorithms_that_use_every_nic_are_close_for_large_messages(ranks, per_host):
+    network = LESSON.cluster(per_host).but(ports=1)
+    rings = channels.seconds(ranks, 1e9, network, per_host)
+    ratio = {name: hosts.seconds(name, ranks, 1e9, network) / rings for name in hosts.FORMS}
+    assert 1 < ratio["hierarchical"] < 1.7 and 1 < ratio["rabenseifner"] < 1.7
+    assert min(ratio["ring"], ratio["halving"]) > 0.75 * per_host
 
 
-def test_hosts_of_four_need_rings_of_four():
-    """Inside 6 rounds of 25 MB, between hosts 30 of a 64th; rings of eight leave their host in every round."""
-    four = functools.partial(rl.hierarchical_allreduce, group=4)
-    compared = rl.compare(["hierarchical", four], 10**8, ONE.but(groups=(4, 1e-5, 1e-9)), ranks=64)
-    assert [row.algorithm for row in compared.rows] == ["hierarchical", "hierarchical_allreduce"]
-    assert [round(1000 * row.seconds) for row in compared.rows] == [199, 62]
-
-
-def test_a_torus_whose_rows_are_the_hosts_sends_the_same_messages():
-    torus, tiers = (rl.run(name, ranks=16, size=16, wire="virtual") for name in ("torus", "hierarchical"))
-    assert untimed(torus) == untimed(tiers)
-
-
-def test_one_card_per_host_takes_the_lead_away():
-    """100 MB: 126 rounds of a 64th between hosts; 14 of an eighth inside and 14 of a 64th between."""
-    plain, own = (hosts.seconds(name, 64, 10**8, HOSTS) for name in ("ring", "hierarchical"))
-    shared = rl.cost.seconds("hierarchical", 64, 10**8, 1e-6, 1e-10, group=8, across=(1e-5, 8e-9))
-    assert [round(1000 * seconds) for seconds in (plain, own, shared)] == [198, 40, 193]
-    assert plain / own == pytest.approx(5, abs=0.02)
-
-
-def test_the_last_line_of_the_table_read_in_four_ways():
-    last = rl.read_nccl(rl.A100).rows[-1]
-    alg, bus = rl.cost.algbw(last.nbytes, last.seconds), rl.cost.busbw("allreduce", 8, last.nbytes, last.seconds)
-    assert [round(100 * rate / 1e9 / sheet) for sheet in (600, 300) for rate in (alg, bus)] == [22, 39, 45, 78]
-    assert bus / alg == 1.75
-
-
-def test_ranks_dealt_out_like_cards_leave_their_host_at_every_link():
-    assert all(rank % 8 != (rank + 1) % 64 % 8 for rank in range(64))  # 8 hosts
+@pytest.mark.parametrize("count", [3, 8, 128])
+def test_the_lessons_model_is_the_one_that_the_library_fits(count):
+    sizes = np.geomspace(8, 1e10, 20)
+    library = Cluster(Link.nominal(0, 1 / 450e9, NVLINK_LATENCY), DEFAULT.network).candidates(8 * count, sizes)
+    for name, times in LESSON.nccl_times(sizes, count).items():
+        assert times == pytest.approx(library[name])
 
 
 # ---- the exercise ------------------------------------------------------------------------------------------
@@ -93,19 +62,25 @@ def largest(measure):
 def test_the_slow_link_is_found():
     outcome = slow_link.check(right)
     assert outcome.passed, outcome
-    assert right(slow_link.samples()) == (1, 2)  # those that the lesson shows
+    assert right(slow_link.samples()) == (1, 2)
 
 
 @pytest.mark.parametrize(
     ("wrong", "says"),
     [
-        (largest(max), "It was late once, and the mean hears nothing else. Which one is slow every time?"),
-        (largest(np.mean), "you say (1, 2), which took 10, 900, 11, 11, 12 us\nIt was late once"),
-        (largest(np.median), "It leads to another host, and takes as long as others that do."),
-        (largest(min), "Compare links of one kind."),
-        (lambda samples: right(samples)[::-1], "you say [6, 5], which is no link of theirs\nThat is the way back"),
-        (lambda samples: right(samples)[0], "you say 5, which is no link of theirs\nGive one of the keys."),
-        (lambda samples: (0, 1), "That is what a link inside a host takes."),
+        (largest(max), "Only one of its messages was delayed. Use a statistic that ignores an outlier."),
+        (largest(np.mean), "your function returns (1, 2), which took 10, 900, 11, 11, 12 us\nOnly one of its"),
+        (largest(np.median), "That is normal for a link between hosts."),
+        (largest(min), "Compare links of the same kind."),
+        (
+            lambda samples: right(samples)[::-1],
+            "your function returns [6, 5], which is not one of the links\nThe direction is reversed",
+        ),
+        (
+            lambda samples: right(samples)[0],
+            "your function returns 5, which is not one of the links\nGive one of the keys.",
+        ),
+        (lambda samples: (0, 1), "That is normal for a link within a host."),
         (lambda samples: samples[99], "with 8 ranks it raised KeyError: 99"),
         (lambda samples: None, "not written yet: find_slow_link(samples) gives None"),
         (lambda: None, "it is called as <lambda>(samples) and does not take that"),

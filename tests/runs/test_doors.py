@@ -153,6 +153,7 @@ GOOD = {
         nics=2,
         alpha=1e-5,
     ),
+    rl.device_mesh: call(layout={"data": 2}, sent={"data": 8}),
     rl.fit_cluster: call(logs=rl.A100, per_host=8, nics=8),
     rl.sum_tree: call(run=RUN, rank=1, inputs=RUN.outputs),
     rl.ulp_map: call(one=RUN, other=RUN, inputs=None),

@@ -16,6 +16,7 @@ from . import launch_order as launch_order
 from . import mean as mean
 from . import mixing as mixing
 from . import nat as nat
+from . import pipeline as pipeline
 from . import pipes as pipes
 from . import plan as plan
 from . import precision as precision
@@ -26,6 +27,7 @@ from . import retry as retry
 from . import sharded as sharded
 from . import slow_link as slow_link
 from . import star as star
+from . import tensor_parallel as tensor_parallel
 from . import threshold as threshold
 from . import torus as torus
 from . import zero as zero

@@ -69,7 +69,7 @@ def check(find_slow_link, questions=CASES):
             return Outcome(False, f"not right yet: with {where} it raised {said.text}, at line {said.line}")
         if said != list(sick):
             return Outcome(False, _wrong(said, sick, cluster, where))
-    return Outcome(True, f"passed: the slow link found in {len(clusters)} of {len(clusters)} clusters it had not seen")
+    return Outcome(True, f"passed: found the slow link in {len(clusters)} of {len(clusters)} new clusters")
 
 
 def _wrong(said, sick, cluster, where):
@@ -78,13 +78,15 @@ def _wrong(said, sick, cluster, where):
     if link is None:
         back = said == list(sick[::-1])
         hint = (
-            "That is the way back: a link goes from its first rank to its second." if back else "Give one of the keys."
+            "The direction is reversed: a link goes from its first rank to its second."
+            if back
+            else "Give one of the keys."
         )
-        return f"not right yet: with {where} you say {said}, which is no link of theirs\n{hint}"
+        return f"not right yet: with {where} your function returns {said}, which is not one of the links\n{hint}"
     times = cluster[link]
-    text = f"not right yet: with {where} you say {link}, which took {', '.join(map(str, times))} us"
+    text = f"not right yet: with {where} your function returns {link}, which took {', '.join(map(str, times))} us"
     if max(times) == LATE:
-        return f"{text}\nIt was late once, and the mean hears nothing else. Which one is slow every time?"
+        return f"{text}\nOnly one of its messages was delayed. Use a statistic that ignores an outlier."
     if median(times) >= BETWEEN:
-        return f"{text}\nIt leads to another host, and takes as long as others that do. Compare links of one kind."
-    return f"{text}\nThat is what a link inside a host takes. Which one takes longer than others of its kind?"
+        return f"{text}\nThat is normal for a link between hosts. Compare links of the same kind."
+    return f"{text}\nThat is normal for a link within a host. Which one takes longer than others of its kind?"

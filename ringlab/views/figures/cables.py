@@ -42,8 +42,8 @@ def cables(*runs):
         between.append(sum(far))
         name = run.algorithm.removesuffix("_allreduce")
         each = f"{max(far, default=0):.4g} S on each"
-        caption = f"{plural(len(far), 'link')} between hosts, {each}, {sum(far):.4g} S in all"
-        waits = f"{crossing} of {plural(run.rounds, 'round')} wait for one"
+        caption = f"{plural(len(far), 'link')} between hosts, {each}, {sum(far):.4g} S in total"
+        waits = f"{crossing} of {plural(run.rounds, 'round')} cross hosts"
         lines.append(f"{name}, {run.ranks} ranks in hosts of {group}: {caption}; {waits}")
         panels.append((name, _map(run.ranks, group, carried, lines[-1]), f"{caption}; {waits}"))
     return Cables("\n".join(lines), panels, between, least=190)

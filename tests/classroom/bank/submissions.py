@@ -189,6 +189,15 @@ def links(ranks, nat):
     hub = min(set(range(ranks)) - set(nat))
     return [(hub, rank) for rank in range(ranks) if rank != hub]
 """,
+    "tensor_parallel": """
+def gated_block(comm, X, A, C, B, b, dY):
+    U, V, dH = X @ A, X @ C, dY @ B.T
+    return comm.allreduce((U * V) @ B) + b, comm.allreduce((dH * V) @ A.T + (dH * U) @ C.T)
+""",
+    "pipeline": """
+def limited_schedule(stage, p, m, limit):
+    return [(kind, i) for start in range(0, m, limit) for kind in "FB" for i in range(start, min(m, start + limit))]
+""",
     "slow_link": """
 def find_slow_link(samples):
     typical = {link: sorted(times)[len(times) // 2] for link, times in samples.items()}

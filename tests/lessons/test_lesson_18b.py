@@ -1,0 +1,123 @@
+"""Lesson 18b: the schedules and the 3D-parallel step in its cells, and the feedback of its exercise."""
+
+import importlib
+import inspect
+import itertools
+import math
+import os
+
+import numpy as np
+import pytest
+from lesson_definitions import definitions
+
+import ringlab as rl
+from ringlab.training import model
+from ringlab.verdicts import RankException
+
+LESSON = definitions("18b")
+AXES = ("data", "pipeline", "tensor")
+LAYOUTS = [shape for shape in itertools.product(range(1, 9), repeat=3) if math.prod(shape) <= 8]
+
+
+def problem(d, p, t):
+    """Digits, and a model with random biases that the layout divides."""
+    rng = np.random.default_rng([d, p, t])
+    shapes = itertools.pairwise((64, 4 * t) * max(2, p) + (64, 10))
+    params = [
+        one for rows, cols in shapes for one in (rng.normal(0, (2 / rows) ** 0.5, (rows, cols)), rng.random(cols) / 4)
+    ]
+    return params, [array[: 8 * d] for array in rl.training.digits()]
+
+
+def largest_error(shape, gradients, wire="virtual", order=AXES):
+    params, batch = problem(*shape)
+    reference = gradients(params, *batch)
+    assert min(abs(one).max() for one in reference) > 1e-6  # no layer is dead
+    args = {axis: shape[AXES.index(axis)] for axis in order}, params, batch, reference
+    return max(rl.launch(LESSON.gradient_error, math.prod(shape), wire, args=args))
+
+
+@pytest.mark.parametrize("shape", LAYOUTS, ids=str)
+def test_every_layout_matches_a_single_process(shape):
+    assert largest_error(shape, model.gradients) < 1e-12
+
+
+@pytest.mark.slow
+def test_every_layout_matches_pytorch_autograd_on_real_processes():
+    torch = importlib.import_module("torch") if os.environ.get("CI") else pytest.importorskip("torch")
+
+    def autograd(params, images, labels):
+        leaves, x = [torch.tensor(array, requires_grad=True) for array in params], torch.tensor(images)
+        for i in range(0, len(leaves), 2):
+            x = (x.relu() if i else x) @ leaves[i] + leaves[i + 1]
+        torch.nn.functional.cross_entropy(x, torch.tensor(labels).long()).backward()
+        return [leaf.grad.numpy() for leaf in leaves]
+
+    for shape, order in zip(sorted(LAYOUTS, key=math.prod), itertools.cycle(itertools.permutations(AXES))):
+        assert largest_error(shape, autograd, "pipe", order) < 1e-12, (shape, order)
+
+
+def test_the_block_is_that_of_lesson_18():
+    earlier = definitions("18")
+    for name in ("shard", "block_forward", "block_backward", "head_backward"):
+        assert inspect.getsource(getattr(LESSON, name)) == inspect.getsource(getattr(earlier, name))
+
+
+@pytest.mark.parametrize(
+    ("shape", "message"),
+    [
+        ((2, 2, 1), "does not match 3 ranks"),
+        ((3, 1, 1), "8 examples do not divide into 3"),
+        ((1, 3, 1), "2 blocks do not divide into 3"),
+        ((1, 1, 3), "4 hidden units do not divide among 3"),
+    ],
+)
+def test_a_layout_that_does_not_divide_is_refused(shape, message):
+    params, batch = problem(1, 1, 1)
+    with pytest.raises(RankException, match=message):
+        rl.launch(LESSON.gradient_error, 3, "virtual", args=(dict(zip(AXES, shape)), params, batch, params))
+
+
+@pytest.mark.parametrize(("p", "m"), [(1, 3), (2, 1), (4, 8), (5, 3), (8, 9)])
+def test_both_schedules_have_the_derived_bubble_and_memory(p, m):
+    for schedule, held in ((LESSON.gpipe, [m] * p), (LESSON.one_f_one_b, [min(p - r, m) for r in range(p)])):
+        run = LESSON.simulate(schedule, p, m)
+        assert LESSON.bubble(run) == pytest.approx((p - 1) / (m + p - 1), abs=1e-12)
+        assert run.outputs == held
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("n", "alpha", "winner"), [(1024, 1e-7, "tensor"), (16, 1e-7, "data"), (16, 1e-6, "tensor")])
+def test_which_axis_belongs_on_the_fast_links(n, alpha, winner):
+    step = definitions("18b", params=model.start((64, 128) * 4 + (64, 10)), batch=rl.training.digits()).step
+    network = rl.Network(alpha, 1e-10, groups=(2, 10 * alpha, 1e-9))
+
+    def seconds(order):
+        return rl.launch(step, 8, "virtual", args=(dict.fromkeys(order, 2), n), network=network).seconds
+
+    assert min(itertools.permutations(AXES), key=seconds)[-1] == winner
+
+
+def waves(stage, p, m, limit, direction=1):
+    for start in range(0, m, limit):
+        wave = range(start, min(m, start + limit))
+        yield from [("F", i) for i in wave] + [("B", i) for i in wave[::direction]]
+
+
+@pytest.mark.parametrize(
+    ("schedule", "feedback"),
+    [
+        (waves, "passed"),
+        (lambda s, p, m, limit: waves(s, p, m, limit, -1), "passed"),
+        (lambda s, p, m, limit: waves(s, p, m, m), "stage 0 holds 3 microbatches after F2"),
+        (lambda s, p, m, limit: waves(s, p, m, 1), "takes 960 ms, and the bound is 600 ms"),
+        (lambda s, p, m, limit: waves(s, p, m, limit if s else 1), "stage 1 waits for F1 from stage 0"),
+        (lambda s, p, m, limit: waves(s, p, m - m % limit, limit), "runs F6 0 times"),
+        (lambda s, p, m, limit: sorted(waves(s, p, m, limit)), "runs B0 before F0"),
+        (lambda s, p, m, limit: ["F0"], "has the entry 'F0'"),
+        (lambda s, p, m, limit: waves(s, p, m, [limit][s]), "stage 1 raised IndexError"),
+    ],
+)
+def test_the_exercise_names_the_mistake(schedule, feedback):
+    outcome = rl.exercises.pipeline.check(schedule)
+    assert feedback in outcome.text and outcome.passed == (feedback == "passed")
