@@ -11,10 +11,10 @@ from .figures.device_mesh import device_mesh as device_mesh
 from .figures.drift import drift_curves as drift_curves
 from .figures.drift import sum_tree as sum_tree
 from .figures.drift import ulp_map as ulp_map
+from .figures.drift_grid import drift_grid as drift_grid
 from .figures.figures import link_map as link_map
 from .figures.figures import skyline as skyline
 from .figures.journey import journey as journey
-from .figures.drift_grid import drift_grid as drift_grid
 from .figures.plot import plot as plot
 from .figures.roads import roads as roads
 from .figures.ruler import ruler as ruler

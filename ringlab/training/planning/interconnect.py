@@ -22,7 +22,7 @@ RATE = re.compile(r"(\d{1,6}(?:\.\d{1,6})?) ?(?:(GB/s|GBps)|(?i:G|GbE|Gbps|Gb/s|
 INFINIBAND = {"EDR": "100G", "HDR": "200G", "NDR": "400G", "XDR": "800G"}
 # Factors by which a real time may differ from the estimate; docs/cost-model.md has the evidence.
 MEASURED, EXTRAPOLATED, UNVALIDATED = 1.25, 2.0, 3.0
-MAX_TRUSTED_GROWTH, MIN_TRUSTED_HOSTS = 64, 4
+MAX_TRUSTED_GROWTH, MIN_TRUSTED_HOSTS = 64, 8
 
 
 class Interconnect:
