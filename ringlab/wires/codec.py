@@ -37,7 +37,7 @@ class NotPlain(TypeError):
     """Something that cannot travel. what: the thing in words, "a Comm".  way: what to do."""
 
     def __init__(self, what, way=f"use {WHAT_IS}"):
-        super().__init__(f"{what} is no plain data: {way}")
+        super().__init__(f"{what} is not plain data: {way}")
         self.what, self.way = what, way
 
 

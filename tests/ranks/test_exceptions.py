@@ -174,7 +174,7 @@ def gives_comm(comm):
 def test_what_a_program_may_not_return_is_told(program, what, way, wire):
     with pytest.raises(verdicts.RankException) as caught:
         rl.launch(program, ranks=1, wire=wire)
-    assert caught.value.lines[0] == f"rank 0 returned what cannot travel: {what} is no plain data"
+    assert caught.value.lines[0] == f"rank 0 returned an unsupported value: {what} is not plain data"
     assert caught.value.lines[1].startswith(way)
 
 

@@ -103,7 +103,7 @@ def test_a_module_that_is_handed_on_has_what_the_code_may_mean(files):
 
 def test_what_cannot_travel_of_a_module_is_named_when_it_is_used(files):
     _, factors, _ = files
-    with pytest.raises(BadInput, match=r"^the function uses 'factors.lock', a lock, which cannot travel"):
+    with pytest.raises(BadInput, match=r"^the function uses 'factors.lock', a lock, which cannot be sent"):
         rl.launch(lambda comm: factors.lock.acquire())
     with pytest.raises(BadInput, match=r"^the function carries 17 MiB to every rank, 'factors.table' alone 17 MiB"):
         rl.run(lambda chunks, rank, send, recv: len(factors.table))

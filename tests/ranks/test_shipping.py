@@ -66,12 +66,12 @@ def test_other_code_that_could_do_anything_is_not(thing):
 
 
 def test_what_an_object_holds_is_named_as_its_author_writes_it():
-    with pytest.raises(BadInput, match=r"uses \"self.tools\['key'\]\[1\]\", a lock, which cannot travel"):
+    with pytest.raises(BadInput, match=r"uses \"self.tools\['key'\]\[1\]\", a lock, which cannot be sent"):
         ship(Student().ring)
 
 
 def test_an_argument_that_cannot_travel_is_counted():
-    with pytest.raises(BadInput, match=r"^argument 1 is a generator, which cannot travel"):
+    with pytest.raises(BadInput, match=r"^argument 1 is a generator, which cannot be sent"):
         rl.launch(_wrapper, args=(3, (i for i in range(3))))
 
 

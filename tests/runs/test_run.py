@@ -296,7 +296,7 @@ def test_a_function_that_cannot_travel_names_the_variable():
         with lock:
             return chunks
 
-    with pytest.raises(BadInput, match="uses 'lock', a lock, which cannot travel"):
+    with pytest.raises(BadInput, match="uses 'lock', a lock, which cannot be sent"):
         rl.run(f)
 
 

@@ -37,7 +37,7 @@ def why_not(named, culprit, error):
     reason = str(error).splitlines()[0][:120] if str(error) else type(error).__name__
     for name, part in named:
         path, found = _path_to(culprit, part)
-        kind = f"{_a(type(found).__name__)}, which cannot travel to another process"
+        kind = f"{_a(type(found).__name__)}, which cannot be sent to another process"
         if type(found).__name__ == "World":
             return f"{name} uses {path!r}, and ranks cannot start ranks", "use comm.allreduce there, or rl.run here"
         if path == "":

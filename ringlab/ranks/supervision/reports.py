@@ -178,7 +178,7 @@ def raised(rank, message, story, events, *, waiting, seconds, ranks):
     if message["verdict"] == "BAD_FRAME":
         return bad_frame(message["peer"], rank, message["detail"], fields["round"], waiting, seconds)
     if message["verdict"] == "NO_RESOURCE":
-        head, *ways = message["text"].splitlines() or ["something was not to be had"]
+        head, *ways = message["text"].splitlines() or ["a resource was unavailable"]
         return NoResource(f"rank {rank}: {head}", *ways, _fresh(ranks), **fields)
     if message["verdict"] == "MISMATCH":
         head, *ways = message["text"].splitlines()

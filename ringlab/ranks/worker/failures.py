@@ -98,7 +98,7 @@ def _instead(error, text, running):
         head, *ways = text.splitlines()
         return [f"raised {_name(error)}: {head}", *ways]
     if _is(error, NotPlain) and not running:  # no line of the learner's
-        return [f"returned what cannot travel: {error.what} is no plain data", error.way]
+        return [f"returned an unsupported value: {error.what} is not plain data", error.way]
     return []
 
 
