@@ -42,7 +42,8 @@ class Pool:
             raise BadInput("ranks cannot start ranks", "use comm.allreduce here, and rl.run in the notebook")
         self.size, self.wire = given.ranks(ranks), given.choice("wire", wire, WIRES)
         self.next_size = self.size  # of the group that starts next
-        self._how, self.hosts = check_start(start or START), ()
+        self._how = check_start(start or START)
+        self.hosts: tuple = ()
         if wire == "mpi":
             self.hosts = mpiexec.hosts_of(hosts, self.size)
             mpiexec.chosen()  # or there is none, and nothing to start

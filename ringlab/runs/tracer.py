@@ -74,12 +74,13 @@ def trace_provenance(function: Function, ranks: int, diagnose: bool = False, blo
     kinds, peers, nbytes = ([[event[i] for event in mine] for mine in events] for i in (0, 1, 3))
     starts, rounds = rounds_of(kinds, peers) if ended else (message_starts(events), max(wire.now))
     per_rank = ("messages", "changes", "final", "lines", "lent", "rewritten", "pending", "returned", "weights")
+    fields: dict[str, Any] = {name: [getattr(tracer, name) for tracer in tracers] for name in per_rank}
     return Provenance(
         *(ranks, len(tracers[0].rows), rounds, kinds, peers, nbytes, starts),
         finished=[tracer.rank for tracer in tracers if tracer.finished],
         ended=ended,
         borrowed=sorted({name for tracer in tracers for name in tracer.borrowed}),
-        **{name: [getattr(tracer, name) for tracer in tracers] for name in per_rank},
+        **fields,
     )
 
 
@@ -180,7 +181,7 @@ class _RankTracer:
         self._find_changes(everywhere=True)
         self._report_progress()
         rows = self._as_rows(value)
-        self.final = rows and [contents(row, self.ranks, self.pieces) for row in rows]
+        self.final = None if rows is None else [contents(row, self.ranks, self.pieces) for row in rows]
         self.weights = None
         if rows and self.diagnose:
             own = (row.reshape(self.ranks, -1)[chunk].tolist() for chunk, row in enumerate(rows))

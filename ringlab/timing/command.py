@@ -67,7 +67,7 @@ def _of_log(options):
     logs = [log for path in options.log for log in read_runs(path, options.ranks, per_host=options.per_host)]
     model, first = fit_cluster(logs, nics=options.nics), logs[0]
     lines = [model.table(), ""]
-    content = {
+    content: dict = {
         "file": first.name,
         "ranks": first.ranks,
         "points": [row._asdict() for row in first.rows if row.nbytes],

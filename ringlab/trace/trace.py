@@ -39,7 +39,9 @@ class Trace:
         clock_error=0.0,
     ):
         self._set_events(programs)
-        self.collectives, self.regions, self.schedules = (), (), None
+        self.collectives: tuple = ()
+        self.regions: tuple = ()
+        self.schedules = None
         self.ranks, self.nchunks = ranks, ranks if nchunks is None else nchunks
         self.rounds, self.algorithm, self.op = rounds, algorithm, op
         self.values, self.source, self.failure, self.clock = values, source, failure, clock

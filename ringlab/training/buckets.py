@@ -88,7 +88,8 @@ def plan(shapes, cap=None, first=None, itemsize=None, small="first"):
     if itemsize is not None:
         itemsize = given.whole("itemsize", itemsize, advice="give the bytes of one number, 4 for float32")
     last = given.choice("small", small, ("first", "last")) == "last"
-    buckets, filling, limits = Plan(), {}, {}  # the last two by dtype
+    buckets, limits = Plan(), {}
+    filling: dict = {}  # by dtype, as are the limits
     for parameter in trainable_parameters(shapes)[:: 1 if last else -1]:
         dtype = None if itemsize else parameter.dtype
         names, elements = filling.pop(dtype, ([], 0))[:2]

@@ -8,7 +8,7 @@ import math
 import operator
 import os
 from numbers import Rational, Real
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 
@@ -105,7 +105,7 @@ def choice(name, value, options, advice=None):
     return value
 
 
-def by_values(value: object) -> object:
+def by_values(value: object) -> Any:
     """A table as the array of its rows, since iterating over a DataFrame gives its column labels. Others unchanged."""
     is_table = hasattr(value, "columns") and not isinstance(value, type)
     return value.__array__() if is_table and hasattr(value, "__array__") else value

@@ -3,7 +3,9 @@
 import functools
 import re
 from html import escape
+from typing import cast
 
+from ...verdicts.door import Function
 from ...views.widgets.stills import paragraphs
 from .. import ledger
 
@@ -27,7 +29,7 @@ class Outcome:
         return paragraphs(*(re.sub("`(.+?)`", r"<code>\1</code>", escape(line)) for line in self.text.split("\n")))
 
 
-def not_written(what, function):
+def not_written(what: str, function: object) -> Outcome:
     """The Outcome of a stub; where `function` has been written and gives None all the same, it lost its `return`."""
     code = getattr(function, "__code__", None)
     if what.endswith("None") and code is not None and len(code.co_code) > len((lambda: None).__code__.co_code):
@@ -35,7 +37,7 @@ def not_written(what, function):
     return Outcome(False, f"{STUB}: {what}")
 
 
-def judged(check):
+def judged(check: Function) -> Function:
     """An exercise's `check`, whose outcome is written into the learner's ledger under the name of its file."""
 
     @functools.wraps(check)
@@ -45,4 +47,4 @@ def judged(check):
             ledger.keep("exercises", check.__module__.rpartition(".")[2], bool(outcome))
         return outcome
 
-    return noted
+    return cast(Function, noted)

@@ -281,12 +281,12 @@ class Comm(DataMovement):
         np.copyto(out, result)
         return out
 
-    def _prepare(self, array, op, algorithm, out, variant=PLAIN):
+    def _prepare(self, array, op, algorithm, out, variant=PLAIN) -> tuple[Any, Any, Any]:
         """(plan, flat array with the numbers of `array`, whether it is the memory of `out` itself) for a reduction."""
         if op.__class__ is not str:
             check_operation(op, array.dtype)
         # the plan holds the function, so that no other one can get its id while this key is there
-        key = (array.shape, array.dtype, op, algorithm if isinstance(algorithm, str) else id(algorithm))
+        key: tuple = (array.shape, array.dtype, op, algorithm if isinstance(algorithm, str) else id(algorithm))
         if variant is not PLAIN:
             key += (repr(variant),)  # as text, because NumPy takes None for equal to float64
         plan = self._plans.get(key)
