@@ -88,9 +88,9 @@ def curves(network=None, against="ranks", ranks=None, nbytes=None, points=None, 
 def _model(network: Network, against: str, ranks: list, nbytes: list, points: list, algorithm: str) -> CostModel:
     """Tabulate the closed form's coefficients wherever the panel's sliders can stop."""
     measured = [(int(p), float(size), float(seconds)) for p, size, seconds, _ in points if p > 1]
-    counts = {*(2**k for k in range(1, 11 if points else 16)), *map(int, ranks), *(point[0] for point in measured)}
+    counts = {*(2**k for k in range(1, 10 if points else 18)), *map(int, ranks), *(point[0] for point in measured)}
     if algorithm == "ring":  # other algorithms jump between powers of two
-        counts |= {3 * 2**k for k in range(9 if points else 14)}
+        counts |= {3 * 2**k for k in range(8 if points else 16)}
     sizes = {*map(float, nbytes), *(point[1] for point in measured)}
     low, high = (min(sizes) / 5, max(sizes) * 5) if points else (min(1e3, *sizes), max(1e10, *sizes))
     powers = range(math.floor(math.log10(low)), math.ceil(math.log10(high)) + 1)
@@ -103,7 +103,7 @@ def _model(network: Network, against: str, ranks: list, nbytes: list, points: li
         beta=float(network.beta),
         gamma=float(network.gamma),
         p=int(ranks[len(ranks) // 2]),
-        size=float(nbytes[len(nbytes) // 2]),
+        size=float(nbytes[-2:][0]),
         ranks=sorted(counts),
         sizes=sorted(sizes),
         coefficients=[[float(cost.seconds(algorithm, p, 1, *unit, ports)) for unit in units] for p in sorted(counts)],

@@ -77,9 +77,7 @@ def test_bits_that_are_too_low_for_the_sum_fall_off():
         ["01ioi", "1010"],
         ["100", "1001"],
     ]
-    assert (
-        frames(shown)["frames"][1]["heard"] == "Rank 1 adds 0.8125. float8_e4m3fn drops 3 bits of it and is 3.9 % off."
-    )
+    assert frames(shown)["frames"][1]["heard"] == "Rank 1 adds 0.8125. float8_e4m3fn loses 3 bits and is 3.9 % off."
     assert "zoom" not in frames(shown)
 
 

@@ -19,7 +19,7 @@ def cost_curve(setup: Setup, nbytes: int, seconds: float | None) -> Plot:
     lines = {"latency term": times(network.alpha, 0), "bandwidth term": times(0, network.beta)}
     crossover = float(cost.crossover(nbytes, network.alpha, network.beta)) if setup.algorithm == "ring" else 0
     comparable = setup.network or setup.wire == "virtual"  # without a network, the model counts rounds
-    return plot(
+    figure = plot(
         ranks,
         lines={**lines, "total": times(network.alpha, network.beta)},
         points={"this run": ([setup.ranks], [seconds])} if seconds and comparable else None,
@@ -33,3 +33,7 @@ def cost_curve(setup: Setup, nbytes: int, seconds: float | None) -> Plot:
         logx=True,
         logy=True,
     )
+    if seconds and comparable:  # the point lies on the total: enlarge it and lift its label clear
+        figure.data[3]["marker"] |= {"symbol": "circle", "size": 12}
+        figure.layout["annotations"][-1]["ay"] = -55
+    return figure

@@ -33,7 +33,7 @@ STARTS = (
     ),
     Start(
         "The crossover",
-        "At P* ranks, the latency term equals the bandwidth term. How does P* move when you double the buffer size?",
+        "At P* ranks, the latency term equals the bandwidth term. How does P* move with the buffer size?",
         Setup(nbytes=2**18),
         "Cost curve",
     ),

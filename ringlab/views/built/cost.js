@@ -1,68 +1,72 @@
-var cost=(()=>{var z=Object.defineProperty;var lt=Object.getOwnPropertyDescriptor;var dt=Object.getOwnPropertyNames;var ht=Object.prototype.hasOwnProperty;var ft=(t,e)=>{for(var o in e)z(t,o,{get:e[o],enumerable:!0})},ut=(t,e,o,n)=>{if(e&&typeof e=="object"||typeof e=="funct\
-ion")for(let s of dt(e))!ht.call(t,s)&&s!==o&&z(t,s,{get:()=>e[s],enumerable:!(n=lt(e,s))||n.enumerable});return t};var pt=t=>ut(z({},"__esModule",{value:!0}),t);var Ot={};ft(Ot,{mountCost:()=>Ct});var q=t=>t.ctrlKey||t.metaKey||t.altKey||t.key==="Enter"&&t.shiftKey;function K(t){let e=new AbortController,{signal:o}=e,
-n=(r,a)=>t.addEventListener(r,a,{signal:o}),s=r=>t.toggleAttribute("data-lm-suppress-shortcuts",!q(r));t.toggleAttribute(
-"data-lm-suppress-shortcuts",!0),n("focusin",()=>window.addEventListener("keydown",s,{capture:!0,signal:o})),n("focusout",
-()=>window.removeEventListener("keydown",s,!0));for(let r of["mousedown","focusin"])n(r,a=>a.stopPropagation());for(let r of[
-"keydown","keypress","keyup"])n(r,a=>q(a)||a.stopPropagation());return()=>e.abort()}var U=":host{display:block;max-width:900px}.frame{--ink: #1b1b1f;--soft: #55555d;--faint: #e0e0e6;--paper: var(--jp-layo\
-ut-color0, #fff);--latency: #1d63bd;--bandwidth: #a85500;--measured: #0b8560;padding:10px 12px;border:1px solid var(--fa\
-int);border-radius:10px;background:var(--paper);color:var(--ink);font:14px/1.45 var(--jp-ui-font-family, system-ui, sans\
--serif);font-variant-numeric:tabular-nums}.frame.dark{--ink: #f0f0f3;--soft: #b9b9c2;--faint: #3a3a42;--paper: var(--jp-\
-layout-color0, #131316);--latency: #7db4fa;--bandwidth: #f7b733;--measured: #38d2a0}.latency{--hue: var(--latency)}.band\
-width{--hue: var(--bandwidth)}.charts{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(320px,100%),1fr));ga\
-p:8px}.charts>svg{width:100%;max-width:520px;overflow:visible}text{font-size:12px;fill:var(--soft);text-anchor:middle}.s\
-tart{text-anchor:start}.end{text-anchor:end}.heading,.name{font-weight:600;fill:var(--hue, var(--ink))}.name{stroke:var(\
---paper);stroke-width:3px;stroke-linejoin:round;paint-order:stroke}.grid{stroke:var(--faint)}.regime{fill:var(--hue);opa\
-city:.08}.crossover{stroke:var(--ink);stroke-dasharray:2 3}polyline{fill:none;stroke:var(--hue);stroke-width:2;stroke-da\
-sharray:7 4}polyline.total{stroke:var(--ink);stroke-width:3;stroke-dasharray:none}.measured{color:var(--measured);fill:c\
-urrentColor;stroke:var(--paper)}.selected{fill:none;stroke:var(--ink);stroke-width:2}.controls{display:flex;flex-wrap:wr\
-ap;gap:4px 14px;align-items:center;margin-top:8px;font-size:13px}label{flex:1 1 175px;min-width:0;display:grid;white-spa\
-ce:nowrap}input{width:100%;height:26px;margin:0;accent-color:var(--soft);cursor:pointer}button{padding:4px 8px;border:1p\
-x solid var(--soft);border-radius:6px;background:none;color:inherit;font:inherit}:focus-visible{outline:3px solid var(--\
-ink);outline-offset:2px}p{margin:6px 0}summary{color:var(--soft);font-size:13px;cursor:pointer}pre{overflow-x:auto;font-\
-size:12px}slot{display:none}@media print{.frame{display:none}slot{display:block}}";function A(t,e,o){for(let[n,s]of Object.entries(e))s!=null&&t.setAttribute(n,s);return t.append(...o.filter(n=>n!=null)),
-t}var xt="http://www.w3.org/2000/svg",h=(t,e,...o)=>A(document.createElementNS(xt,t),e,o),l=(t,e,...o)=>A(document.createElement(
-t),e,o);var f=(t,e,o,n,s)=>h("text",{class:t,x:e,y:o,...s},n);function X(t,e,o){let n=l("button",{type:"button",...o},t);return n.addEventListener("click",e),n}function _(){let{body:t,documentElement:e}=document;if(t.dataset.jpThemeLight)return t.dataset.jpThemeLight==="false";let[
-,o]=t.className.match(/vscode-(dark|light|high-contrast-light|high-contrast)/)??[];return o?!o.endsWith("light"):e.getAttribute(
-"theme")?e.getAttribute("theme")==="dark":matchMedia("(prefers-color-scheme: dark)").matches}function V(t,e,o){let n=new MutationObserver(
-()=>t.isConnected?s():n.disconnect());function s(){e.classList.toggle("dark",_()),t.style.colorScheme=_()?"dark":"light"}
-function r(){n.disconnect(),n.observe(document.body,{attributes:!0,attributeFilter:["data-jp-theme-light","class"]}),s()}
-return o(matchMedia("(prefers-color-scheme: dark)"),"change",s),{watch:r,leave:()=>n.disconnect()}}var[vt,tt,u,$,k,y]=[420,310,62,404,28,266],P={latency:"latency term",bandwidth:"bandwidth term",total:"total"},L=t=>t.toLocaleString(
-"en-US",{maximumSignificantDigits:3}),Z=t=>t.toLocaleString("en-US"),et=(t,e)=>o=>{let n=Math.min(Math.max(Math.floor(Math.
-log10(o/e*1.0005)/3),0),t.length-1);return`${L(o/e/1e3**n)} ${t[n]}`},M=et(["ns","µs","ms","s"],1e-9),T=et(["B","kB","M\
-B","GB","TB"],1),J=([t,e],o,n)=>s=>o+(n-o)*Math.log(s/t)/Math.log(e/t);function Q([t,e],o){let[n,s]=[Math.ceil(Math.log10(
-t)-1e-9),Math.floor(Math.log10(e)+1e-9)],r=Math.ceil((s-n+1)/o);return Array.from({length:s-n+1},(i,x)=>n+x).filter(i=>i%
-r===0).map(i=>10**i)}function wt(t,e,o,n,s){let r=[f("heading",(u+$)/2,15,t.heading)];for(let i of Q(e,6))r.push(h("path",
-{class:"grid",d:`M${n(i)} ${k}V${y}`}),f("",n(i),y+17,t.format(i)));for(let i of Q(o,9))r.push(h("path",{class:"grid",d:`\
-M${u} ${s(i)}H${$}`}),f("end",u-6,s(i)+4,M(i)));let a={transform:`translate(11 ${(k+y)/2}) rotate(-90)`};return[...r,f("",
-(u+$)/2,tt-6,t.axis),f("",0,0,"time",a)]}function Mt({crossover:t,symbol:e,format:o,order:n},s){if(!t)return[];let r=Math.
-min(Math.max(s(t),u),$),a=[[u,r],[r,$]].flatMap(([b,p],d)=>[h("rect",{class:`regime ${n[d]}`,x:b,y:k,width:p-b,height:y-
-k}),p-b>108?f("",(b+p)/2,k+15,`${n[d]}-bound`):null]);if(r===u||r===$)return a;let i=r>$-95,x=`${e} = ${o(t)}`;return[...a,
-h("path",{class:"crossover",d:`M${r} ${k}V${y}`}),f(`name ${i?"end":"start"}`,r+(i?-5:5),y-7,x)]}function Et(t,e){let o=[
-t[0],t.at(-1)];return Object.keys(P).map(n=>{let[s,r]=o.map(i=>i[n]/i.total);if(n==="total")return f("name start",u+6,e(
-t[t.length>>3].total)-9,P[n]);let a=Math.min(e(o[+(r<s)][n])+17,y-24);return r<s?f(`name end ${n}`,$-6,a,P[n]):f(`name s\
-tart ${n}`,u+22,a,P[n])})}function St(t,e){let o=[t.stops[0],t.stops.at(-1)],[n,s]=[J(o,u,$),J(e,y,k)],r=t.stops.map(t.cost),
-a=p=>h("polyline",{class:p,points:r.map((d,v)=>`${n(t.stops[v])},${s(d[p])}`).join(" ")}),i={x:u,y:k,width:$-u,height:y-
-k},x=["total","latency","bandwidth"].map(a),b=([p,d])=>h("path",{class:"measured",d:`M${n(p)} ${s(d)-5}l5 5-5 5-5-5z`},h(
-"title",{},M(d)));return h("svg",{viewBox:`0 0 ${vt} ${tt}`,role:"img","aria-label":t.heading},...wt(t,o,e,n,s),...Mt(t,
-n),h("svg",{...i,viewBox:Object.values(i).join(" ")},...x),...Et(r,s),...t.points.map(b),h("circle",{class:"selected",cx:n(
-t.selected),cy:s(t.cost(t.selected).total),r:7}))}function R(t,e,o,n,s){let r=e.indexOf(o),a=l("input",{type:"range",min:0,
-max:e.length-1,value:r,"aria-label":t}),i=l("b",{});return a.addEventListener("input",s),{node:l("label",{},l("span",{},
-`${t} `,i),a),reset:()=>a.value=r,read(){return i.textContent=n(e[a.value]),a.setAttribute("aria-valuetext",i.textContent),
-e[a.value]}}}function Tt(t,e,o){let n=t.latency>t.bandwidth?"latency-bound":"bandwidth-bound",s=e?`, including additions\
- at ${T(1/e)}/s`:"",r=` = ${M(t.latency)} (latency term) + ${M(t.bandwidth)} (bandwidth term${s}): `,a=["○ ",l("b",{},
-`T = ${M(t.total)}`),r,l("b",{},n),"."];if(!o.length)return a;let i=`${L(Math.min(...o))} to ${L(Math.max(...o))}`;return[
-...a,l("br",{}),l("span",{class:"measured"},"◆"),` Measured: ${i} times the model.`]}function Ct(t,e){let{ranks:o,sizes:n,
-coefficients:s,gamma:r,points:a}=e,i=m=>Array.from({length:81},(C,g)=>m*10**((g-40)/20)),x=[R("Latency α",i(e.alpha),e.
-alpha,M,v),R("Bandwidth 1/β",i(1/e.beta),1/e.beta,m=>`${T(m)}/s`,v),R("Buffer size S",n,e.size,T,v),R("Ranks P",o,e.p,Z,
-v)],[b,p]=[l("div",{class:"charts"}),l("p",{role:"status"})],d;function v(){let[m,C,g,w]=x.map(c=>c.read());function O(c,S){
-let[H,it,ct]=s[o.indexOf(c)],[G,Y]=[H*m,S*(it/C+ct*r)];return{latency:G,bandwidth:Y,total:G+Y}}let E=O(w,g),F={heading:`${e.
-algorithm}: time against ranks, S = ${T(g)}`,axis:"ranks P",symbol:"P*",format:L,order:["bandwidth","latency"],stops:o,selected:w,
-cost:c=>O(c,g),crossover:e.algorithm==="ring"?w*E.bandwidth/E.latency:0,points:a.filter(c=>c[1]===g).map(c=>[c[0],c[2]])},
-W={heading:`${e.algorithm}: time against size, P = ${Z(w)}`,axis:"buffer size per rank S",symbol:"S*",format:T,order:["l\
-atency","bandwidth"],stops:n,selected:g,cost:c=>O(w,c),crossover:g*E.latency/E.bandwidth,points:a.filter(c=>c[0]===w).map(
-c=>[c[1],c[2]])},B=e.against==="ranks"?[F,W]:[W,F],j=B.flatMap(c=>c.stops.map(S=>c.cost(S).total));j.push(...a.map(c=>c[2]));
-let[D,N]=[Math.min(...j),Math.max(...j)];d=d?[Math.min(d[0],D/3),Math.max(d[1],N*1.5)]:[D/100,N*5],b.replaceChildren(...B.
-map(c=>St(c,d)));let at=a.map(([c,S,H])=>H/O(c,S).total);p.replaceChildren(...Tt(E,r,at))}let nt=X("Reset",()=>{x.forEach(
-m=>m.reset()),d=void 0,v()}),ot=l("div",{class:"controls"},...x.map(m=>m.node),nt),st=l("pre",{tabindex:0},e.table),rt=l(
-"details",{},l("summary",{},"Initial values as a table"),st),I=l("div",{class:"frame"},b,ot,p,rt);(t.shadowRoot??t.attachShadow(
-{mode:"open"})).replaceChildren(l("style",{},U),I,l("slot",{})),K(t),V(t,I,(m,C,g)=>m.addEventListener(C,g)).watch(),v()}return pt(Ot);})();
+var cost=(()=>{var G=Object.defineProperty;var ut=Object.getOwnPropertyDescriptor;var pt=Object.getOwnPropertyNames;var mt=Object.prototype.hasOwnProperty;var gt=(t,e)=>{for(var n in e)G(t,n,{get:e[n],enumerable:!0})},$t=(t,e,n,o)=>{if(e&&typeof e=="object"||typeof e=="funct\
+ion")for(let s of pt(e))!mt.call(t,s)&&s!==n&&G(t,s,{get:()=>e[s],enumerable:!(o=ut(e,s))||o.enumerable});return t};var bt=t=>$t(G({},"__esModule",{value:!0}),t);var jt={};gt(jt,{mountCost:()=>Pt});var J=t=>t.ctrlKey||t.metaKey||t.altKey||t.key==="Enter"&&t.shiftKey;function Q(t){let e=new AbortController,{signal:n}=e,
+o=(a,r)=>t.addEventListener(a,r,{signal:n}),s=a=>t.toggleAttribute("data-lm-suppress-shortcuts",!J(a));t.toggleAttribute(
+"data-lm-suppress-shortcuts",!0),o("focusin",()=>window.addEventListener("keydown",s,{capture:!0,signal:n})),o("focusout",
+()=>window.removeEventListener("keydown",s,!0));for(let a of["mousedown","focusin"])o(a,r=>r.stopPropagation());for(let a of[
+"keydown","keypress","keyup"])o(a,r=>J(r)||r.stopPropagation());return()=>e.abort()}var tt=":host{display:block;max-width:900px}.frame{--ink: #1b1b1f;--soft: #55555d;--faint: #e0e0e6;--paper: var(--jp-lay\
+out-color0, #fff);--latency: #1d63bd;--bandwidth: #a85500;--measured: #0b8560;padding:10px 12px;border:1px solid var(--f\
+aint);border-radius:10px;background:var(--paper);color:var(--ink);font:14px/1.45 var(--jp-ui-font-family, system-ui, san\
+s-serif);font-variant-numeric:tabular-nums}.frame.dark{--ink: #f0f0f3;--soft: #b9b9c2;--faint: #3a3a42;--paper: var(--jp\
+-layout-color0, #131316);--latency: #7db4fa;--bandwidth: #f7b733;--measured: #38d2a0}.latency{--hue: var(--latency)}.ban\
+dwidth{--hue: var(--bandwidth)}.charts{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(320px,100%),1fr));g\
+ap:8px}.charts>svg{width:100%;max-width:520px;overflow:visible}text{font-size:12px;fill:var(--soft);text-anchor:middle}.\
+start{text-anchor:start}.end{text-anchor:end}.heading,.name{font-weight:600;fill:var(--hue, var(--ink))}.name{stroke:var\
+(--paper);stroke-width:3px;stroke-linejoin:round;paint-order:stroke}.grid{stroke:var(--faint)}.regime{fill:var(--hue);op\
+acity:.08}.crossover{stroke:var(--ink);stroke-dasharray:2 3}polyline{fill:none;stroke:var(--hue);stroke-width:2;stroke-d\
+asharray:7 4}polyline.total{stroke:var(--ink);stroke-width:3;stroke-dasharray:none}.measured{color:var(--measured);fill:\
+currentColor;stroke:var(--paper)}.selected{fill:none;stroke:var(--ink);stroke-width:2}.controls{display:flex;flex-wrap:w\
+rap;gap:4px 14px;align-items:center;margin-top:8px;font-size:13px}label{flex:1 1 175px;min-width:0;display:grid;white-sp\
+ace:nowrap}input{width:100%;height:26px;margin:0;accent-color:var(--soft);cursor:pointer}button{padding:4px 8px;border:1\
+px solid var(--soft);border-radius:6px;background:none;color:inherit;font:inherit}:focus-visible{outline:3px solid var(-\
+-ink);outline-offset:2px}p{margin:6px 0}summary{color:var(--soft);font-size:13px;cursor:pointer}pre{overflow-x:auto;font\
+-size:12px}slot{display:none}@media print{.frame{display:none}slot{display:block}}";function R(t,e,n){for(let[o,s]of Object.entries(e))s!=null&&t.setAttribute(o,s);return t.append(...n.filter(o=>o!=null)),
+t}var vt="http://www.w3.org/2000/svg",m=(t,e,...n)=>R(document.createElementNS(vt,t),e,n),h=(t,e,...n)=>R(document.createElement(
+t),e,n);var b=(t,e,n,o,s)=>m("text",{class:t,x:e,y:n,...s},o);var A=(t,e,n)=>Math.min(n,Math.max(e,t)),L=(t,e,n)=>t+(e-t)*n;function nt(t,e,n){let o=h("button",{type:"button",...n},t);return o.addEventListener("click",e),o}function et(){let{body:t,documentElement:e}=document;if(t.dataset.jpThemeLight)return t.dataset.jpThemeLight==="false";let[
+,n]=t.className.match(/vscode-(dark|light|high-contrast-light|high-contrast)/)??[];return n?!n.endsWith("light"):e.getAttribute(
+"theme")?e.getAttribute("theme")==="dark":matchMedia("(prefers-color-scheme: dark)").matches}function ot(t,e,n){let o=new MutationObserver(
+()=>t.isConnected?s():o.disconnect());function s(){e.classList.toggle("dark",et()),t.style.colorScheme=et()?"dark":"ligh\
+t"}function a(){o.disconnect(),o.observe(document.body,{attributes:!0,attributeFilter:["data-jp-theme-light","class"]}),
+s()}return n(matchMedia("(prefers-color-scheme: dark)"),"change",s),{watch:a,leave:()=>o.disconnect()}}var[Et,it,g,x,k,w]=[420,310,62,404,28,266],Y={total:"total",latency:"latency term",bandwidth:"bandwidth term"},I=t=>t.toLocaleString(
+"en-US",{maximumSignificantDigits:3}),st=t=>t.toLocaleString("en-US"),lt=(t,e)=>n=>{let o=A(Math.floor(Math.log10(n/e*1.0005)/
+3),0,t.length-1);return`${I(n/e/1e3**o)} ${t[o]}`},S=lt(["ns","µs","ms","s"],1e-9),H=lt(["B","kB","MB","GB","TB"],1),rt=(t,e,n)=>o=>L(
+e,n,Math.log(o/t[0])/Math.log(t[1]/t[0]));function at([t,e],n){let[o,s]=[Math.ceil(Math.log10(t)-1e-9),Math.floor(Math.log10(
+e)+1e-9)],a=Math.ceil((s-o+1)/n);return Array.from({length:s-o+1},(c,f)=>o+f).filter(c=>c%a===0).map(c=>10**c)}function St(t,e,n,o,s){
+let a=[b("heading",(g+x)/2,15,t.heading)];for(let c of at(e,6))a.push(m("path",{class:"grid",d:`M${o(c)} ${k}V${w}`}),b(
+"",o(c),w+17,t.format(c)));for(let c of at(n,9))a.push(m("path",{class:"grid",d:`M${g} ${s(c)}H${x}`}),b("end",g-6,s(c)+
+4,S(c)));let r={transform:`translate(11 ${(k+w)/2}) rotate(-90)`};return[...a,b("",(g+x)/2,it-6,t.axis),b("",0,0,"time",
+r)]}function Ot({crossover:t,symbol:e,format:n,order:o},s){if(!t)return[];let a=A(s(t),g,x),r=[[g,a],[a,x]].flatMap(([p,
+l],d)=>[m("rect",{class:`regime ${o[d]}`,x:p,y:k,width:l-p,height:w-k}),l-p>104?b("",(p+l)/2,k+15,`${o[d]}-bound`):null]);
+if(a===g||a===x)return r;let c=a>x-95,f=`${e} = ${n(t)}`;return[...r,m("path",{class:"crossover",d:`M${a} ${k}V${w}`}),b(
+`name ${c?"end":"start"}`,a+(c?-5:5),w-7,f)]}function ct(t){return t.slice(1).flatMap(([e,n],o)=>{let[s,a]=t[o],r=Math.ceil(
+(e-s)/4);return Array.from({length:r},(c,f)=>[L(s,e,f/r),L(a,n,f/r)])})}function Tt(t,e){let n=Object.values(t).map(ct),
+o=[...n.flat(),...e];return Object.keys(t).map((s,a)=>{let r=7.6*Y[s].length,c=null;if(n[a].forEach(([l,d],M)=>{let F=Math.
+min(...n.map((y,v)=>v===a?60:Math.abs(y[M][1]-d)));for(let[y,v]of[[l-r,d-20],[l,d+6]].slice(0,s==="total"?1:2)){if(y<g+3||
+y+r>x-3||v<k+20||v>w-34)continue;let W=o.filter(([B,u])=>B>y-4&&B<y+r+4&&u>v-4&&u<v+18),O=F-100*W.length;(!c||O>c.score)&&
+(c={score:O,left:y,top:v})}}),!c)return null;let{left:f,top:p}=c;for(let l of[p,p+14])o.push(...ct([[f,l],[f+r,l]]));return b(
+`name ${s}`,f+r/2,p+11,Y[s])})}function Ct(t,e){let n=[t.stops[0],t.stops.at(-1)],[o,s]=[rt(n,g,x),rt(e,w,k)],a=l=>t.stops.
+map(d=>[o(d),s(t.cost(d)[l])]),r=Object.fromEntries(Object.keys(Y).map(l=>[l,a(l)])),c=Object.keys(r).map(l=>m("polyline",
+{class:l,points:r[l].join(" ")})),f={x:g,y:k,width:x-g,height:w-k},p=([l,d])=>m("path",{class:"measured",d:`M${o(l)} ${s(
+d)-5}l5 5-5 5-5-5z`},m("title",{},S(d)));return m("svg",{viewBox:`0 0 ${Et} ${it}`,role:"img","aria-label":t.heading},...St(
+t,n,e,o,s),...Ot(t,o),m("svg",{...f,viewBox:Object.values(f).join(" ")},...c),...Tt(r,t.points.map(([l,d])=>[o(l),s(d)])),
+...t.points.map(p),m("circle",{class:"selected",cx:o(t.selected),cy:s(t.cost(t.selected).total),r:7}))}function z(t,e,n,o,s){
+let a=e.indexOf(n),r=h("input",{type:"range",min:0,max:e.length-1,value:a,"aria-label":t}),c=h("b",{});return r.addEventListener(
+"input",s),{node:h("label",{},h("span",{},`${t} `,c),r),reset:()=>r.value=a,read(){return c.textContent=o(e[r.value]),r.
+setAttribute("aria-valuetext",c.textContent),e[r.value]}}}function At(t,e,n){let o=t.latency>t.bandwidth?"latency-bound":
+"bandwidth-bound",s=e?", with additions":"",a=` = ${S(t.latency)} (latency term) + ${S(t.bandwidth)} (bandwidth term${s}\
+): `,r=["○ ",h("b",{},`T = ${S(t.total)}`),a,h("b",{},o),"."];if(!n.length)return r;let c=`${I(Math.min(...n))} to ${I(
+Math.max(...n))}`;return[...r,h("br",{}),h("span",{class:"measured"},"◆"),` Measured: ${c} times the model.`]}function Pt(t,e){
+let{ranks:n,sizes:o,coefficients:s,gamma:a,points:r}=e,c=u=>Array.from({length:81},(P,$)=>u*10**(($-40)/20)),f=[z("Laten\
+cy α",c(e.alpha),e.alpha,S,M),z("Bandwidth 1/β",c(1/e.beta),1/e.beta,u=>`${H(u)}/s`,M),z("Buffer size S",o,e.size,H,M),
+z("Ranks P",n,e.p,st,M)],[p,l]=[h("div",{class:"charts"}),h("p",{role:"status"})],d;function M(){let[u,P,$,E]=f.map(i=>i.
+read());function j(i,C){let[N,ht,ft]=s[n.indexOf(i)],[V,Z]=[N*u,C*(ht/P+ft*a)];return{latency:V,bandwidth:Z,total:V+Z}}let T=j(
+E,$),q={heading:`${e.algorithm}: time against ranks, S = ${H($)}`,axis:"ranks P",symbol:"P*",format:I,order:["bandwidth",
+"latency"],stops:n,selected:E,cost:i=>j(i,$),crossover:e.algorithm==="ring"?E*T.bandwidth/T.latency:0,points:r.filter(i=>i[1]===
+$).map(i=>[i[0],i[2]])},K={heading:`${e.algorithm}: time against size, P = ${st(E)}`,axis:"buffer size per rank S",symbol:"\
+S*",format:H,order:["latency","bandwidth"],stops:o,selected:$,cost:i=>j(E,i),crossover:$*T.latency/T.bandwidth,points:r.
+filter(i=>i[0]===E).map(i=>[i[1],i[2]])},_=e.against==="ranks"?[q,K]:[K,q],D=_.flatMap(i=>i.stops.map(C=>i.cost(C).total));
+D.push(...r.map(i=>i[2]));let[U,X]=[Math.min(...D),Math.max(...D)];d=d?[Math.min(d[0],U/3),Math.max(d[1],X*1.5)]:[U/100,
+X*5],p.replaceChildren(..._.map(i=>Ct(i,d)));let dt=r.map(([i,C,N])=>N/j(i,C).total);l.replaceChildren(...At(T,a,dt))}let F=nt(
+"Reset",()=>{f.forEach(u=>u.reset()),d=void 0,M()}),y=h("div",{class:"controls"},...f.map(u=>u.node),F),v=h("pre",{tabindex:0},
+e.table),W=h("details",{},h("summary",{},"Initial values as a table"),v),O=h("div",{class:"frame"},p,y,l,W);(t.shadowRoot??
+t.attachShadow({mode:"open"})).replaceChildren(h("style",{},tt),O,h("slot",{})),Q(t),ot(t,O,(u,P,$)=>u.addEventListener(
+P,$)).watch(),M()}return bt(jt);})();

@@ -1,9 +1,9 @@
 var walk=(()=>{var E=Object.defineProperty;var Z=Object.getOwnPropertyDescriptor;var J=Object.getOwnPropertyNames;var Q=Object.prototype.hasOwnProperty;var tt=(t,e)=>{for(var n in e)E(t,n,{get:e[n],enumerable:!0})},et=(t,e,n,r)=>{if(e&&typeof e=="object"||typeof e=="funct\
-ion")for(let s of J(e))!Q.call(t,s)&&s!==n&&E(t,s,{get:()=>e[s],enumerable:!(r=Z(e,s))||r.enumerable});return t};var ot=t=>et(E({},"__esModule",{value:!0}),t);var gt={};tt(gt,{mountWalk:()=>mt});var j=t=>t.ctrlKey||t.metaKey||t.altKey||t.key==="Enter"&&t.shiftKey;function L(t){let e=new AbortController,{signal:n}=e,
-r=(i,d)=>t.addEventListener(i,d,{signal:n}),s=i=>t.toggleAttribute("data-lm-suppress-shortcuts",!j(i));t.toggleAttribute(
+ion")for(let s of J(e))!Q.call(t,s)&&s!==n&&E(t,s,{get:()=>e[s],enumerable:!(r=Z(e,s))||r.enumerable});return t};var ot=t=>et(E({},"__esModule",{value:!0}),t);var xt={};tt(xt,{mountWalk:()=>gt});var L=t=>t.ctrlKey||t.metaKey||t.altKey||t.key==="Enter"&&t.shiftKey;function j(t){let e=new AbortController,{signal:n}=e,
+r=(i,d)=>t.addEventListener(i,d,{signal:n}),s=i=>t.toggleAttribute("data-lm-suppress-shortcuts",!L(i));t.toggleAttribute(
 "data-lm-suppress-shortcuts",!0),r("focusin",()=>window.addEventListener("keydown",s,{capture:!0,signal:n})),r("focusout",
 ()=>window.removeEventListener("keydown",s,!0));for(let i of["mousedown","focusin"])r(i,d=>d.stopPropagation());for(let i of[
-"keydown","keypress","keyup"])r(i,d=>j(d)||d.stopPropagation());return()=>e.abort()}function A(t,e,n){for(let[r,s]of Object.entries(e))s!=null&&t.setAttribute(r,s);return t.append(...n.filter(r=>r!=null)),
+"keydown","keypress","keyup"])r(i,d=>L(d)||d.stopPropagation());return()=>e.abort()}function A(t,e,n){for(let[r,s]of Object.entries(e))s!=null&&t.setAttribute(r,s);return t.append(...n.filter(r=>r!=null)),
 t}var a=(t,e,...n)=>A(document.createElement(t),e,n);var v=(t,e,n)=>Math.min(n,Math.max(e,t));var P=':host{display:block;outline:none;max-width:882px}*{box-sizing:border-box}[hidden]{display:none!important}.frame{-\
 -r0: #5b9bea;--r1: #f7b733;--r2: #38b28a;--r3: #dcbcfb;--r4: #a98be8;--r5: #9fe0f4;--r6: #c48f5c;--r7: #dfe766;--ink: #1\
 b1b1f;--soft: #5a5a62;--line: #c4c4cc;--faint: #e4e4e9;--band: #f1f2f5;--bad: #c2182b;--paper: var(--jp-layout-color0, #\
@@ -75,21 +75,22 @@ display:none}slot{display:block}}';function w(t,e,n){let r=a("button",{type:"but
 function i(){r.disconnect(),r.observe(document.body,{attributes:!0,attributeFilter:["data-jp-theme-light","class"]}),s()}
 return n(matchMedia("(prefers-color-scheme: dark)"),"change",s),{watch:i,leave:()=>r.disconnect()}}var F=":host{max-width:700px}.drawing svg{display:block;width:100%;height:auto}text{text-anchor:start}.bar{margin-top:6p\
 x}.bar [type=range]{flex:1 1 160px;min-height:32px;margin:0;accent-color:var(--soft);cursor:pointer}p{margin:8px 0 0;min\
--height:2.9em}pre{overflow-x:auto;font-size:12px}";var lt={" ":"none",i:"lost",o:"lost"},dt={" ":"",i:"1",o:"0"},[ft,ht,pt]=[1100,320,8];function ut(t){let e=atob(t.src.split(
-",")[1]);return new TextDecoder().decode(Uint8Array.from(e,n=>n.charCodeAt(0)))}function mt(t,{frames:e,start:n,zoom:r,table:s}){
-let i=e.length-1,d=a("div",{class:"drawing"});d.innerHTML=ut(t.querySelector("img"));let f=o=>[...d.querySelectorAll(o)],
-[I,W,H]=[f(".dot"),f(".said"),f(".bits").map(o=>[...o.children])],N=f("[data-small]").map(o=>[o,o.getAttribute("transfor\
-m")]),D=f("[data-magnified]").map(o=>[o,o.textContent]),$=w("",G,{class:"play"}),h=a("input",{type:"range",min:0,max:i,"\
-aria-label":"ranks that the sum has passed"}),g=a("input",{type:"checkbox"}),y=a("p",{}),x=a("div",{class:"bar"});x.append(
+-height:2.9em}pre{overflow-x:auto;font-size:12px}";var lt={" ":"none",i:"lost",o:"lost"},dt={" ":"",i:"1",o:"0"},[ft,ht,pt]=[1100,320,8],ut=2e4;function mt(t){let e=atob(t.
+src.split(",")[1]);return new TextDecoder().decode(Uint8Array.from(e,n=>n.charCodeAt(0)))}function gt(t,{frames:e,start:n,
+zoom:r,table:s}){let i=e.length-1,d=a("div",{class:"drawing"});d.innerHTML=mt(t.querySelector("img"));let f=o=>[...d.querySelectorAll(
+o)],[I,W,H]=[f(".dot"),f(".said"),f(".bits").map(o=>[...o.children])],N=f("[data-small]").map(o=>[o,o.getAttribute("tran\
+sform")]),D=f("[data-magnified]").map(o=>[o,o.textContent]),$=w("",K,{class:"play"}),h=a("input",{type:"range",min:0,max:i,
+"aria-label":"ranks that the sum has passed"}),g=a("input",{type:"checkbox"}),y=a("p",{}),x=a("div",{class:"bar"});x.append(
 w("←",()=>O(-1),{"aria-label":"Back"}),$),x.append(w("→",()=>O(1),{"aria-label":"Forward"}),h),r&&x.append(a("label",
 {},g,` ${r}`));let q=a("details",{},a("summary",{},"The same as a table"),a("pre",{tabindex:0},s)),C=a("div",{class:"fra\
 me"},d,x,y,q);(t.shadowRoot??t.attachShadow({mode:"open"})).replaceChildren(a("style",{},P+F),C,a("slot",{}));let[c,p]=[
-0,0];function k(o,l=!0){c=v(o,0,i);let{said:M,bits:Y,heard:B,at:X,wide:U}=e[c];I.forEach((u,m)=>u.classList.toggle("in",
+0,0];function k(o,l=!0){c=v(o,0,i);let{said:M,bits:Y,heard:B,at:X,wide:_}=e[c];I.forEach((u,m)=>u.classList.toggle("in",
 m<=c)),f(".parcel")[0].setAttribute("transform",X),f(".who")[0].textContent=`rank ${c}`,f(".shown")[0].setAttribute("wid\
-th",U),W.forEach((u,m)=>u.textContent=M[m]),H.forEach((u,m)=>u.forEach((_,V)=>K(_,Y[m][V]))),h.value=c,h.setAttribute("a\
-ria-valuetext",`rank ${c}`),y.setAttribute("aria-live",l?"polite":"off"),y.textContent=B}function K(o,l){o.setAttribute(
+th",_),W.forEach((u,m)=>u.textContent=M[m]),H.forEach((u,m)=>u.forEach((U,V)=>G(U,Y[m][V]))),h.value=c,h.setAttribute("a\
+ria-valuetext",`rank ${c}`),y.setAttribute("aria-live",l?"polite":"off"),y.textContent=B}function G(o,l){o.setAttribute(
 "class",lt[l]??"kept"),o.lastChild.textContent=dt[l]??l}function b(){clearTimeout(p),p=0,$.textContent="▶︎ Play"}function S(){
-if(!t.isConnected||c===i)return b();k(c+1,!1),p=setTimeout(S,c<pt?ft:ht)}function G(){if(p)return b();$.textContent="❚❚ \
-Pause",c===i&&k(0,!1),p=setTimeout(S,300)}function T(o){b(),k(o)}let O=o=>T(c+o);h.addEventListener("input",()=>T(+h.value)),
-g.addEventListener("change",()=>{N.forEach(([o,l])=>o.setAttribute("transform",g.checked?o.dataset.small:l)),D.forEach(([
-o,l])=>o.textContent=g.checked?o.dataset.magnified:l)}),L(t),z(t,C,(o,l,M)=>o.addEventListener(l,M)).watch(),b(),k(n)}return ot(gt);})();
+if(!t.isConnected||c===i)return b();k(c+1,!1),p=setTimeout(S,c<pt?ft:Math.min(ht,ut/i))}function K(){if(p)return b();$.textContent=
+"❚❚ Pause",c===i&&k(0,!1),p=setTimeout(S,300)}function T(o){b(),k(o)}let O=o=>T(c+o);h.addEventListener("input",()=>T(
++h.value)),g.addEventListener("change",()=>{N.forEach(([o,l])=>o.setAttribute("transform",g.checked?o.dataset.small:l)),
+D.forEach(([o,l])=>o.textContent=g.checked?o.dataset.magnified:l)}),j(t),z(t,C,(o,l,M)=>o.addEventListener(l,M)).watch(),
+b(),k(n)}return ot(xt);})();

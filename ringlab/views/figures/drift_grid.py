@@ -16,6 +16,7 @@ from .ticks import tick_texts
 Errors = Mapping[tuple[str, str, str, int], float]  # (data, format, algorithm, ranks) -> relative error
 MAX_NAMES, ROW_HEIGHT = 5, 150  # kinds of data, formats and algorithms; pixels
 COLOURS = (PALETTE[1], PALETTE[0], *PALETTE[2:])
+TINT = "rgba(125,125,133,0.07)"
 SIMULATED, MEASURED, THEORY = "simulated", "real processes", "theory"
 
 
@@ -44,7 +45,7 @@ def drift_grid(simulated: Errors, measured: Errors | None = None, theory: Errors
     if max(len(kinds), len(formats), len(algorithms)) > MAX_NAMES:
         raise BadInput(f"The figure has room for {MAX_NAMES} kinds of data, formats and algorithms each.")
     title = "Relative error of the sum against the number of ranks"
-    layout = figures.layout(title, {}, {}, height=135 + ROW_HEIGHT * len(formats))
+    layout = figures.layout(title, {}, {}, height=135 + ROW_HEIGHT * len(formats), plot_bgcolor=TINT)
     _add_axes(layout, curves, kinds, formats)
 
     data: list[Spec] = []
@@ -52,6 +53,10 @@ def drift_grid(simulated: Errors, measured: Errors | None = None, theory: Errors
         trace = _trace(curve, algorithm, algorithms.index(algorithm), source)
         trace["showlegend"] = all(other["name"] != trace["name"] for other in data)
         data.append({**trace, "xaxis": f"x{_suffix(kinds.index(kind))}", "yaxis": f"y{_suffix(formats.index(name))}"})
+        if source == SIMULATED:
+            last = {"x": trace["x"][-1:], "y": trace["y"][-1:], "text": [f" {_error_text(curve.y[-1])}"]}
+            look = {"mode": "text", "textposition": "middle right", "textfont": {"size": 11}, "hoverinfo": "skip"}
+            data.append({**data[-1], **last, **look, "showlegend": False, "cliponaxis": False})
     contents = "; ".join(", ".join(names) for names in (kinds, formats, algorithms, sources))
     figure = Plot(f"Figure: {title} ({contents}).", data, layout)
     figure.layout["margin"]["t"] += 50  # the legend, then the column headings
@@ -94,21 +99,23 @@ def _add_axes(layout: Spec, curves: dict[tuple[str, ...], Series], kinds: list[s
         layout[f"yaxis{_suffix(row)}"] = {**axis, "domain": [top - 0.9 / len(formats), top]}
     ranks = sorted({p for one in curves.values() for p in one.x})
     left, right = math.log10(ranks[0]) - 0.12, math.log10(ranks[-1]) + 0.12
+    right += 0.27 * (right - left)  # room for the final values
     for column, kind in enumerate(kinds):
         axis = {**plain, **figures.log("ranks P"), "range": [left, right], "anchor": f"y{_suffix(len(formats) - 1)}"}
         axis |= {"tickvals": ranks[:: -math.ceil(len(ranks) / 4)][::-1]}
-        layout[f"xaxis{_suffix(column)}"] = {**axis, "domain": [column / len(kinds), (column + 0.92) / len(kinds)]}
+        layout[f"xaxis{_suffix(column)}"] = {**axis, "domain": [column / len(kinds), (column + 0.96) / len(kinds)]}
         heading = {"text": f"<b>{literal(kind)}</b>", "showarrow": False, "yanchor": "bottom"}
         place = {"xref": f"x{_suffix(column)}", "x": (left + right) / 2, "y": layout["yaxis"]["range"][1] - 0.01}
         layout["annotations"].append({**heading, **place})
 
 
 def _error_text(error: float) -> str:
+    error = float(f"{error:.2g}")
     return f"{100 * error:g}%" if error >= 1e-4 else tick_texts([error])[0]
 
 
 def _trace(curve: Series, algorithm: str, index: int, source: str) -> Spec:
-    name = THEORY if source == THEORY else f"{algorithm}, {source}"
+    name = THEORY if source == THEORY else literal(f"{algorithm}, {source}")
     trace = {"type": "scatter", "name": name, "legendgroup": name, "x": curve.x, "mode": "lines"}
     values = {"y": [float(f"{y:.3g}") for y in curve.y], "hovertemplate": "P = %{x}: %{y:.2e}"}
     looks: dict[str, Spec] = {

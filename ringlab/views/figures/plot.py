@@ -227,7 +227,7 @@ def _end_labels(data: list[Spec], xaxis: Spec, yaxis: Spec) -> list[Spec]:
         end = max((p for p in reversed(drawn) if 0 <= _share(p[1], yaxis) <= 1), key=lambda p: p[0], default=None)
         name = trace["name"]
         if end and name and (name not in labels or end[0] > labels[name]["x"]):
-            leader = {"arrowcolor": trace["line"]["color"], "arrowhead": 0, "arrowwidth": 1, "standoff": 4}
+            leader = {"arrowcolor": trace["line"]["color"], "arrowhead": 0, "arrowwidth": 1.6, "standoff": 4}
             labels[name] = {"x": end[0], "y": end[1], "text": name, "xanchor": "left", "ax": LEADER, **leader}
 
     pixels = HEIGHT - 120

@@ -89,11 +89,12 @@ class RunningSum:
     def data(self):
         """What the script shows: per rank the texts, the bits, and how far the curve is to be seen."""
         frames = [self._frame(step) for step in range(self.ranks)]
-        return {"frames": frames, "start": 1, **self._zoom(), "table": repr(self)}
+        start = 1 if self.ranks <= RANKS else self.ranks - 1  # a long sum opens with its whole curve in view
+        return {"frames": frames, "start": start, **self._zoom(), "table": repr(self)}
 
     def _zoom(self):
         more = self._finer()
-        return {"zoom": f"magnify {self.walks[1].dtype} {more:,} times"} if more > 1 else {}
+        return {"zoom": f"magnify {self.walks[1].dtype} {more:,} times"} if more > 1 and any(self.errors[-1]) else {}
 
     def _finer(self):
         """How many times finer the second format is than the first."""
@@ -111,8 +112,8 @@ class RunningSum:
                 self._bits(one.sums[step], one.places[step]),
             ]
             lost = sum(map(bits[-2].count, "oi"))
-            drops = plural(lost, "bit") if lost else "nothing"
-            heard.append(f"{one.dtype} drops {drops} of it and is {_share(self.errors[len(heard)][step])} off")
+            drops = plural(lost, "bit") if lost else "no bits"
+            heard.append(f"{one.dtype} loses {drops} and is {_share(self.errors[len(heard)][step])} off")
         brings = f"Rank {step} adds {self.walks[-1].terms[step]:.4g}. {'; '.join(heard)}."
         x = self._x(step) - X0 + 2
         return {"said": said, "bits": bits, "heard": brings, "at": self._at(step), "wide": round(x, 1)}

@@ -7,19 +7,20 @@ import { keepToItself } from "../widgets/keeping.js";
 import STYLE from "./cost.css";
 import { button, makeTheme } from "./frame.js";
 import { html, label, svg } from "./glyphs.js";
+import { clamp, mix } from "./layout.js";
 
 const [WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM] = [420, 310, 62, 404, 28, 266];
-const CURVES = { latency: "latency term", bandwidth: "bandwidth term", total: "total" };
+const CURVES = { total: "total", latency: "latency term", bandwidth: "bandwidth term" };
 
 const digits = (x) => x.toLocaleString("en-US", { maximumSignificantDigits: 3 });
 const count = (x) => x.toLocaleString("en-US");
 const inUnits = (names, smallest) => (x) => {
-  const step = Math.min(Math.max(Math.floor(Math.log10((x / smallest) * 1.0005) / 3), 0), names.length - 1);
+  const step = clamp(Math.floor(Math.log10((x / smallest) * 1.0005) / 3), 0, names.length - 1);
   return `${digits(x / smallest / 1000 ** step)} ${names[step]}`;
 };
 const time = inUnits(["ns", "µs", "ms", "s"], 1e-9);
 const bytes = inUnits(["B", "kB", "MB", "GB", "TB"], 1);
-const logScale = ([low, high], from, to) => (x) => from + ((to - from) * Math.log(x / low)) / Math.log(high / low);
+const logScale = (span, from, to) => (x) => mix(from, to, Math.log(x / span[0]) / Math.log(span[1] / span[0]));
 
 function decades([low, high], most) {
   const [first, last] = [Math.ceil(Math.log10(low) - 1e-9), Math.floor(Math.log10(high) + 1e-9)];
@@ -47,10 +48,10 @@ function grid(view, span, range, x, y) {
 // The two regimes as tinted areas, and the crossover between them.
 function regimes({ crossover, symbol, format, order }, x) {
   if (!crossover) return [];
-  const edge = Math.min(Math.max(x(crossover), LEFT), RIGHT);
+  const edge = clamp(x(crossover), LEFT, RIGHT);
   const parts = [[LEFT, edge], [edge, RIGHT]].flatMap(([from, to], i) => [
     svg("rect", { class: `regime ${order[i]}`, x: from, y: TOP, width: to - from, height: BOTTOM - TOP }),
-    to - from > 108 ? label("", (from + to) / 2, TOP + 15, `${order[i]}-bound`) : null,
+    to - from > 104 ? label("", (from + to) / 2, TOP + 15, `${order[i]}-bound`) : null,
   ]);
   if (edge === LEFT || edge === RIGHT) return parts;
   const flip = edge > RIGHT - 95;
@@ -62,26 +63,45 @@ function regimes({ crossover, symbol, format, order }, x) {
   ];
 }
 
-// Each term is named at the end where it lies farthest below the total.
-function curveLabels(costs, y) {
-  const ends = [costs[0], costs.at(-1)];
-  return Object.keys(CURVES).map((key) => {
-    const [left, right] = ends.map((cost) => cost[key] / cost.total);
-    if (key === "total") return label("name start", LEFT + 6, y(costs[costs.length >> 3].total) - 9, CURVES[key]);
-    const height = Math.min(y(ends[+(right < left)][key]) + 17, BOTTOM - 24);
-    if (right < left) return label(`name end ${key}`, RIGHT - 6, height, CURVES[key]);
-    return label(`name start ${key}`, LEFT + 22, height, CURVES[key]);
+// Points every few pixels along a polyline.
+function sampled(corners) {
+  return corners.slice(1).flatMap(([x1, y1], i) => {
+    const [x0, y0] = corners[i];
+    const steps = Math.ceil((x1 - x0) / 4);
+    return Array.from({ length: steps }, (_, k) => [mix(x0, x1, k / steps), mix(y0, y1, k / steps)]);
+  });
+}
+
+// Each curve is named beside the stretch that is farthest from the other curves, where the name covers nothing.
+function curveLabels(curves, marks) {
+  const lines = Object.values(curves).map(sampled);
+  const taken = [...lines.flat(), ...marks];
+  return Object.keys(curves).map((key, own) => {
+    const width = 7.6 * CURVES[key].length;
+    let best = null;
+    lines[own].forEach(([x, y], i) => {
+      const clearance = Math.min(...lines.map((line, other) => (other === own ? 60 : Math.abs(line[i][1] - y))));
+      for (const [left, top] of [[x - width, y - 20], [x, y + 6]].slice(0, key === "total" ? 1 : 2)) {
+        if (left < LEFT + 3 || left + width > RIGHT - 3 || top < TOP + 20 || top > BOTTOM - 34) continue;
+        const covered = taken.filter(([a, b]) => a > left - 4 && a < left + width + 4 && b > top - 4 && b < top + 18);
+        const score = clearance - 100 * covered.length;
+        if (!best || score > best.score) best = { score, left, top };
+      }
+    });
+    if (!best) return null; // the curve is outside the chart
+    const { left, top } = best;
+    for (const y of [top, top + 14]) taken.push(...sampled([[left, y], [left + width, y]]));
+    return label(`name ${key}`, left + width / 2, top + 11, CURVES[key]);
   });
 }
 
 function chart(view, range) {
   const span = [view.stops[0], view.stops.at(-1)];
   const [x, y] = [logScale(span, LEFT, RIGHT), logScale(range, BOTTOM, TOP)];
-  const costs = view.stops.map(view.cost);
-  const curve = (key) =>
-    svg("polyline", { class: key, points: costs.map((cost, i) => `${x(view.stops[i])},${y(cost[key])}`).join(" ") });
+  const corners = (key) => view.stops.map((at) => [x(at), y(view.cost(at)[key])]);
+  const curves = Object.fromEntries(Object.keys(CURVES).map((key) => [key, corners(key)]));
+  const lines = Object.keys(curves).map((key) => svg("polyline", { class: key, points: curves[key].join(" ") }));
   const box = { x: LEFT, y: TOP, width: RIGHT - LEFT, height: BOTTOM - TOP };
-  const curves = ["total", "latency", "bandwidth"].map(curve);
   const point = ([at, seconds]) =>
     svg("path", { class: "measured", d: `M${x(at)} ${y(seconds) - 5}l5 5-5 5-5-5z` }, svg("title", {}, time(seconds)));
   return svg(
@@ -89,8 +109,8 @@ function chart(view, range) {
     { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "img", "aria-label": view.heading },
     ...grid(view, span, range, x, y),
     ...regimes(view, x),
-    svg("svg", { ...box, viewBox: Object.values(box).join(" ") }, ...curves), // clips them
-    ...curveLabels(costs, y),
+    svg("svg", { ...box, viewBox: Object.values(box).join(" ") }, ...lines), // clips them
+    ...curveLabels(curves, view.points.map(([at, seconds]) => [x(at), y(seconds)])),
     ...view.points.map(point),
     svg("circle", { class: "selected", cx: x(view.selected), cy: y(view.cost(view.selected).total), r: 7 }),
   );
@@ -114,7 +134,7 @@ function slider(name, stops, initial, format, redraw) {
 
 function summary(now, gamma, ratios) {
   const regime = now.latency > now.bandwidth ? "latency-bound" : "bandwidth-bound";
-  const reduction = gamma ? `, including additions at ${bytes(1 / gamma)}/s` : "";
+  const reduction = gamma ? ", with additions" : "";
   const terms = ` = ${time(now.latency)} (latency term) + ${time(now.bandwidth)} (bandwidth term${reduction}): `;
   const parts = ["○ ", html("b", {}, `T = ${time(now.total)}`), terms, html("b", {}, regime), "."];
   if (!ratios.length) return parts;

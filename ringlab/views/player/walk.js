@@ -14,6 +14,7 @@ import WALK from "./walk.css";
 const KINDS = { " ": "none", i: "lost", o: "lost" }; // of bits; all others are kept
 const SIGNS = { " ": "", i: "1", o: "0" };
 const [SLOW, FAST, FIRST] = [1100, 320, 8]; // milliseconds of a step; the first ranks slowly, to be read
+const LONGEST = 20_000; // milliseconds for all the fast steps together
 
 // What an <img> shows, as text.
 function drawingOf(picture) {
@@ -74,7 +75,7 @@ export function mountWalk(host, { frames, start, zoom, table }) {
   function goOn() {
     if (!host.isConnected || now === last) return stop();
     show(now + 1, false);
-    timer = setTimeout(goOn, now < FIRST ? SLOW : FAST);
+    timer = setTimeout(goOn, now < FIRST ? SLOW : Math.min(FAST, LONGEST / last));
   }
 
   function toggle() {

@@ -81,7 +81,7 @@ def test_a_knob_is_answered_a_run_is_stopped_a_rank_is_killed_and_the_line_is_co
     panel["svg.main-svg"].filter(has_text="ended by KILLED").first.wait_for()
     assert panel.findings() == []
     panel.press("Animation")
-    panel[".say"].filter(has_text="killed").wait_for()
+    panel[".stage"].get_by_text("died", exact=True).first.wait_for()
     # The line that opens the explorer here.
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     panel.press("Details")

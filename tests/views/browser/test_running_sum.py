@@ -20,7 +20,7 @@ def test_it_steps_by_mouse_and_by_keyboard(page):
     assert who.inner_html() == "rank 1"
     page.get_by_role("button", name="Forward").click()
     assert who.inner_html() == "rank 2"
-    assert said.inner_text().startswith("Rank 2 adds 0.03231. float16 drops 4 bits of it and is 0.050 % off")
+    assert said.inner_text().startswith("Rank 2 adds 0.03231. float16 loses 4 bits and is 0.050 % off")
     assert said.get_attribute("aria-live") == "polite"
     page.get_by_role("slider").focus()
     for key, rank in (("End", 63), ("ArrowLeft", 62), ("Home", 0)):
