@@ -68,6 +68,7 @@ def register(folder):
 def asked_in(path):
     """The Asked of one notebook; cells that are no Python ask nothing."""
     cells = json.loads(Path(path).read_text(encoding="utf-8"))["cells"]
+    cells = [cell for cell in cells if "demo" not in cell.get("metadata", {}).get("tags", ())]
     prose, code = (["".join(cell["source"]) for cell in cells if cell["cell_type"] == kind] for kind in KINDS)
     title = next((line[2:].strip() for text in prose for line in text.split("\n") if line[:2] == "# "), "")
     questions, choices, ids, exercises, short, lists = [], [], [], [], {}, {}
@@ -78,7 +79,10 @@ def asked_in(path):
                 keywords = {word.arg: word.value for word in named}
                 choices.append(_labels(rest, keywords, lists))
                 ids.append(question_id(questions[-1], {"id": getattr(keywords.get("id"), "value", None)}))
-            case ast.Call(ast.Attribute(ast.Name("rl"), "check"), [ast.Name(name), *_]):
+            case ast.Call(
+                ast.Attribute(ast.Name("rl"), "check"),
+                [ast.Name(name) | ast.Tuple([ast.Name(name), *_]) | ast.Call(_, [ast.Name(name), *_]), *_],
+            ):
                 exercises.append(name)
             case ast.Call(ast.Attribute(ast.Attribute(ast.Attribute(ast.Name("rl"), "exercises"), name), "check")):
                 exercises.append(name)

@@ -5,13 +5,12 @@ import json
 import subprocess
 import sys
 import threading
-from pathlib import Path
 
 import pytest
 
 import ringlab as rl
 from ringlab.classroom import jsonfiles, ledger, progress
-from ringlab.classroom.exercises import hand
+from ringlab.classroom.grading.asked import lessons as graded_lessons
 from ringlab.classroom.lab.copies import ROOT
 from ringlab.verdicts import BadInput
 
@@ -54,12 +53,11 @@ def test_the_cells_are_read_and_not_run(tmp_path):
     ]
 
 
-def test_every_exercise_of_the_lessons_is_one_of_ours_or_an_all_reduce():
+def test_progress_lists_the_exercises_that_are_graded():
     asked = progress.register(ROOT / "notebooks")
     names = [name for one in asked for name in one.exercises]
     assert len(names) == len(set(names)) >= 16
-    files = {path.stem for path in Path(progress.__file__).with_name("exercises").glob("*.py")}
-    assert set(names) - files - set(hand.CARDS) == {"my_ring", "my_allreduce"}
+    assert sorted(names) == sorted(e.name for lesson in graded_lessons(ROOT / "notebooks") for e in lesson.exercises)
     questions = [question for one in asked for question in one.questions]
     assert len(questions) == len(set(questions)) > 40
 

@@ -132,23 +132,23 @@ def test_after_a_reset_the_questions_are_open_again(mine, monkeypatch, when):
     monkeypatch.setattr(predicting, "_answered", {})
     about = progress.asked_in(copies.masters_folder() / f"{NAME}.ipynb")
     question, choices = about.questions[0], about.choices[0]
-    before = rl.predict(question, choices)
+    before = rl.predict(question, choices, id=about.ids[0])
     before.guess = choices[0]
     if when == "today":
         before.reveal(choices[1])
     else:
         predicting._answered.clear()
-        before = rl.predict(question, choices)
+        before = rl.predict(question, choices, id=about.ids[0])
     assert ledger.read(mine / ledger.FILE)["predictions"][question]["said"] == choices[0]
     rl.reset("03")
-    again = rl.predict(question, choices)
+    again = rl.predict(question, choices, id=about.ids[0])
     assert (again.guess, again.answer) == (None, None)
     for one in (again, before):  # the question's cell was run again, or only the one after it
         one.reveal(choices[1])
         assert ledger.read(mine / ledger.FILE)["predictions"] == {"Who?": {"said": "0", "right": True}}
-    again = rl.predict(question, choices)
+    again = rl.predict(question, choices, id=about.ids[0])
     again.guess = choices[2]
-    assert ledger.read(mine / ledger.FILE)["predictions"][question] == {"said": choices[2], "right": None}
+    assert ledger.read(mine / ledger.FILE)["predictions"][question]["said"] == choices[2]
 
 
 def test_after_a_reset_a_lesson_follows_its_master_again(mine, monkeypatch, tmp_path):

@@ -28,6 +28,8 @@ LANGUAGE = {
 # Addresses that a page might ask for: not this machine, no namespace of SVG, not what plotly only saves.
 OUTSIDE = re.compile(r"(?:https?|wss?|ftp)://(?!localhost\b|127\.0\.0\.1\b|www\.w3\.org/|plot\.ly\b)[^\s\"'<>)\\]+")
 PICTURE = re.compile(r"!\[[^\]]*\]\(\s*https?://|<(?:img|script|iframe|link)[^>]*https?://", re.IGNORECASE)
+# By tag, the first line of a folded cell, which JupyterLab still shows.
+FOLDED = {"question": "# Run this cell to make a prediction", "answer": "# Run this cell to see the answer"}
 WIDGET = "application/vnd.jupyter.widget-view+json"
 PLACE = re.compile(r' class="ringlab-at-[0-9a-f]+"')  # where a widget of that kernel lived
 
@@ -103,7 +105,9 @@ def stamped(notebook, name):
     if name[0].isdigit():
         notebook.metadata["ringlab"] = {"lesson": name.partition("_")[0]}
     for cell in notebook.cells:
-        if {"question", "answer"} & set(cell.metadata.get("tags", ())):
+        for tag in FOLDED.keys() & cell.metadata.get("tags", ()):
+            if not cell.source.startswith("#"):
+                cell.source = f"{FOLDED[tag]}\n{cell.source}"
             cell.metadata["jupyter"] = {"source_hidden": True}
     return notebook
 
