@@ -9,13 +9,22 @@ from . import recording
 
 @accepts_old_call(run_arguments)
 class Run:
-    """What one all-reduce did.
+    """The result of `rl.run`.
 
-    outputs: list of P arrays with the shape and dtype of the inputs.  trace: what happened, event by event.
-    verdict: None, or WrongResult when the outputs are not what the algorithm promises.  seconds: time of the slowest
-    rank inside the collective (virtual on the virtual wire).  sent, received, messages: per rank bytes, bytes, sends.
-    rounds: the run's end when every message takes one unit of time.  accumulate, wire_dtype: the dtypes in which sums
-    were formed and messages travelled.  choice: what algorithm="auto" took, and why; None for others.
+    Attributes
+    ----------
+    outputs
+        One array per rank, with the shape and dtype of the inputs.
+    verdict
+        None if the outputs are correct, otherwise a `WrongResult`.
+    seconds
+        The slowest rank's time in the collective. It is simulated on the virtual wire.
+    sent, received, messages
+        Per rank: bytes sent, bytes received and messages sent.
+    accumulate, wire_dtype
+        The dtypes of the sums and of the messages.
+    choice
+        What algorithm="auto" chose and why, or None.
     """
 
     def __init__(
@@ -31,12 +40,12 @@ class Run:
 
     @functools.cached_property
     def trace(self):
-        """The Trace of this run; of one with more than some thousand events per rank its beginning."""
+        """Every send and receive, up to 4,096 per rank on a real wire."""
         return recording.build(self._probe, self._programs, self._more, algorithm=self.algorithm, **self._about)
 
     @property
     def rounds(self):
-        """Rounds of the run: its end when every message takes one unit of time."""
+        """The number of rounds: the run's duration if every message took one unit of time."""
         if not self.trace.missing:
             return self.trace.rounds
         counts = [len(mine) + beyond.events for mine, beyond in zip(self._programs, self._more, strict=True)]

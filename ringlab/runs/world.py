@@ -7,11 +7,20 @@ from .run import run
 
 
 class World(Pool, WorldAliases):
-    """`ranks` processes, ready for calls; a context manager.
+    """A pool of worker processes whose lifetime you control. Use it as a context manager, or call `close`.
 
-    `run` and `launch` are as `rl.run` and `rl.launch`, on this world's ranks. One call at a time: a second thread
-    waits. `close` ends the ranks; a call after that raises Closed, and so does one that is under way.  hosts: for
-    wire="mpi", where the ranks are, as for `rl.run`.
+    It runs one call at a time, so a second thread waits. Once it is closed, calls raise `Closed`.
+
+    Parameters
+    ----------
+    ranks
+        The number of processes.
+    wire
+        The default transport for `run` and `launch`.
+    start
+        "forkserver" (the default on Linux) or "spawn".
+    hosts
+        For wire="mpi", a hostfile or a list of hosts.
     """
 
     def run(self, algorithm, inputs=None, **options):

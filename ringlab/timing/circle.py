@@ -8,10 +8,10 @@ from ..verdicts.door import door
 
 @door
 def in_a_circle(run):
-    """Buffers (S) that pass the busiest cable, one after the other, if the ranks of `run` were cabled in a circle.
+    """The bandwidth term of `run`, in units of S * beta, if its ranks were physically connected in a ring.
 
-    A message takes the shorter way round and holds every cable on it; from one side of the circle to the other, half
-    of it goes each way. Cables carry both directions at once. A round lasts as long as its busiest cable.
+    A message takes the shorter way round and occupies every link on it; between opposite ranks, half goes each way.
+    Links are full duplex, and a round lasts as long as its busiest link needs.
     """
     trace = run_of(run, "a circle").trace
     trace.need_whole()

@@ -10,17 +10,30 @@ from .phases import phase_names
 
 
 class Trace:
-    """What happened in one run, event by event, in order of (round, rank, program).
+    """The record of one run, from `run.trace` or `rl.load`. A chunk's terms are the ranks whose data it holds.
 
-    ranks: P.  nchunks: P as well, or 2P when the algorithm works on half chunks.  algorithm, op: names.
-    rounds: the run's end with one time unit per message.
-    changes: aligned with `events`; each a tuple of (chunk, terms) that the rank's buffer held differently after the
-    event.  values[r][c]: first element of chunk c in rank r's input, or None.  source: list of (line, text).
-    failure: None, or a dict of verdict, rank, round, text, waiting for a run that did not finish.
-    clock: whose seconds the times are, "real" or "virtual"; None when an older file does not say.
-    missing: how many events there were beyond these, when this is the beginning of a long run; else 0.
-    clock_error: seconds by which the clocks of different hosts may disagree in these times; 0 on one host.
-    collectives, regions: of a launched program, its `Collective`s in order and its `Region`s by rank; else empty.
+    Attributes
+    ----------
+    events
+        The sends and receives, ordered by round, rank and program order.
+    ranks, rounds, nchunks
+        The numbers of ranks, rounds and chunks. An algorithm that halves its chunks has 2P of them.
+    algorithm, op
+        The names of the algorithm and of the reduction.
+    changes
+        For each event, the (chunk, terms) pairs that changed in the rank's buffer after it.
+    values
+        `values[r][c]` is the first element of chunk c of rank r's input. May be None.
+    source
+        The algorithm's code, as (line, text) pairs.
+    failure
+        For a run that did not finish, a dict of verdict, rank, round, text and waiting. Otherwise None.
+    clock, clock_error
+        "real" or "virtual" (None in old files), and the seconds by which the hosts' clocks may disagree.
+    missing
+        The number of later events that were counted but not kept.
+    collectives, regions
+        For a launched program, its `Collective`s in order and its `Region`s by rank.
     """
 
     def __init__(
@@ -340,7 +353,7 @@ def run_of(thing, who="this"):
 
 
 def load(path):
-    """The Trace that `trace.save(path)` wrote; BadInput when the file is none."""
+    """Read a trace written by `trace.save(path)`. Raises `BadInput` if the file is not a valid trace."""
     return Trace.from_dict(saved.read(path))
 
 

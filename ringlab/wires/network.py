@@ -31,22 +31,43 @@ MASK = 2**64 - 1
 
 @dataclass(frozen=True, eq=True, repr=False)
 class Network:
-    """A message of n bytes holds the sender's out-port and the receiver's in-port for `alpha + beta * n`.
+    """A network model: a message of n bytes occupies its sender's and receiver's interfaces for `alpha + beta * n`.
 
-    alpha: seconds per message.  beta: seconds per byte (1 / bandwidth, one direction).  gamma: seconds per byte added.
-    eager: sends above this many bytes wait for their receiver (None: no send waits; 0: every send does, also
-    an empty one, as MPI's synchronous send).
-    ports: 1, or "per-neighbour" for a port per peer.  multiport: ranks with a port per peer (a switch, a server).
+    Simulated times are exact if the parameters are integers or Fractions.
 
-    links: {(src, dst): (alpha, beta)} for edges with numbers of their own.  groups: (size, alpha, beta) when ranks
-    0..size-1, size..2*size-1, ... share a host each; these are the numbers between hosts.  slow: {rank: factor}, every
-    message from or to the rank takes that many times as long.  blocked: (src, dst) edges on which nothing arrives.
-    nat: ranks that a peer can reach only after they have sent it something themselves, unless both share a host.
-    off: ((where, since, until), ...), no message starts in that time on the edge or at the rank `where` (until None:
-    never again).  jitter: every message takes up to this share longer, drawn from `seed` in whole numbers, so that all
-    machines agree.
+    Parameters
+    ----------
+    alpha
+        The latency, in seconds per message.
+    beta
+        Seconds per byte: the inverse of the bandwidth in one direction.
+    gamma
+        Seconds per byte added.
+    eager
+        Sends of more than this many bytes block until they are received. With None, none do; with 0, all do.
+    ports
+        1, or "per-neighbour" to give every rank one interface per peer.
+    multiport
+        Ranks that have one interface per peer, such as a switch.
+    links
+        `{(src, dst): (alpha, beta)}` for links with their own parameters.
+    groups
+        `(size, alpha, beta)`: every `size` consecutive ranks share a host, and these parameters apply between hosts.
+    slow
+        `{rank: factor}`: messages to or from the rank take that many times as long.
+    blocked
+        (src, dst) links that deliver nothing.
+    nat
+        Ranks that a peer on another host can reach only after hearing from them.
+    off
+        Outages, as `(link or rank, start, end)`. An end of None is permanent.
+    jitter, seed
+        Each message takes up to this fraction longer, reproducibly for a given seed.
 
-    Times are exact when the numbers are integers or Fractions. BadInput names the field that cannot be.
+    Examples
+    --------
+    >>> Network(alpha=5, beta=2).seconds(0, 1, nbytes=10)
+    25
     """
 
     alpha: Any = 1

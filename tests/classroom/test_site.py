@@ -89,7 +89,10 @@ def course(tmp_path_factory):
         masters / "02_second.ipynb",
         text("# 02 · Second\n\nBack to [01](01_first.ipynb#sums-parts), [not here](gone.ipynb)."),
     )
-    (masters.parent / "TEACHING.md").write_text("# For teachers\n\nBegin with [the first](notebooks/01_first.ipynb).")
+    (masters.parent / "docs").mkdir()
+    (masters.parent / "docs" / "teaching.md").write_text(
+        "# For teachers\n\nBegin with [the first](notebooks/01_first.ipynb)."
+    )
     (masters / "explorer.ipynb").write_text("{}")
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(copies, "masters_folder", lambda: masters)
@@ -105,7 +108,7 @@ def test_a_site_has_a_page_per_lesson_and_guide_and_plotly_once(course):
     _, site = course
     names = sorted(path.relative_to(site).as_posix() for path in site.rglob("*") if path.is_file())
     assets = ["assets/page.css", "assets/page.js", "assets/plotly.min.js", "assets/search.js"]
-    assert names == ["01_first.html", "02_second.html", "TEACHING.html", *assets, "index.html"]
+    assert names == ["01_first.html", "02_second.html", *assets, "index.html", "teaching.html"]
     assert (site / "01_first.html").stat().st_size < 100_000
 
 
@@ -123,7 +126,7 @@ def test_the_index_tells_what_a_lesson_asks_and_how_long_it_takes(course):
     index = soup(course[1] / "index.html")
     first = index.select_one(".lessons li")
     assert " ".join(first.get_text(" ").split()) == "01 · First things 20 min Who sends what?"
-    assert [link["href"] for link in index.select("main > ul a")] == ["TEACHING.html"]
+    assert [link["href"] for link in index.select("main > ul a")] == ["teaching.html"]
 
 
 def test_a_lesson_asks_first_shows_maths_and_keeps_html(course):

@@ -132,7 +132,7 @@ def site(folder):
     index = folder / "index.html"
     if index.exists() and MARK not in index.read_text(encoding="utf-8", errors="replace"):
         raise BadInput(f"{folder} has another index.html already", "name a new folder: ringlab export -o site")
-    guides = [*masters.glob("*.md"), *masters.parent.glob("TEACHING.md")]
+    guides = [*masters.glob("*.md"), *masters.parent.glob("docs/teaching.md")]
     sources = [*sorted(masters.glob("[0-9]*_*.ipynb")), *sorted(guides)]
     pages = {source.name: f"{source.stem}.html" for source in sources}
     made = [page_of(source, pages) for source in sources]
