@@ -199,7 +199,8 @@ def _select(
     found = sorted({identity.collective for _, identity in runs})
     wanted = collective or (found[0] if len(found) == 1 and not failures else "allreduce")
     if wanted in found:
-        return [run for run in runs if run[1].collective == wanted]
+        skipped = tuple(f"run at line {one.records[0].line} skipped: {why.lines[0]}" for one, why in failures[:SHOWN])
+        return [(one, its._replace(notes=its.notes + skipped)) for one, its in runs if its.collective == wanted]
     if collective is None:
         if failures:
             raise failures[0][1]

@@ -126,6 +126,12 @@ def test_a_rank_count_that_busbw_contradicts_is_refused(read):
         read("# Collective test starting: all_gather_perf\n" + run())
 
 
+def test_a_contradictory_run_among_good_ones_is_skipped_with_its_reason(read):
+    log = read(run() + rank_lines(range(16)) + table(ranks=8))
+    assert_is(log)
+    assert "skipped: the busbw column of job.out contradicts its rank list" in repr(log)
+
+
 def test_a_split_job_reports_one_group(read):
     assert_is(read(rank_lines(range(32), groups=4) + table(ranks=8)), ranks=8, per_host=1)
 

@@ -3,6 +3,7 @@
 import json
 import math
 
+import numpy as np
 import pytest
 from nccl_logs import run, seconds
 
@@ -124,6 +125,11 @@ def test_flops_count_attention_and_only_the_active_experts():
     assert per_token(LLAMA_3_8B, context=65536) - per_token(LLAMA_3_8B) == pytest.approx(12 * 32 * 4096 * 65536)
     assert per_token("6.7B", context=65536) - per_token("6.7B") == pytest.approx(12 * 32 * 4096 * 65536, rel=0.05)
     assert per_token(MIXTRAL) == pytest.approx(6 * 12.9e9, rel=0.01)
+
+
+def test_tied_weights_in_a_state_dict_count_once():
+    embedding = np.zeros((100, 8))
+    assert rl.plan(1, {"in": embedding, "hidden": np.zeros((8, 8)), "out": embedding}).params == 864
 
 
 def test_zero_3_also_holds_the_gathered_layer():
