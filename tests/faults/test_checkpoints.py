@@ -37,7 +37,8 @@ def test_what_was_saved_comes_back_and_the_one_before_when_asked(tmp_path):
     assert found["weights"].flags.writeable
     assert steps_in(checkpoints.load(tmp_path / "new" / "folder", before=True)) == {2}
     assert sorted(os.listdir(path.parent)) == ["checkpoint", "checkpoint.before"]
-    assert stat.S_IMODE(path.stat().st_mode) == 0o600
+    if sys.platform != "win32":  # which has no permission bits
+        assert stat.S_IMODE(path.stat().st_mode) == 0o600
 
 
 SAVES = """
@@ -169,7 +170,7 @@ def test_a_checkpoint_from_a_newer_release_is_not_overwritten(tmp_path):
 
 
 def test_what_is_not_there_and_what_cannot_be_saved_is_said(tmp_path):
-    with pytest.raises(BadCheckpoint, match="cannot be read: No such file"):
+    with pytest.raises(BadCheckpoint, match="cannot be read: (No such file|File not found|The system cannot find)"):
         checkpoints.load(tmp_path)
     with pytest.raises(BadInput, match="a state is a dict, not 7"):
         checkpoints.save(tmp_path, 7)

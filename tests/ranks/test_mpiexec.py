@@ -15,6 +15,8 @@ PROGRAM = ["python", "-m", "it"]
 @pytest.fixture
 def launchers(tmp_path, monkeypatch):
     """A machine with an Open MPI called mpiexec, an MPICH called mpiexec.hydra, and a Slurm."""
+    if os.name == "nt":
+        pytest.skip("MPI jobs need Linux or macOS")
     for name, says in (
         ("mpiexec", "mpiexec (OpenRTE) 4.1.4"),
         ("mpiexec.hydra", "HYDRA build details: Version: 5.0"),

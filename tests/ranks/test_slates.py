@@ -1,12 +1,16 @@
 """Files between the kernel and the ranks of an MPI job: what is read is what was written, or nothing."""
 
+import os
 from types import SimpleNamespace
 
 import numpy as np
+import pytest
 
 from ringlab.ranks.mpi import far, slates
 from ringlab.ranks.mpi.far import FarRank
 from ringlab.wires.record import DONE, PHASE, RECV, SEND, Record, block_size
+
+pytestmark = pytest.mark.skipif(os.name == "nt", reason="MPI jobs need Linux or macOS")
 
 
 def test_a_slate_holds_what_was_written_last(tmp_path):
