@@ -3,19 +3,7 @@
 from typing import NamedTuple
 
 
-class Event(NamedTuple):
-    """One message, seen by its sender ("send") or its receiver ("recv").
-
-    chunks: which chunks it carries.  terms[i]: whose gradients are in chunks[i], a sorted tuple of ranks, one
-    repeated when counted twice; None for the whole field when the probe does not know.  nbytes: bytes of array data.
-    round: the message's start when every message takes one unit of time.  line: the source line that acted.
-    start, end: seconds since the call began (virtual seconds on the virtual wire).
-
-    In the trace of a program: collective, number: the name of its collective and that one's position in its group, or
-    "" and 0 for a point-to-point message.  group: the world ranks of its group.  tag: the tag given to `send`.
-    call: the index of its collective in `trace.collectives`, or None.
-    """
-
+class _Fields(NamedTuple):
     rank: int
     kind: str
     peer: int
@@ -26,14 +14,30 @@ class Event(NamedTuple):
     line: int
     start: float
     end: float
+
+
+class Event(_Fields):
+    """One message, seen by its sender ("send") or its receiver ("recv").
+
+    chunks: which chunks it carries.  terms[i]: whose gradients are in chunks[i], a sorted tuple of ranks, one
+    repeated when counted twice; None for the whole field when the probe does not know.  nbytes: bytes of array data.
+    round: the message's start when every message takes one unit of time.  line: the source line that acted.
+    start, end: seconds since the call began (virtual seconds on the virtual wire).
+
+    In the trace of a program: collective, number: the name of its collective and that one's position in its group, or
+    "" and 0 for a point-to-point message.  group: the world ranks of its group.  tag: the tag given to `send`.
+    call: the index of its collective in `trace.collectives`, or None. These five are attributes only, so an event still
+    unpacks into its ten fields.
+    """
+
     collective: str = ""
     number: int = 0
     group: tuple = ()
     tag: int = 0
     call: int | None = None
 
-
-UNLABELLED = Event._fields.index("collective")  # how many fields come before the labels
+    def __repr__(self):
+        return super().__repr__()[:-1] + "".join(f", {name}={value!r}" for name, value in vars(self).items()) + ")"
 
 
 def slots(terms, ranks):

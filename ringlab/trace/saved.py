@@ -8,7 +8,7 @@ from numbers import Real
 from ..verdicts import BadInput, given
 from ..verdicts.atomic_write import save_file
 from ..verdicts.stored_files import MIB, check_version, read_json, refuse_newer
-from .events import UNLABELLED, Event
+from .events import Event
 
 VERSION = 1
 KINDS = ("send", "recv")
@@ -66,7 +66,7 @@ def fields(data):
 
 def _row(row, rank, ranks, nchunks):
     """(event, changes) of one entry of a program."""
-    if not (_is_list(row, 2) and _is_list(row[0], UNLABELLED)):
+    if not (_is_list(row, 2) and _is_list(row[0], len(Event._fields))):
         _refuse(f"rank {rank} has {given.shown(row)} for an event")
     event, changes = row
     who, kind, peer, chunks, terms, nbytes, round, line, start, end = event

@@ -5,7 +5,7 @@ import functools
 from ..verdicts import BadInput, given
 from ..verdicts.wording import plural
 from . import order, saved, saved_calls
-from .events import UNLABELLED, Event, chunk_name, slots
+from .events import chunk_name, slots
 from .phases import phase_names
 
 
@@ -51,7 +51,9 @@ class Trace:
         missing=0,
         clock_error=0.0,
     ):
-        self._set_events(programs)
+        self._programs = programs  # per rank the (event, changes) pairs in program order
+        rows = sorted((row for program in programs for row in program), key=lambda row: (row[0].round, row[0].rank))
+        self.events, self.changes = tuple(event for event, _ in rows), tuple(changes for _, changes in rows)
         self.collectives: tuple = ()
         self.regions: tuple = ()
         self.schedules = None
@@ -60,11 +62,6 @@ class Trace:
         self.values, self.source, self.failure, self.clock = values, source, failure, clock
         self.missing, self.clock_error = missing, clock_error
 
-    def _set_events(self, programs):
-        self._programs = programs  # per rank the (event, changes) pairs in program order
-        rows = sorted((row for program in programs for row in program), key=lambda row: (row[0].round, row[0].rank))
-        self.events, self.changes = tuple(event for event, _ in rows), tuple(changes for _, changes in rows)
-
     def label(self, labels, collectives, regions, schedules):
         """Make this the trace of a program; used while it is built or loaded.
 
@@ -72,13 +69,12 @@ class Trace:
         """
         self.collectives, self.regions, self.schedules = tuple(collectives), tuple(regions), schedules
         names = {None: ("", 0)} | {call: (one.name, one.number) for call, one in enumerate(collectives)}
-        programs, self._by_call = [[] for _ in labels], {}
-        for rank, mine in enumerate(labels):
-            for (event, changes), (call, group, tag) in zip(self._programs[rank], mine, strict=True):
-                labelled = Event._make((*event[:UNLABELLED], *names[call], group, tag, call))
-                programs[rank].append((labelled, changes))
-                self._by_call.setdefault((call, rank), []).append(labelled)
-        self._set_events(programs)
+        self._by_call = {}
+        for program, mine in zip(self._programs, labels, strict=True):
+            for (event, _), label in zip(program, mine, strict=True):
+                event.call, event.group, event.tag = label
+                event.collective, event.number = names[event.call]
+                self._by_call.setdefault((event.call, event.rank), []).append(event)
 
     def events_of(self, which):
         """The events of one collective (see `collective`): a list for each rank of its group."""
@@ -259,10 +255,7 @@ class Trace:
             "nchunks": self.nchunks,
             "rounds": self.rounds,
             "programs": [
-                [
-                    [list(event[:UNLABELLED]), [[chunk, list(terms)] for chunk, terms in changes]]
-                    for event, changes in program
-                ]
+                [[list(event), [[chunk, list(terms)] for chunk, terms in changes]] for event, changes in program]
                 for program in self._programs
             ],
             "values": self.values,

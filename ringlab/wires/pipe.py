@@ -21,6 +21,7 @@ from . import codec
 # length of the header, the length of the payload. A frame that was lost, doubled or cut short breaks the sequence.
 PREFIX = struct.Struct("<HIIQIQ")
 MARK = 0x6C72
+ONE_WRITE = 2**14  # bytes of payload up to which a copy costs less than a second system call
 LARGEST_READ = 4 * 2**20  # progress is noted this often inside a large message
 CHECK_SECONDS = 0.005  # how often a rank in a full pipe looks whether it is full still
 BLOCKED = BlockingIOError
@@ -159,11 +160,12 @@ class PipeWire:
 
     def _frame(self, header, buffers, dst, tag):
         self._sent[dst] += 1
-        prefix = PREFIX.pack(MARK, self.call, self._sent[dst], tag, len(header), codec.payload_size(buffers))
+        size = codec.payload_size(buffers)
+        prefix = PREFIX.pack(MARK, self.call, self._sent[dst], tag, len(header), size)
         frame = [prefix + header, *buffers]
         if self.tamper is not None:
             frame, self.tamper = self.tamper(frame), None
-        return frame
+        return [b"".join(frame)] if size <= ONE_WRITE else frame
 
     def recv(self, src):
         """(value, tag) of the next message from rank `src`; waits for ever, the kernel ends what cannot come."""

@@ -259,7 +259,7 @@ class Record:
 def _create(size):
     segment = None
     try:
-        segment = Segment(size)
+        segment = Segment(size, ordinary=True)
         segment.reserve(0, size)
         return segment
     except OSError as error:

@@ -633,8 +633,8 @@ BUGS = [
     Bug(
         "an all-reduce that was prepared for one operation does another",
         "ranks/communicator/comm.py",
-        "key = (op, algorithm, ",
-        "key = (algorithm, ",
+        "key = (op, algorithm, x.",
+        "key = (algorithm, x.",
         "wires/test_replay.py::test_another_operation_on_the_same_array_is_another_all_reduce",
     ),
     Bug(

@@ -170,6 +170,7 @@ def test_events_carry_their_collective_through_a_file(wire, tmp_path):
     made.save(tmp_path / "trace.json")
     trace, world = rl.load(tmp_path / "trace.json"), (0, 1, 2, 3)
     assert (trace.events, trace.collectives, trace.regions) == (made.events, made.collectives, made.regions)
+    assert list(map(vars, trace.events)) == list(map(vars, made.events))
     assert [(one.name, one.number, one.group, one.nbytes) for one in trace.collectives[1:]] == [
         *[("gradient", number, world, 6 * X.nbytes) for number in (2, 3, 4)],
         *[("reduce_scatter", 1, group, X.nbytes) for group in ((2, 0), (3, 1))],

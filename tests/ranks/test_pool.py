@@ -140,11 +140,11 @@ def test_a_killed_rank_is_gone_when_kill_returns():
 
 def test_what_was_short_when_ranks_started_ahead_is_no_answer_to_a_later_call(monkeypatch):
     with monkeypatch.context() as patch:
-        patch.setattr(verdicts.machine, "free_shm", lambda: 0)
+        patch.setattr(verdicts.machine, "free_memory", lambda: 0)
         patch.setattr(preflight, "_last", (0, 0.0, None))
         world = rl.World(ranks=2)
         world._starter.await_end()
-        with pytest.raises(verdicts.NoResource, match=r"2 ranks need .* of shared memory, 0 are free"):
+        with pytest.raises(verdicts.NoResource, match=r"2 ranks need .* of memory, 0 are free"):
             world.run("ring")  # it is short still, and that is told now
         world._start_in_background()
         world._starter.await_end()

@@ -18,12 +18,13 @@ from ringlab.wires.record import block_size
         (
             "free_shm",
             0,
-            f"4 ranks need {4 * block_size(4) // 1000} kB of shared memory, 0 are free\nclose other programs, or free some",
+            f"4 ranks need {4 * block_size(4) // 1000} kB of shared memory, 0 are free\nclose other programs",
         ),
     ],
 )
 def test_what_is_short_is_named_with_two_ways_out(monkeypatch, what, free, says):
     monkeypatch.setattr(machine, what, lambda: free)
+    monkeypatch.delattr("os.memfd_create", raising=False)  # with it, the record needs no room in /dev/shm
     with pytest.raises(NoResource) as caught:
         preflight.check(4)
     assert str(caught.value).startswith(says)

@@ -246,7 +246,7 @@ def open_files():
         except FileNotFoundError:  # the one of listdir itself
             continue
     with open("/proc/self/maps") as maps:
-        kinds += [line.split()[-2] for line in maps if "/dev/shm/" in line]
+        kinds += [line.split()[-2] for line in maps if "/dev/shm/" in line or "/memfd:" in line]
     return sorted(kinds)
 
 

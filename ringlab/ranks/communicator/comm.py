@@ -208,8 +208,8 @@ class Comm(DataMovement):
             key = again = None
         if again is not None and x is out and again.as_given and x.flags.carray:  # there is nothing to prepare
             self._calls += 1  # also when it breaks off: then the next one must not take what is left over
-            call = again.call.named(name) if name else again.call
-            if self._told.run(again.play, x.ravel(), call, self._calls, calling_line() or again.line):
+            call, flat = again.call.named(name) if name else again.call, x if x.ndim == 1 else x.ravel()
+            if self._told.run(again.play, flat, call, self._calls, calling_line() or again.line):
                 self.choice = again.choice or self.choice
                 if self._lost:
                     self._tell_lost(again.plan)

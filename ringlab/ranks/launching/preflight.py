@@ -1,5 +1,6 @@
 """What a world of ranks needs, checked before anything starts: descriptors, processes, memory, shared memory."""
 
+import os
 import time
 
 from ...verdicts import NoResource, machine
@@ -52,7 +53,7 @@ def check(ranks):
             "shut down other kernels",
         )
     shared = machine.free_shm()
-    if shared is not None and shared < ranks * block_size(ranks):
+    if not hasattr(os, "memfd_create") and shared is not None and shared < ranks * block_size(ranks):
         _refuse(
             ranks,
             "kB of shared memory",

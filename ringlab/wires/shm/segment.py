@@ -21,15 +21,16 @@ class Segment:
     """`size` bytes of zeros. Given as an argument to a process that is being started, it arrives there as the same one.
 
     buf: the bytes.  map: the mmap behind them.  fd: the descriptor, -1 on Windows. OSError when none can be made.
+    ordinary: use ordinary memory where the system can, and leave /dev/shm, which may be small, to the wire.
     """
 
-    def __init__(self, size):
+    def __init__(self, size, ordinary=False):
         if os.name == "nt":
             from multiprocess import shared_memory
 
             self._take_named(shared_memory.SharedMemory(f"ringlab_{secrets.token_hex(8)}", create=True, size=size))
             return
-        fd = nameless_file()
+        fd = os.memfd_create("ringlab") if ordinary and hasattr(os, "memfd_create") else nameless_file()
         try:
             os.ftruncate(fd, size)
             self._take(fd, size)
