@@ -132,4 +132,4 @@ def test_a_self_test_that_hangs_is_ended():
 
 def test_no_process_can_be_started(monkeypatch):
     monkeypatch.setattr(sys, "executable", "/nowhere/python")
-    assert doctor.self_tested().says == "no process could be started: No such file or directory"
+    assert doctor.self_tested().says.startswith("no process could be started: ")

@@ -3,7 +3,6 @@
 import contextlib
 import functools
 import os
-import signal
 import sys
 import threading
 
@@ -440,7 +439,7 @@ def test_ranks_that_are_killed_from_outside():
         if course.at.steps == 2 and not pids:
             place = course.elastic.team.members[1]
             pids.append(course.elastic.team.launcher.workers[place].process.pid)
-            os.kill(pids[0], signal.SIGKILL)
+            os.kill(pids[0], 9)  # SIGKILL, which has no name on Windows
 
     with courses.Course(3, told=told, **SMALL) as course:
         run = elastic.survived(course, course.run())

@@ -69,6 +69,7 @@ def test_ranks_that_are_killed_by_a_call():
         live.kill(0)
 
 
+@pytest.mark.posix
 def test_an_interrupt_ends_the_wait_and_not_the_training():
     main, go_on = threading.main_thread().ident, threading.Event()
     live = rl.training.live(2, **SMALL)
