@@ -170,7 +170,7 @@ def test_a_checkpoint_from_a_newer_release_is_not_overwritten(tmp_path):
 
 
 def test_what_is_not_there_and_what_cannot_be_saved_is_said(tmp_path):
-    with pytest.raises(BadCheckpoint, match="cannot be read: (No such file|File not found|The system cannot find)"):
+    with pytest.raises(BadCheckpoint, match=r"cannot be read: (No such file|File not found|The system cannot find)"):
         checkpoints.load(tmp_path)
     with pytest.raises(BadInput, match="a state is a dict, not 7"):
         checkpoints.save(tmp_path, 7)

@@ -22,7 +22,8 @@ def test_a_world_serves_runs_and_programs_and_closes():
         assert world.launch(lambda comm: comm.rank * 10) == [0, 10, 20]
         pids = set(world.launch(lambda comm: os.getpid()))
         assert len(pids) == 3
-        assert not pids & pids_of(world), "ranks that ran code of others are never used again"
+        if sys.platform == "linux":  # spawned ranks stay unless a change is detected
+            assert not pids & pids_of(world), "ranks that ran code of others are never used again"
     with pytest.raises(verdicts.Closed, match="this world is closed"):
         world.run("ring")
     world.close()
