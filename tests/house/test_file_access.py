@@ -10,7 +10,13 @@ import ringlab
 
 ROOT = Path(ringlab.__file__).parent
 # These write only to descriptors, pipes, or scratch files of their own.
-DIRECT_WRITERS = ("verdicts/atomic_write.py", "ranks/", "timing/bench/peer", "__main__.py")
+DIRECT_WRITERS = (
+    "verdicts/atomic_write.py",
+    "ranks/",
+    "timing/bench/peer",
+    "interop/pytorch/torchrun.py",
+    "__main__.py",
+)
 pytestmark = pytest.mark.slow
 
 

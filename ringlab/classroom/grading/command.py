@@ -151,7 +151,7 @@ class _Job:
         if judged and self.options.csv:
             path = Path(self.options.csv).with_stem(f"{Path(self.options.csv).stem}-partial")
             grades, points = self._grades(judged)
-            tables.write_grades(str(path), grades, self.owners, sum(points.values()), self.seed)
+            tables.write_all(str(path), grades, self.seed, self.owners, sum(points.values()))
             message += f"; the others are in {path}"
         print(f"\n{message}.", file=sys.stderr)
 
@@ -172,7 +172,7 @@ class _Job:
             )
         try:
             if options.csv:
-                tables.write_grades(options.csv, grades, self.owners, full, self.seed)
+                tables.write_all(options.csv, grades, self.seed, self.owners, full)
             for system, path in ((MOODLE, options.moodle), (CANVAS, options.canvas)):
                 if path:
                     students = [grade.student for grade in grades if grade.student.system == system]

@@ -46,8 +46,11 @@ def saved_seed(path: str, required: bool = True) -> int | None:
     return None
 
 
-def write_grades(path: str, grades: Sequence[Grade], owners: Mapping[File, Owner], full: float, seed: int) -> None:
+def write_all(
+    path: str, grades: Sequence[Grade], seed: int, owners: Mapping[File, Owner] | None = None, full: float = 0
+) -> None:
     """Write one row for each exercise of each file, and one for each file that was not graded."""
+    owners = owners or {}
     notes = {file.label: owner.note for file, owner in owners.items()}
     unowned = [Entry(one.label, one.skipped, Lateness()) for one in owners if one.skipped and not owners[one].students]
     rows: list[Sequence[object]] = [COLUMNS]
