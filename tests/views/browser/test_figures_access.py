@@ -49,7 +49,8 @@ def test_axe_finds_nothing_serious_in_what_lessons_show(show, theme):
     players = sum("mountRing" in text or "mountGraph" in text for _, text in shown)
     assert players >= 3
     sections = [f"<section aria-label='{where}'>{text}</section>" for where, text in shown]
-    ground = f"<style>body {{ background: {'#131316; color: #f0f0f3' if theme == 'dark' else '#fff'} }}</style>"
+    look = "#131316; color: #f0f0f3; color-scheme: dark" if theme == "dark" else "#fff"
+    ground = f"<style>body {{ background: {look} }}</style>"
     page = show(html="".join(sections), theme=theme, head=ground).page
     page.wait_for_function("n => document.querySelectorAll('[data-steps]').length === n", arg=players)
     assert findings(page) == []

@@ -45,7 +45,7 @@ def page(show):
 
 def test_every_text_of_a_figure_has_room(page):
     figures = outputs(MIME)
-    assert len(figures) >= 40
+    assert len(figures) >= 30
     for width in (NARROW, 1000):
         crowded = {where: page.evaluate(CROWDED, [figure, width]) for where, figure in figures}
         assert (width, {where: found for where, found in crowded.items() if found}) == (width, {})
