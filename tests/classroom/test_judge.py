@@ -32,7 +32,7 @@ def my_ring(chunks, rank, send, recv):
 
 def test_a_stub_is_not_written_yet():
     verdict = rl.check(my_ring)
-    assert repr(verdict) == "not written yet: reduce-scatter 0 of 12 messages, all-gather 0 of 12"
+    assert repr(verdict) == "not written yet: reduce-scatter 0 of 12 chunks, all-gather 0 of 12"
     assert not verdict
     assert verdict.credit == 0
 
@@ -54,7 +54,7 @@ def test_a_wrong_one_says_whose_gradient_is_where_since_when():
     verdict = rl.check(wrong.adds_in_copying, ranks=FEW)
     assert (verdict.verdict, verdict.ranks, verdict.rank, verdict.round, verdict.chunk) == ("WRONG_RESULT", 4, 0, 3, 0)
     assert "rank 0's gradient is in c0 twice on rank 0, since round 3" in repr(verdict)
-    assert "reduce-scatter 12 of 12 messages, all-gather 0 of 12" in repr(verdict)
+    assert "reduce-scatter 12 of 12 chunks, all-gather 0 of 12" in repr(verdict)
 
 
 def test_each_time_it_is_asked_a_hint_says_one_thing_more():

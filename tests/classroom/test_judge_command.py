@@ -86,7 +86,7 @@ def test_hints_come_one_by_one(file, capsys):
 
 def test_a_stub_is_not_written_yet(file, capsys):
     assert main(["check", f"{file}:stub"]) == 1
-    assert capsys.readouterr().out == "not written yet: reduce-scatter 0 of 12 messages, all-gather 0 of 12\n"
+    assert capsys.readouterr().out == "not written yet: reduce-scatter 0 of 12 chunks, all-gather 0 of 12\n"
 
 
 def test_json_tells_everything(file, capsys):

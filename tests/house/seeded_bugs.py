@@ -225,7 +225,7 @@ BUGS = [
     ),
     Bug(
         "labels beyond the last class go to the ranks",
-        "training/recipe.py",
+        "training/config.py",
         "if labels.max() >= classes:",
         "if False:",
         "training/test_training.py::test_settings_that_cannot_be_are_refused",

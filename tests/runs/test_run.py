@@ -399,7 +399,7 @@ except rl.verdicts.NoResource as error:
     print(error)
 """
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60)
-    assert "files may not be so long\nraise `ulimit -f`" in done.stdout
+    assert "of shared memory" in done.stdout and "raise `ulimit -f`" in done.stdout
 
 
 def test_a_program_on_a_rank_may_play_an_all_reduce_of_its_own():

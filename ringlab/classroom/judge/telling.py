@@ -121,10 +121,10 @@ def _milestones(judged):
 
 
 def _progress(milestones):
-    """'reduce-scatter 12 of 12 messages, all-gather 0 of 12'."""
+    """'reduce-scatter 12 of 12 chunks, all-gather 0 of 12'."""
     (added, adds), (copied, copies), _ = milestones
-    parts = [f"reduce-scatter {added} of {adds} messages"] if adds else []
-    parts += [f"all-gather {copied} of {copies}" + ("" if adds else " messages")] if copies else []
+    parts = [f"reduce-scatter {added} of {adds} chunks"] if adds else []
+    parts += [f"all-gather {copied} of {copies}" + ("" if adds else " chunks")] if copies else []
     return ", ".join(parts)
 
 

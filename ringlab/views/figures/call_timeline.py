@@ -12,7 +12,8 @@ from ...verdicts.wording import plural
 from .figures import FIRST, SECOND, THIRD, Figure, layout, literal, title
 
 MAX_RANKS, MAX_BARS, MAX_LISTED = 128, 20_000, 200
-LETTERS = 105  # that fit across the plot in a narrow notebook
+WIDTH = 860  # pixels; fixed, because labels are fitted to their bars in advance. A narrower window scrolls.
+LETTERS = 105  # that fit across the plot
 DARK = "#1b1b1f"
 COMPUTE_COLOURS = ("#a5dcc7", THIRD, "#c9c9d1", "#d5e59a")
 CALL_COLOURS = {"allreduce": FIRST, "all_gather": "#c3a6ee", "reduce_scatter": SECOND, "recv": "#e3e3e8", "send": FIRST}
@@ -129,7 +130,7 @@ class CallTimeline(Figure):
         x = {**title(f"{self.clock} ({self.unit[0]})"), "fixedrange": False, "zeroline": False}
         x["range"] = [0, 1.01 * self._x(self._last) or 1]
         look = layout(heading, x, y, hovermode="closest", hoverdistance=-1, annotations=labels, showlegend=True)
-        return {**look, "height": 150 + self._row_pixels * ranks}
+        return {**look, "width": WIDTH, "height": 150 + self._row_pixels * ranks}
 
 
 def _bars(trace: Trace) -> list[Bar]:
