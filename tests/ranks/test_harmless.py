@@ -154,7 +154,7 @@ HARMFUL = {
     "numpy's random numbers": lambda comm: np.random.seed(1),  # noqa: NPY002
     "ranks of ranks": lambda comm: rl.run("ring"),
     "a table of ours": lambda comm: rl.ALGORITHMS.clear(),
-    "another module": lambda comm: os.umask(1),
+    "another module": lambda comm: os.umask(0o1),
     "another function of Python's": lambda comm: eval("1"),
     "a way to Python's functions": lambda comm: __builtins__,
     "an object": holder.ring,

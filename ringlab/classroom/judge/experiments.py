@@ -108,7 +108,9 @@ def _runs_something(function):
     """
     code, known = getattr(function, "__code__", None), getattr(function, "__globals__", None)
     if code and known is None:
-        return any(name not in vars(builtins) or name in getattr(function, "notebook_names", ()) for name in _names(code))
+        return any(
+            name not in vars(builtins) or name in getattr(function, "notebook_names", ()) for name in _names(code)
+        )
     used = [known.get(name, name) for name in _names(code)] if code else [function]
     return any(callable(one) or "ringlab" in (one, getattr(one, "__name__", "")) for one in used)
 

@@ -13,7 +13,7 @@ def awaited(pending, stuck):
 def were_doing(ranks, blocks, pending, stuck):
     """What ranks did that had not finished: 'rank 2 was at line 4 in ring, ranks 0 and 1 waited'; '' when none tells.
 
-    ranks: `process.Worker`, asked where they are.  blocks: their parts of the record, which know who is played where one
+    ranks: `Worker`s, asked where they are.  blocks: their parts of the record, which know who is played where one
     process plays all ranks.
     """
     for rank in sorted(set(pending) - set(stuck)):
