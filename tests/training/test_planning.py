@@ -179,3 +179,12 @@ def test_the_command(tmp_path, capsys):
     assert main(["plan", "--ranks", "1001"]) == 1
     assert main(["plan", "--alpha", "-1"]) == 1
     assert "BAD_INPUT: --alpha -1.0 is not a valid latency" in capsys.readouterr().err
+
+
+def test_report_gives_the_step_with_default_buckets_if_it_differs():
+    plan = rl.plan(8192, "7B")
+    seconds, unit = repr(plan).split("default of 25 MiB, a step takes ")[1].split()[:2]
+    assert unit == "s"
+    assert float(seconds) == pytest.approx(plan.compute + plan.best.usual, rel=0.005)
+    assert float(seconds) > plan.step
+    assert "default of 25 MiB" not in repr(rl.plan(1, "7B"))

@@ -30,6 +30,7 @@ def report(plan: Estimate) -> str:
             f"estimated all-reduce with NCCL: {time_text(plan.best.whole)} (range {whole})",
             f"estimated step: {time_text(plan.step)} (range {step}), of which {time_text(plan.compute)} is computation",
             f"scaling efficiency {plan.efficiency:.0%}, {in_unit(plan.tokens_per_second, NUMBERS, 3).strip()} tokens/s",
+            *_default_buckets(plan),
             *_memory(plan),
             *(f"extrapolating {reason}" for reason in plan.extrapolating),
             *(f"note: {note}" for note in plan.notes),
@@ -57,6 +58,13 @@ def _table(plan: Estimate) -> Iterator[str]:
         yield "  ".join([first.ljust(widths[0]), *map(str.rjust, cells, widths[1:])]).rstrip()
     if any(line[0].endswith("*") for line in lines):
         yield "* textbook algorithm on ideal links, for comparison"
+
+
+def _default_buckets(plan: Estimate) -> Iterator[str]:
+    default = time_text(plan.compute + plan.best.usual)
+    if default != time_text(plan.step):
+        best = message_size(plan.best.bucket)
+        yield f"  this assumes buckets of {best}; with PyTorch's default of 25 MiB, a step takes {default}"
 
 
 def _memory(plan: Estimate) -> Iterator[str]:
