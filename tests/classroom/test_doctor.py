@@ -133,3 +133,14 @@ def test_a_self_test_that_hangs_is_ended():
 def test_no_process_can_be_started(monkeypatch):
     monkeypatch.setattr(sys, "executable", "/nowhere/python")
     assert doctor.self_tested().says.startswith("no process could be started: ")
+
+
+def test_pytorch_advice_names_lab_py_only_where_it_exists(tmp_path, monkeypatch):
+    def missing(name):
+        raise doctor.importlib.metadata.PackageNotFoundError(name)
+
+    monkeypatch.setattr(doctor.importlib.metadata, "version", missing)
+    monkeypatch.setattr(sys, "prefix", str(tmp_path / ".venv"))
+    assert doctor.pytorch().says.endswith("pip install torch")
+    (tmp_path / "lab.py").touch()
+    assert doctor.pytorch().says.endswith("lab.py install torch")

@@ -97,7 +97,9 @@ def pytorch():
     try:
         return Finding("ok", "PyTorch", importlib.metadata.version("torch"))
     except importlib.metadata.PackageNotFoundError:
-        return Finding("note", "PyTorch", "not installed; only lesson 17 needs it: python3 lab.py install torch")
+        from_lab_py = os.path.isfile(os.path.join(os.path.dirname(sys.prefix), "lab.py"))
+        install = "python3 lab.py install torch" if from_lab_py else "pip install torch"
+        return Finding("note", "PyTorch", f"not installed; lesson 17 and `ringlab torchrun` need it: {install}")
 
 
 def names(folders=None):

@@ -125,7 +125,7 @@ def start(
 def require_torch() -> None:
     """Raise NoResource, with the command that installs PyTorch, if it is missing."""
     if importlib.util.find_spec("torch") is None:
-        advice = "in the ringlab folder, run `python3 lab.py install torch` or `pip install '.[torch]'`"
+        advice = "run `python3 lab.py install torch` in the ringlab folder, or `pip install torch` in your environment"
         raise NoResource("PyTorch is not installed", advice)
 
 
