@@ -159,7 +159,7 @@ def main(argv=None):
     from nbclient.exceptions import CellExecutionError
 
     words = sys.argv[1:] if argv is None else list(argv)
-    if not words or "claims" in words:
+    if "claims" in words or (not words and (copies.masters_folder() / page.PAGE).exists()):
         for path in page.write():
             print(f"{path.name:<45} saved")
     if words == ["claims"]:
