@@ -45,7 +45,7 @@ FULL = [
     LESSONS,
     Part("browser", 500, [*PYTEST, "-n", "2", "--dist", "worksteal", "-m", "browser"]),
     Part("wheel", 45, WHEEL),
-    Part("macos", 70, ["tests/platforms/macos.py", "smoke", "-n2", "--dist=loadfile"], linux_only=True),
+    Part("macos", 70, ["tests/platforms/macos.py", "smoke"], linux_only=True),
     Part("wine", 120, ["tests/platforms/wine.py", "smoke"], linux_only=True),
 ]
 NIGHT = [

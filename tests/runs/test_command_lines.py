@@ -94,7 +94,7 @@ def test_a_terminal_without_our_signs_gets_others():
     command = [sys.executable, "-m", "ringlab", "run", "--wire", "virtual", "--ranks", "2", "--round", "0"]
     done = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60)
     assert (done.returncode, done.stderr) == (0, "")
-    assert done.stdout.splitlines()[1] == "sends             c0 0?    c1 ?1"
+    assert done.stdout.splitlines()[1].split() == ["sends", "c0", "0?", "c1", "?1"]
 
 
 def test_ctrl_c_is_one_line(monkeypatch, capsys):

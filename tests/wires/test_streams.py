@@ -153,7 +153,7 @@ def in_mid_stream(do):
         ("os.kill(os.getpid(), 9)", verdicts.RankKilled, r"rank 2 was killed by signal 9 \(SIGKILL\)"),
         ("os._exit(3)", verdicts.RankExited, "rank 2 exited with code 3"),
         ("1 / 0", verdicts.RankException, "rank 2 raised ZeroDivisionError"),
-        ("import signal; os.kill(os.getpid(), signal.SIGSTOP)", verdicts.Stall, "rank 2 made no progress"),
+        ("os.kill(os.getpid(), __import__('signal').SIGSTOP)", verdicts.Stall, "rank 2 made no progress"),
     ],
 )
 def test_every_end_in_mid_stream(world, do, verdict, says):
