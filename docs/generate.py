@@ -37,8 +37,8 @@ def paragraphs(text: str) -> Iterator[str]:
             yield f"```text\n{textwrap.dedent(block)}\n```"
         elif block.strip(": "):
             # Some docstrings run "name: description" entries together; give each a paragraph.
-            for entry in re.split(r"(?<=\.)(?:  |\n)(?=[a-z_]+(?:, [a-z_]+)*: )", block):
-                yield escaped(re.sub(r"^([a-z_]+(?:, [a-z_]+)*): ", r"`\1`: ", entry))
+            for entry in re.split(r"(?<=\.)(?:  |\n)(?=[a-z_]+(?:, [a-z_]+)*:\s)", block):
+                yield escaped(re.sub(r"^([a-z_]+(?:, [a-z_]+)*):\s", r"`\1`: ", entry))
 
 
 def docstring(thing: Any) -> Iterator[str]:
@@ -57,6 +57,7 @@ def docstring(thing: Any) -> Iterator[str]:
 def signature(name: str, function: Any) -> str:
     parameters = [p.replace(annotation=p.empty) for p in inspect.signature(function).parameters.values()]
     text = str(inspect.Signature([p for p in parameters if p.name != "self"]))
+    text = re.sub(r"<function \S*<lambda> at 0x\w+>", "...", text)
     text = re.sub(r"<(?:function |class ')([\w.]+)[^>]*>", r"\1", text)
     text = re.sub(r"<[^>]* at 0x\w+>", "...", text)
     return f"```text\n{textwrap.fill(name + text, 100, subsequent_indent='    ', break_on_hyphens=False)}\n```"
@@ -85,6 +86,8 @@ def entry(path: str, thing: Any) -> Iterator[str]:
         yield "See [Errors](errors.md)."
     else:
         yield signature(path, thing)
+        if thing in rl.ALGORITHMS.values():  # the method is described at the top of its module
+            yield next(docstring(inspect.getmodule(thing)))
         yield from docstring(thing)
         if inspect.isclass(thing):
             yield from members(thing.__name__, thing)
