@@ -42,7 +42,7 @@ def judge_compressed(words, verdict, function, buffers, outputs, op, probe):
     alike = all(np.array_equal(mine, flat[0], equal_nan=True) for mine in flat)
     lost = _first(~np.isfinite(mine) for mine in flat)
     if lost:
-        return f"ranks {'agree' if alike else 'differ'}, on no numbers", _no_number(lost, flat, total, scale)
+        return f"ranks {'agree' if alike else 'differ'}, with NaN or infinity", _no_number(lost, flat, total, scale)
     near, least = (2 * ranks * format_of(mine.dtype).u for mine in (flat[0], buffers[0]))
     with np.errstate(over="ignore"):
         first = flat[0].astype(wide) / scale

@@ -162,7 +162,7 @@ def _judge_part(promise, probe, op):
     """The operations that are no all-reduce, judged by whose terms their chunks hold."""
     words = PROMISES[promise].format(op=op)
     if probe is None:
-        return "not judged above 64 ranks", None
+        return "not checked above 64 ranks", None
     final, ranks = [row or [None] * probe.chunks for row in probe.final], probe.ranks
     if promise == "reduce_scatter":
         owners = [

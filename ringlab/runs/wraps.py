@@ -28,7 +28,7 @@ def check_wraps(wraps, ranks):
     wraps = () if wraps is None else (wraps,) if hasattr(wraps, "wrap") else given.several("wraps", wraps, "faults", 0)
     for one in wraps:
         if isinstance(one, (LowRank, Plan)):
-            raise BadInput(f"{given.shown(one)} is for trainings", "give it to rl.training.train, as compress=")
+            raise BadInput(f"{given.shown(one)} is for training runs", "pass it to rl.training.train as compress=")
         if not callable(getattr(one, "wrap", None)) or isinstance(one, type):
             raise BadInput(
                 f"wraps has {given.shown(one)}, which is no fault", "use rl.faults, as in wraps=[rl.faults.crash(1, 2)]"

@@ -75,7 +75,7 @@ CARDS = {
         "Halving and doubling, farthest partner first",
         "Swap halves, quarters, eighths while adding; then the same backwards, copying.",
         "powers of two, from some tens of kilobytes on: the bytes of the ring in 2 log2 P rounds.",
-        "other P (two whole buffers more) and networks where far partners share a cable.",
+        "other P (two whole buffers more) and networks where distant partners share a link.",
         'print(rl.run("halving", ranks=8, wire="virtual").trace.state(2))',
     ),
     "rabenseifner": Words(

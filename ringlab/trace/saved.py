@@ -122,7 +122,7 @@ def _exact_time(value):
 
 def _values(values, ranks, nchunks):
     rows = values is None or (_is_list(values, ranks) and all(_is_list(row, nchunks) for row in values))
-    _need(rows and all(isinstance(x, Real) for row in values or () for x in row), "its values are no numbers")
+    _need(rows and all(isinstance(x, Real) for row in values or () for x in row), "its values are not numeric")
     return values
 
 

@@ -114,7 +114,7 @@ def train(
         asked = {"min_ranks": min_ranks, "spares": spares, "grow": grow, "checkpoint": checkpoint, "faults": faults}
         for name, value in asked.items():
             if value is not None:
-                raise BadInput(f"{name}= is for a training that goes on when a rank dies", _ways())
+                raise BadInput(f"{name}= applies only to training that recovers from failures", _ways())
         return loop.train(ranks, wire, epochs, seed, algorithm, **settings)
     with Course(
         ranks, wire, epochs, seed, algorithm, on_failure, min_ranks, spares, grow, checkpoint, every, faults, **settings

@@ -104,7 +104,7 @@ class Training:
         same = "equal replicas" if self.replicas == 1 else f"{self.replicas} different replicas"
         end = f"at least {right} % of the held-out digits right"
         if self.diverged:
-            end = "it diverged: the weights are no numbers any more, take a smaller rate"
+            end = "it diverged (the weights are not finite); use a smaller learning rate"
         return (
             f"{plural(len(self.losses), 'epoch')} on {plural(self.ranks, 'rank')} over {self.wire} by {self.algorithm}"
             f": {plural(self.steps, 'step')}, {same}, {end}"

@@ -114,7 +114,7 @@ def sentences(done):
     repairs = [repair for one in done for repair in one["repairs"]]
     wrong = [one["wrong"] for one in done if one["wrong"]]
     lines = [
-        f"{len(struck)} faults in {len(done)} trainings, {len(repairs)} repairs, {len(wrong)} trainings not right",
+        f"{len(struck)} faults in {len(done)} training runs, {len(repairs)} repairs, {len(wrong)} wrong runs",
         "faults: " + _counted(how for how, _ in struck),
         "they came during: " + _counted(doing or "start" for _, doing in struck),
         "trainings: " + _counted(f"{one['policy']} over {one['wire']}" for one in done),

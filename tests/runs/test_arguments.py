@@ -170,7 +170,7 @@ def test_a_trace_says_which_numbers_it_has():
         ("ranks", "x", "its ranks are 'x'"),
         ("ranks", 3, "it needs the events of 3 ranks"),
         ("rounds", None, "its rounds are None"),
-        ("values", [[1], ["a"]], "its values are no numbers"),
+        ("values", [[1], ["a"]], "its values are not numeric"),
         ("source", [[1]], "its source has no lines"),
         ("failure", {"rank": 7}, "its failure names rank 7"),
         ("programs", [[], [[[1, "send", 5, [0], None, 8, 0, 1, 0, 1], []]]], "rank 1 has the event"),

@@ -186,7 +186,7 @@ def test_short_floats_are_judged_as_they_come_back():
 def test_numbers_that_got_lost_are_told_with_their_place(inputs, method, said):
     run = rl.run("ring", [np.array(x, np.float16) for x in inputs], wire="virtual", wraps=[method])
     assert (run.verdict is None) == (said is None), run
-    assert said is None or (re.search(said, str(run.verdict)) and "ranks agree, on no numbers" in repr(run)), (
+    assert said is None or (re.search(said, str(run.verdict)) and "ranks agree, with NaN or infinity" in repr(run)), (
         run.verdict
     )
 
@@ -266,8 +266,8 @@ def test_what_is_no_float_array_travels_as_it_is():
     ("wraps", "said"),
     [
         ([compression.sign(), compression.int8()], "two ways of compressing, one upon the other"),
-        ([compression.low_rank(1)], "is for trainings"),
-        ([compression.plan(compression.sign())], "is for trainings"),
+        ([compression.low_rank(1)], "is for training runs"),
+        ([compression.plan(compression.sign())], "is for training runs"),
     ],
 )
 def test_ways_that_do_not_go_into_a_run_are_told(wraps, said):
@@ -279,4 +279,4 @@ def test_sums_that_are_too_large_are_told_by_the_run_alone():
     with pytest.warns(NumberWarning, match="overflow"):
         run = rl.run("ring", [x * 8e307 for x in gradients(4, 40, float)], wire="virtual", wraps=[compression.int8()])
     assert isinstance(run.verdict, WrongResult)
-    assert "on no numbers" in repr(run)
+    assert "with NaN or infinity" in repr(run)

@@ -362,7 +362,7 @@ def test_the_command_prints_saves_and_draws(tmp_path, capsys):
 
 def test_the_command_says_what_it_cannot_read(capsys):
     assert main("bench --ranks two --against none".split()) == 1
-    assert "--ranks two are no numbers" in capsys.readouterr().err
+    assert "--ranks two is not a list of integers" in capsys.readouterr().err
     assert main("bench --sizes huge --against none".split()) == 1
     assert "size 'huge' is not a valid number of bytes" in capsys.readouterr().err
     assert main("bench --turns 0".split()) == 1

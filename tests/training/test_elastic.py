@@ -416,7 +416,7 @@ def test_a_comparison_says_when_its_death_never_comes():
     ("settings", "says"),
     [
         ({"on_failure": "pray"}, "on_failure='pray' is not known"),
-        ({"on_failure": None, "spares": 1}, "spares= is for a training that goes on when a rank dies"),
+        ({"on_failure": None, "spares": 1}, "spares= applies only to training that recovers"),
         ({"on_failure": "restart"}, "on_failure='restart' begins from a checkpoint"),
         ({"spares": 1}, "spares=1 would never be used"),
         ({"min_ranks": 5}, "min_ranks=5 is out of range"),

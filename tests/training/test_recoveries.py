@@ -27,7 +27,7 @@ def played(count, seed, capsys):
     said = capsys.readouterr().out
     print(said)
     assert code == 0, said
-    assert ", 0 trainings not right" in said
+    assert ", 0 wrong runs" in said
 
 
 @pytest.mark.slow

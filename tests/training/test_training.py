@@ -403,7 +403,7 @@ def test_a_training_that_diverges_says_so():
     run = loop.train(2, wire="virtual", epochs=2, rate=1e30, progress=False)
     assert run.diverged
     assert run.accuracy == 0
-    assert repr(run).endswith("it diverged: the weights are no numbers any more, take a smaller rate")
+    assert repr(run).endswith("it diverged (the weights are not finite); use a smaller learning rate")
 
 
 @pytest.mark.slow

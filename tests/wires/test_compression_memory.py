@@ -81,7 +81,7 @@ def test_a_nan_is_sent_and_then_forgotten(method):
 def test_a_name_that_comes_back_in_another_shape_is_refused():
     memory = Memory()
     memory.send({"a": np.ones(4)}, compression.top_k(k=1))
-    with pytest.raises(BadInput, match=r"'a' has shape \(5,\), and \(4,\) is owed"):
+    with pytest.raises(BadInput, match=r"'a' has shape \(5,\), but its residual has shape \(4,\)"):
         memory.send({"a": np.ones(5)}, compression.top_k(k=1))
 
 
@@ -92,7 +92,7 @@ def test_a_name_that_comes_back_in_another_shape_is_refused():
         (lambda m: m.send([np.ones(3)], compression.sign()), r"gradients=\[array.* is no dict"),
         (lambda m: m.send({"a": np.ones(3)}, "top_k"), "method='top_k' makes no messages"),
         (lambda m: m.send({"a": np.ones((4, 4))}, compression.low_rank(1)), "makes no messages"),
-        (lambda m: Memory(m), "owed=Memory: nothing owed is no dict"),
+        (lambda m: Memory(m), "owed=Memory: no residuals is no dict"),
         (lambda m: Memory([np.ones(3)]), "owed=.* is no dict"),
     ],
 )

@@ -42,7 +42,7 @@ def command(options):
         wrong = "the disk is full" if full else error.strerror or str(error)
         return refuse(
             f"Your copies of the lessons cannot be made in {folder}: {wrong}.",
-            f"mend that, or choose another folder with the variable RINGLAB_LESSONS; then type again: {typed()}",
+            f"fix that, or set RINGLAB_LESSONS to another folder; then run again: {typed()}",
         )
     if new:
         print(f"Your copies of the lessons are in {folder} ({len(new)} new); nothing overwrites your work.")

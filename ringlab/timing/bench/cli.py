@@ -82,7 +82,9 @@ def command(options):
     try:
         ranks = [int(word) for word in options.ranks]
     except ValueError:
-        raise BadInput(f"--ranks {','.join(map(str, options.ranks))} are no numbers", "write --ranks 2,4,8") from None
+        raise BadInput(
+            f"--ranks {','.join(map(str, options.ranks))} is not a list of integers", "write --ranks 2,4,8"
+        ) from None
     if options.turns is not None and options.turns < 1:
         raise BadInput(f"--turns {options.turns} is too few", "use 1 or more")
     before = former.read(options.compare) if options.compare is not None else None

@@ -17,7 +17,7 @@ from .compressor import Compressor
 class Memory:
     """What one rank still owes, by the names of the parameters.
 
-    Gradients may travel alone or several together, today so and tomorrow otherwise: debts go by name. `owed` is a dict
+    Gradients may travel alone or several together, today so and tomorrow otherwise: residuals are kept by name. `owed` is a dict
     of arrays, plain data that can be saved and sent; `Memory(owed)` goes on with it.
     """
 
@@ -25,7 +25,7 @@ class Memory:
         self.owed = {} if owed is None else {name: np.array(x) for name, x in _named("owed", owed).items()}
 
     def __repr__(self):
-        return f"Memory of {len(self.owed)}: {', '.join(map(str, self.owed))}" if self.owed else "Memory: nothing owed"
+        return f"Memory of {len(self.owed)}: {', '.join(map(str, self.owed))}" if self.owed else "Memory: no residuals"
 
     def send(self, gradients, method, *where):
         """(the message, what it says) for gradients that travel together; what it does not say is owed.
@@ -50,8 +50,8 @@ class Memory:
             gradient, owed = base(np.asarray(gradient)), self.owed.get(name)
             if owed is not None and owed.shape != gradient.shape:
                 raise BadInput(
-                    f"{given.shown(name)} has shape {gradient.shape}, and {owed.shape} is owed",
-                    "debts go by name: give each parameter its own, and a new model a new Memory",
+                    f"{given.shown(name)} has shape {gradient.shape}, but its residual has shape {owed.shape}",
+                    "residuals are kept by name: give each parameter its own, and a new model a new Memory",
                 )
             found[name] = gradient if owed is None else gradient + owed
         return found
