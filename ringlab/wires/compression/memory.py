@@ -15,10 +15,10 @@ from .compressor import Compressor
 
 
 class Memory:
-    """What one rank still owes, by the names of the parameters.
+    """One rank's error-feedback residuals, by parameter name.
 
-    Gradients may travel alone or several together, today so and tomorrow otherwise: residuals are kept by name. `owed` is a dict
-    of arrays, plain data that can be saved and sent; `Memory(owed)` goes on with it.
+    They are kept by name because gradients may be grouped differently from step to step. `owed` is a dict of arrays
+    that can be saved and sent; `Memory(owed)` resumes from it.
     """
 
     def __init__(self, owed=None):
