@@ -115,10 +115,10 @@ class Prediction:
     def guess(self, value):
         index = self.index(value)
         if index is None:
-            raise BadInput(f"{plain(value)} is none of the choices: {', '.join(self.labels)}")
+            raise BadInput(f"{plain(value)} is not one of the choices: {', '.join(self.labels)}")
         if not self.choose(index) and self.guessed != index:
             kept = "" if self.guessed is None else f"; it was {self.labels[self.guessed]}"
-            raise BadInput(f"the answer is out, so this guess comes too late{kept}")
+            raise BadInput(f"the answer is already shown, so this guess is too late{kept}")
 
     def choose(self, index):
         """Take the choice at `index` as the guess, unless the answer is out; True when it was taken."""
@@ -142,7 +142,7 @@ class Prediction:
     def reveal(self, value):
         """Print the answer, the same line whatever was guessed; the buttons show whether the guess was right.
 
-        value: what the run gave. A value that is none of the choices is printed, and said to be none of them. Who goes
+        value: what the run gave. A value that is not one of the choices is printed, and said to be none of them. Who goes
         through a notebook cell by cell and has not guessed is asked to, once. The first answer stays: a cell that was
         changed and run again prints what came out this time, and the guess is judged by the first.
         """
@@ -302,9 +302,9 @@ class Number(Said):
     def guess(self, value):
         found = number_in(value)
         if found is None:
-            raise BadInput(f"{plain(value)} is no number")
+            raise BadInput(f"{plain(value)} is not a number")
         if self.answer is not None and (found,) != self.choices:
-            raise BadInput("the answer is out, so this guess comes too late")
+            raise BadInput("the answer is already shown, so this guess is too late")
         self.choices = (found,)
         self.choose(0)
 

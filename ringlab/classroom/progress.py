@@ -189,7 +189,7 @@ class Progress:
         """Write all entries into a file: a table (.csv) or JSON (.json). BadInput when that cannot be."""
         kind = Path(given.place(path)).suffix.lower()
         if kind not in (".csv", ".json"):
-            raise BadInput(f"path={given.shown(path)} is no .csv and no .json", 'use a name such as "mine.csv"')
+            raise BadInput(f"path={given.shown(path)} is not a .csv or .json file", 'use a name such as "mine.csv"')
         if kind == ".csv":
             text = io.StringIO()
             csv.writer(text).writerows([ENTRY, *self.entries()])

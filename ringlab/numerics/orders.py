@@ -74,7 +74,7 @@ def parse(order):
 
 
 def _no_order(order):
-    return BadInput(f"{given.shown(order)} is no order of a sum", "an order is written like '((2 + 3) + 0) + 1'")
+    return BadInput(f"{given.shown(order)} is not a summation order", "an order is written like '((2 + 3) + 0) + 1'")
 
 
 def tree_of(order):

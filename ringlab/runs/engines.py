@@ -25,7 +25,7 @@ def check_engines(engines):
     """The views of single engines, in the order of their ranks; BadInput when they cannot be ranks."""
     client = getattr(engines, "client", engines)
     if not hasattr(client, "ids") or not hasattr(client, "send_signal"):
-        raise BadInput("engines= is no client of ipyparallel", "see docs/clusters.md")
+        raise BadInput("engines= is not an ipyparallel client", "see docs/clusters.md")
     views = [client[number] for number in client.ids]
     places = [view.apply_sync(engine.place) for view in views]
     if sorted(places) != [(rank, len(views)) for rank in range(len(views))]:

@@ -31,7 +31,8 @@ def check_wraps(wraps, ranks):
             raise BadInput(f"{given.shown(one)} is for training runs", "pass it to rl.training.train as compress=")
         if not callable(getattr(one, "wrap", None)) or isinstance(one, type):
             raise BadInput(
-                f"wraps has {given.shown(one)}, which is no fault", "use rl.faults, as in wraps=[rl.faults.crash(1, 2)]"
+                f"wraps has {given.shown(one)}, which is not a fault",
+                "use rl.faults, as in wraps=[rl.faults.crash(1, 2)]",
             )
         if isinstance(one, Placed) and one.rank >= ranks:
             raise BadInput(f"{one} would never strike", f"this run has ranks 0 to {ranks - 1}")

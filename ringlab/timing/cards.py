@@ -68,7 +68,7 @@ CARDS = {
         "Recursive doubling",
         "Swap whole buffers with a partner, each time twice as far away.",
         "small buffers: log2 P rounds, and with one port per rank no all-reduce can do with fewer.",
-        "large ones: log2 P whole buffers per rank, and two rounds more when P is no power of two.",
+        "large ones: log2 P whole buffers per rank, and two rounds more when P is not a power of two.",
         'print(rl.run("doubling", ranks=8, wire="virtual").trace.state(1))',
     ),
     "halving": Words(

@@ -65,7 +65,7 @@ def cost(algorithm, p, nbytes, alpha=0, beta=0, gamma=0, ports=None, **options):
     if options.get("across") is not None:
         across = options["across"]
         if not isinstance(across, (tuple, list)) or len(across) != 2:
-            raise BadInput(f"across={across!r} is no pair", "give (alpha, beta) of the links between nodes")
+            raise BadInput(f"across={across!r} is not a pair", "give (alpha, beta) of the links between nodes")
         options["across"] = tuple(_time("across", number) for number in across)
     size, times = _size(nbytes), (_time("alpha", alpha), _time("beta", beta), _time("gamma", gamma))
     if ranks == 1:

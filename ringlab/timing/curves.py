@@ -280,7 +280,9 @@ def _points(points, algorithm):
             try:
                 p, size, took = row
             except (TypeError, ValueError):
-                raise BadInput(f"points[{i}]={given.shown(row)} is no point", "give (ranks, nbytes, seconds)") from None
+                raise BadInput(
+                    f"points[{i}]={given.shown(row)} is not a point", "give (ranks, nbytes, seconds)"
+                ) from None
             found.append((p, size, took, took))
     for i, (p, size, took, middle) in enumerate(found):
         cost.seconds("ring", p, size, 0, 0)  # says what is wrong with them

@@ -126,7 +126,7 @@ def forecast(wire="pipe", ranks=(2, 4, 8), sizes=SIZES, algorithm="ring", networ
     if not ranks or not sizes:
         raise BadInput("ranks and sizes are empty", "give at least one of each")
     if networks is not None and not isinstance(networks, dict):
-        raise BadInput(f"networks={given.shown(networks)} is no dict", "give {ranks: what rl.measure returned}")
+        raise BadInput(f"networks={given.shown(networks)} is not a dict", "give {ranks: what rl.measure returned}")
     networks, measured = {p: need(network) for p, network in (networks or {}).items()}, {}
     with Progress("measuring messages and additions", len(ranks), "numbers of ranks") as progress:
         for p in ranks:
@@ -150,5 +150,5 @@ def _size(nbytes):
     advice = "use whole multiples of 4, up to 2**30"
     size = given.whole("sizes", nbytes, 4, 2**30, advice)
     if size % 4:
-        raise BadInput(f"sizes={size} is no size of a float32 buffer", advice)
+        raise BadInput(f"sizes={size} is not the size of a float32 buffer", advice)
     return size

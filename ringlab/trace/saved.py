@@ -82,7 +82,7 @@ def _row(row, rank, ranks, nchunks):
     event = Event(rank, kind, peer, chunks, known, nbytes, round, line, _time(start), _time(end))
     for change in _list(changes):
         if not _is_list(change, 2):
-            _refuse(f"{given.shown(change)} is no change")
+            _refuse(f"{given.shown(change)} is not a change")
     return event, tuple((_below(chunk, nchunks, "chunk"), _terms(part, ranks)) for chunk, part in changes)
 
 
@@ -138,7 +138,7 @@ def _failure(failure, ranks):
     _need(isinstance(failure, dict), f"its failure is {given.shown(failure)}")
     _need(failure.get("rank") in (None, *range(ranks)), f"its failure names rank {given.shown(failure.get('rank'))}")
     for wait in _list(failure.get("waiting") or []):
-        _need(isinstance(wait, (list, tuple)) and len(wait) >= 2, f"{given.shown(wait)} is no wait")
+        _need(isinstance(wait, (list, tuple)) and len(wait) >= 2, f"{given.shown(wait)} is not a wait")
         _below(wait[0], ranks, "rank")
         _need(wait[1] is None or (type(wait[1]) is int and -1 <= wait[1] < ranks), f"{given.shown(wait)} has no peer")
         if len(wait) > 2 and wait[2] is not None:

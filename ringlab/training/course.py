@@ -221,7 +221,7 @@ def _orders(faults):
     if faults is None:
         return {}
     if not isinstance(faults, dict):
-        raise BadInput(f"faults={given.shown(faults)} is no dict", "say at which step: {30: rl.faults.crash(2, 1)}")
+        raise BadInput(f"faults={given.shown(faults)} is not a dict", "say at which step: {30: rl.faults.crash(2, 1)}")
     found = {}
     for step, orders in faults.items():
         orders = [orders] if hasattr(orders, "wrap") else given.several("faults", orders, "faults")

@@ -92,7 +92,7 @@ def adam(gradient, state=None, rate=RATE):
     # in whole numbers every update would be 0, and SMALL is 0 in short floats
     gradient = gradient.astype(np.result_type(gradient.dtype, np.float32), copy=False)
     if state is not None and (not isinstance(state, (tuple, list)) or len(state) != 3 or has_mask(state)):
-        raise BadInput(f"state={given.shown(state)} is no state of Adam", "give what the last call returned, or None")
+        raise BadInput(f"state={given.shown(state)} is not an Adam state", "give what the last call returned, or None")
     mean, variance, steps = (np.zeros_like(gradient), np.zeros_like(gradient), 0) if state is None else state
     steps += 1
     one = gradient.dtype.type(1)  # a Python float would do too, but for old rules of promotion

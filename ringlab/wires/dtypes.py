@@ -104,7 +104,7 @@ def _format_of(dtype):
     if dtype.kind == "c":
         dtype = np.empty(0, dtype).real.dtype
     if not is_float(dtype):
-        raise BadInput(f"{dtype} is no float", f"use one of {', '.join(SHORT_NAMES)}")
+        raise BadInput(f"{dtype} is not a floating-point dtype", f"use one of {', '.join(SHORT_NAMES)}")
     finfo: Any = np.finfo
     if dtype.kind == "V" or dtype.itemsize == 1:
         from ml_dtypes import finfo

@@ -145,7 +145,7 @@ class Network:
         """The same network with other values in some fields."""
         unknown = [field for field in changes if field not in {f.name for f in fields(self)}]
         if unknown:
-            raise BadInput(f"network.{unknown[0]} is no field", f"fields: {', '.join(f.name for f in fields(self))}")
+            raise BadInput(f"network.{unknown[0]} is not a field", f"fields: {', '.join(f.name for f in fields(self))}")
         return replace(self, **changes)
 
     def slow_link(self, src, dst, times):
@@ -272,7 +272,7 @@ def _key(name):
 def need(network):
     """`network`, when it is one."""
     if not isinstance(network, Network):
-        text = f"network={given.shown(network)} is no Network"
+        text = f"network={given.shown(network)} is not a Network"
         raise BadInput(text, 'use rl.Network(alpha, beta) or rl.Network.preset("400G")')
     return network
 

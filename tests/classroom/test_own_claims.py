@@ -67,9 +67,9 @@ def test_a_formula_is_worked_out_exactly(text):
         ("open('x') == 6", "\"open('x')\" cannot be worked out\nknown are min, max,"),
         ("min() == 6", "'min()' cannot be worked out\nknown are min, max,"),
         ("max(S) >= 6", "'max(S)' is of one number\nranks and chunks are tried one by one"),
-        ("P.real == 4", "'P.real' is no part of a claim"),
-        ("[P] == 4", "is no part of a claim"),
-        ("'4' == P", "is no part of a claim"),
+        ("P.real == 4", "'P.real' is not allowed in a claim"),
+        ("[P] == 4", "is not allowed in a claim"),
+        ("'4' == P", "is not allowed in a claim"),
         ("P is 4", "cannot be compared so"),
         ("S/(P - 4) == 1", "divides by 0 with some runs\nleave them out"),
         ("9**9**9 > 1", "is too large for a claim"),
@@ -147,7 +147,7 @@ def test_what_is_no_all_reduce_says_nothing_about_all_reduces():
     def half(chunks, rank, send, recv):
         return rl.reduce_scatter(chunks, rank, send, recv)
 
-    why = "but half is no all-reduce: 2 ranks with 1 number each do not end with the sum. rl.check says why"
+    why = "but half is not an all-reduce: 2 ranks with 1 number each do not end with the sum. rl.check says why"
     refuted, stands = rl.audit("bytes >= 2*(P-1)*S", half, tries=0), rl.audit("bytes == (P-1)*S", half, tries=0)
     assert repr(refuted).split("\n")[2] == repr(stands).split("\n")[1] == why
     assert "no all-reduce" not in repr(rl.audit("bytes < (P-1)*S", rl.ring_allreduce, tries=0))

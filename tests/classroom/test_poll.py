@@ -378,14 +378,14 @@ def test_codes_count_as_people_write_them(tmp_path, text, said):
 
 def test_what_is_nearly_a_code_is_told(tmp_path):
     (tmp_path / "chat.txt").write_text("03–1AB 03-1 I think", encoding="utf-8")
-    assert seen(tmp_path) == ([], [], [("chat.txt", "'03–1AB' is no code and 1 more like it")])
+    assert seen(tmp_path) == ([], [], [("chat.txt", "'03–1AB' is not a prediction code and 1 more like it")])
 
 
 def test_codes_need_no_folder_and_a_comma_in_a_number_parts_nothing(capsys, monkeypatch):
     monkeypatch.setattr(progress, "lessons", lambda retired: LESSONS)
     assert main(["class", "--codes", "03-1B,03-1B", "03-1A,", "oops"]) == 0
     shown = capsys.readouterr().out
-    assert "3 guesses\nleft out: codes: 'oops' is no code\n" in shown
+    assert "3 guesses\nleft out: codes: 'oops' is not a prediction code\n" in shown
     assert main(["class", "--codes", "11b-1=2,149", "11b-1=7"]) == 0
     assert "2 guesses" in capsys.readouterr().out
     assert gathering.gather(None, LESSONS, ["11b-1=2,149"]).guesses == [("First?", "2149")]

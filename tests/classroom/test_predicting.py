@@ -107,7 +107,7 @@ def test_a_guess_may_be_changed_until_the_answer():
     assert g.guess == 192
     g.reveal(384)
     g.guess = 192  # running the cell again is no second guess
-    with pytest.raises(BadInput, match="the answer is out, so this guess comes too late; it was 192"):
+    with pytest.raises(BadInput, match="the answer is already shown, so this guess is too late; it was 192"):
         g.guess = 384
     assert g.choose(1) is False
     assert g.guess == 192
@@ -116,7 +116,7 @@ def test_a_guess_may_be_changed_until_the_answer():
 def test_no_guess_after_the_answer():
     g = predict(QUESTION, CHOICES)
     g.reveal(384)
-    with pytest.raises(BadInput, match=r"the answer is out, so this guess comes too late$"):
+    with pytest.raises(BadInput, match=r"the answer is already shown, so this guess is too late$"):
         g.guess = 384
     assert g.guess is None
 
@@ -153,7 +153,7 @@ def test_a_question_that_nobody_answered_can_be_asked_anew():
 
 def test_a_guess_outside_the_choices_is_refused_and_nothing_is_chosen():
     g = predict(QUESTION, CHOICES)
-    with pytest.raises(BadInput, match="500 is none of the choices: 192, 384, 768, 1536"):
+    with pytest.raises(BadInput, match="500 is not one of the choices: 192, 384, 768, 1536"):
         g.guess = 500
     assert g.choose(4) is False
     assert g.choose(-1) is False
@@ -539,10 +539,10 @@ def test_a_number_says_how_far_it_was_off():
     g.reveal(2149)
     assert g.status() == "You said 300. The answer: 2149. Yours was 7.2 times too low."
     assert how_far(1, 2149) == "2,149 times too low"
-    with pytest.raises(BadInput, match="comes too late"):
+    with pytest.raises(BadInput, match="is too late"):
         g.guess = 2149
     assert g.guess == 300
-    with pytest.raises(BadInput, match="many is no number"):
+    with pytest.raises(BadInput, match="many is not a number"):
         predict("How much?", number="").guess = "many"
 
 

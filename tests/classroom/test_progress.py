@@ -110,8 +110,8 @@ def test_it_can_be_taken_along_as_a_table_or_as_json(tmp_path):
     ("name", "said"),
     [
         ("nowhere/mine.csv", "cannot be written: No such file"),
-        ("mine.xlsx", "is no .csv and no .json"),
-        ("", "is no .csv and no .json"),
+        ("mine.xlsx", "is not a .csv or .json file"),
+        ("", "is not a .csv or .json file"),
         (None, "is not a file path"),
     ],
 )

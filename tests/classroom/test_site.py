@@ -210,8 +210,8 @@ def test_one_lesson_is_one_file(course, tmp_path, capsys):
     [
         (["99"], "no lesson is called '99': there are 01_first, 02_second, explorer"),
         (["first.ipynb"], "there is no notebook first.ipynb"),
-        (["01", "-o", "x.pdf"], "x.pdf is no HTML file"),
-        (["broken.ipynb"], "broken.ipynb is no notebook"),
+        (["01", "-o", "x.pdf"], "x.pdf is not an HTML file"),
+        (["broken.ipynb"], "broken.ipynb is not a notebook"),
         (["-o", "other"], "other has another index.html already"),
         (["-o", "broken.ipynb"], "broken.ipynb is a file"),
         (["-o", "taken"], "taken/assets cannot be written: File exists"),

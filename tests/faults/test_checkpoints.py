@@ -107,7 +107,7 @@ def test_no_link_is_left_behind(tmp_path):
 def test_a_name_that_is_no_file_is_told_and_never_waited_for(tmp_path):
     os.mkfifo(tmp_path / "checkpoint")
     assert checkpoints.exists(tmp_path)
-    with pytest.raises(BadCheckpoint, match="checkpoint is no file"):
+    with pytest.raises(BadCheckpoint, match="checkpoint is not a file"):
         checkpoints.load(tmp_path)
 
 
@@ -126,8 +126,8 @@ def test_what_cannot_be_looked_at_is_not_taken_for_none(tmp_path, monkeypatch):
 @pytest.mark.parametrize(
     ("change", "says"),
     [
-        (lambda raw: b"", "is no checkpoint of the lab"),
-        (lambda raw: b"PK\3\4" + raw, "is no checkpoint of the lab"),
+        (lambda raw: b"", "is not a ringlab checkpoint"),
+        (lambda raw: b"PK\3\4" + raw, "is not a ringlab checkpoint"),
         (lambda raw: raw[:30], "is cut short: 30 bytes"),
         (lambda raw: raw[:-1], r"is cut short: \d+ bytes of \d+"),
         (lambda raw: raw + b"!", r"is too long: \d+ bytes of \d+"),

@@ -274,7 +274,7 @@ def test_a_place_that_does_not_fit_its_type_is_never_sent():
     ("pair", "asked", "said"),
     [
         ((largest,), {}, "1 functions"),
-        ((largest, 3), {}, "decompress=3 is no function"),
+        ((largest, 3), {}, "decompress=3 is not a function"),
         ((largest, spread), {"at_most": "ring"}, "does not go"),
         ((largest, spread), {"ranks": (3,)}, r"ranks=\(3,\) does not go with a pair"),
         ((largest, spread), {"what": "mean"}, "what='mean' does not go with a pair"),

@@ -219,7 +219,7 @@ def test_ulp_distance_at_the_edges():
     assert int(numerics.ulp_distance(np.float64(-np.inf), np.float64(np.inf))) == 2 * 0x7FF0000000000000
     with pytest.raises(BadInput, match="different steps"):
         numerics.ulp_distance(np.float32(1), np.float64(1))
-    with pytest.raises(BadInput, match="is no float"):
+    with pytest.raises(BadInput, match="is not a floating-point dtype"):
         numerics.ulp_distance(np.int32(1), np.int32(1))
 
 

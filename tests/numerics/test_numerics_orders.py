@@ -171,7 +171,7 @@ def test_orders_as_data_and_as_text():
 
 @pytest.mark.parametrize("text", ["", "+", "1 +", "(1 + 2", "1 + 2)", "1 2", "not known", "()", "1 * 2"])
 def test_what_is_no_order_is_refused(text):
-    with pytest.raises(BadInput, match="is no order of a sum"):
+    with pytest.raises(BadInput, match="is not a summation order"):
         numerics.parse(text)
 
 

@@ -246,14 +246,14 @@ def test_a_message_that_nobody_received_is_told_and_not_the_order_of_collectives
 def test_what_is_wrong_with_an_argument_reaches_the_notebook_with_its_cure(wire):
     with pytest.raises(RankException) as caught:
         rl.launch(lambda comm: comm.allreduce(np.arange(4.0), op="product"), 2, wire=wire)
-    assert "op='product' is no operation of an all-reduce" in str(caught.value)
+    assert "op='product' is not a reduction operation" in str(caught.value)
     assert "use one of sum, mean, max, min" in str(caught.value)
 
 
 @pytest.mark.parametrize(
     ("options", "says"),
     [
-        ({"op": ["sum"]}, "op=['sum'] is no operation of an all-reduce"),
+        ({"op": ["sum"]}, "op=['sum'] is not a reduction operation"),
         ({"algorithm": 5}, "algorithm 5 is not known"),
         ({"algorithm": None}, "algorithm None is not known"),
     ],
@@ -282,7 +282,7 @@ def test_no_array_has_fewer_than_no_elements(wire, shape, says):
 @pytest.mark.parametrize("wire", WIRES)
 def test_send_with_its_arguments_swapped_is_told(wire):
     with pytest.raises(
-        RankException, match=r"sends to \[3, 4\], which is no rank: send\(x, dst\) takes the rank second"
+        RankException, match=r"sends to \[3, 4\], which is not a rank: send\(x, dst\) takes the rank second"
     ):
         rl.launch(lambda comm: comm.send(1, [3, 4]), 2, wire=wire)
 

@@ -207,7 +207,7 @@ def test_ranks_outlive_the_thread_that_started_them():
 
 
 def test_fork_is_no_way_to_start_ranks():
-    with pytest.raises(verdicts.BadInput, match="start='fork' is no way to start ranks"):
+    with pytest.raises(verdicts.BadInput, match="start='fork' is not a start method"):
         rl.World(ranks=2, start="fork")
 
 

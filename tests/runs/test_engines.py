@@ -50,5 +50,5 @@ def test_code_that_fails_there_gets_its_verdict_and_the_next_call_works(engines)
 
 
 def test_what_is_no_cluster_is_refused():
-    with pytest.raises(BadInput, match="engines= is no client of ipyparallel"):
+    with pytest.raises(BadInput, match="engines= is not an ipyparallel client"):
         rl.run("ring", engines=4)

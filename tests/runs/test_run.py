@@ -252,7 +252,7 @@ def test_large_chunks_cross_each_other(megabytes):
         ({"ranks": 2.5}, "ranks=2.5 is not an integer"),
         ({"ranks": True}, "ranks=True is not an integer"),
         ({"size": -1}, "size=-1 is out of range"),
-        ({"op": "product"}, "op='product' is no operation"),
+        ({"op": "product"}, "op='product' is not a reduction operation"),
         ({"wire": "carrier pigeon"}, "wire='carrier pigeon' is not known"),
         ({"timeout": 0}, "timeout=0 is not a valid time"),
         ({"timeout": float("nan")}, "timeout=nan is not a valid time"),
@@ -264,7 +264,7 @@ def test_large_chunks_cross_each_other(megabytes):
         ({"inputs": [np.array(["2026-01-01"], "M8[D]")] * 2}, "dtype datetime64"),
         ({"inputs": [np.zeros(2, [("a", "f4")])] * 2}, "which cannot be reduced"),
         ({"inputs": [np.ma.masked_array([1.0], [True])] * 2}, "masked array, whose mask would be lost"),
-        ({"inputs": [[[1.0], [1.0, 2.0]]] * 2}, "no rectangular array"),
+        ({"inputs": [[[1.0], [1.0, 2.0]]] * 2}, "not a rectangular array"),
     ],
 )
 def test_bad_input_is_named_before_anything_moves(arguments, says):
@@ -345,7 +345,7 @@ def test_calls_of_send_and_recv_that_lack_something_are_told_in_the_learners_wor
         recv()
 
     for function, says in (
-        (swapped, "which is no rank: send(x, dst) takes the rank second"),
+        (swapped, "which is not a rank: send(x, dst) takes the rank second"),
         (no_rank, "TypeError: send() missing 1 required positional argument: 'dst'"),
         (nobody, "TypeError: recv() missing 1 required positional argument: 'src'"),
     ):
@@ -387,7 +387,7 @@ def test_a_kernel_without_memory_is_told_what_to_do():
         takes_all()
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="elsewhere shared memory is no file")
+@pytest.mark.skipif(sys.platform != "linux", reason="elsewhere shared memory is not a file")
 def test_a_limit_on_files_is_told_apart_from_too_little_memory():
     code = """
 import resource, signal

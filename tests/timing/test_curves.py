@@ -129,14 +129,14 @@ def test_points_of_something_else_are_refused(tmp_path):
 @pytest.mark.parametrize(
     ("call", "said"),
     [
-        (lambda: rl.curves("400G"), "network='400G' is no Network"),
+        (lambda: rl.curves("400G"), "network='400G' is not a Network"),
         (lambda: rl.curves(NETWORK, "time"), "against='time'"),
         (lambda: rl.curves(NETWORK, algorithm="rnig"), "algorithm='rnig'"),
         (lambda: rl.curves(NETWORK, "bytes", ranks=0), "p=0"),
         (lambda: rl.curves(NETWORK, "bytes", ranks=[]), "ranks is empty"),
         (lambda: rl.curves(NETWORK, nbytes=-1), "nbytes=-1"),
         (lambda: rl.curves(NETWORK, points=[]), "points is empty"),
-        (lambda: rl.curves(NETWORK, points=[3]), "points[0]=3 is no point"),
+        (lambda: rl.curves(NETWORK, points=[3]), "points[0]=3 is not a point"),
         (lambda: rl.curves(NETWORK, points=[(0, 8, 1.0)]), "p=0"),
         (lambda: rl.curves(NETWORK, points=[(2, 8, 0.0)]), "points[0]=0.0 is not a valid number of seconds"),
         (lambda: rl.curves(NETWORK, points=[(2, 0, 1.0)]), "points is empty, or all are of 0 bytes"),

@@ -267,7 +267,7 @@ def test_nobody_is_blamed_for_the_order_in_which_an_algorithm_adds(compress):
 @pytest.mark.parametrize(
     ("compress", "said"),
     [
-        ("top_k", "'top_k' is no method\nmake one"),
+        ("top_k", "'top_k' is not a compression method\nmake one"),
         (compression.top_k(k=11), "k=11 of 10 elements"),
         ([(3, [5, 6], compression.sign())], "layers=6 of 6 parameters\nthey are numbered from 0 to 5"),
     ],

@@ -421,7 +421,7 @@ def test_a_comparison_says_when_its_death_never_comes():
         ({"spares": 1}, "spares=1 would never be used"),
         ({"min_ranks": 5}, "min_ranks=5 is out of range"),
         ({"wire": "virtual"}, "wire='virtual' cannot lose a rank"),
-        ({"faults": [3]}, r"faults=\[3\] is no dict"),
+        ({"faults": [3]}, r"faults=\[3\] is not a dict"),
         ({"faults": {3: 7}}, "faults=7 is not a list"),
         ({"every": 0}, "every=0 is out of range"),
         ({"shares": (1, 2, 3, 4)}, "shares= does not go together with on_failure="),

@@ -62,7 +62,7 @@ def test_real_sites_learn_what_the_virtual_ones_do():
         (lambda: rl.federated.train(killed=(9, 0)), "round=9"),
         (lambda: rl.federated.train(killed=(0, 3)), "site=3"),
         (lambda: rl.federated.train(sites=0), "sites=0"),
-        (lambda: rl.federated.reach("lan", 3), "is no Network"),
+        (lambda: rl.federated.reach("lan", 3), "is not a Network"),
         (lambda: rl.federated.who_can_run(rl.federated.sites(4, 2), 9), "ranks=9, and the sites have 8 in all"),
         (lambda: rl.federated.reach(rl.federated.sites(4, 2), 10), "ranks=10, and the sites have 8 in all"),
         (lambda: rl.run("star", ranks=3, wire="virtual", network=rl.federated.sites(1, 2)), "the sites have 2 in all"),

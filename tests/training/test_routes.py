@@ -174,7 +174,7 @@ def test_the_bars_between_sites(compared):
         (lambda: rl.routes("ring", amounts=[1, 2]), "give 8 weights"),
         (lambda: rl.routes("ring", share=2), "share=2"),
         (lambda: rl.routes("ring", steps=1, network=rl.federated.sites()).figure(), "no route came to its end"),
-        (lambda: rl.routes("ring", network="fast"), "is no Network"),
+        (lambda: rl.routes("ring", network="fast"), "is not a Network"),
     ],
 )
 def test_what_cannot_be_is_said(call, says):

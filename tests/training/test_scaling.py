@@ -184,7 +184,7 @@ def test_a_sweep_shows_itself():
         ({"compute": 0}, "above 0"),
         ({"nbytes": -1}, "above 0"),
         ({"network": rl.Network(1, 1, slow={0: 2})}, "all alike"),
-        ({"network": None}, "network=None is no Network"),
+        ({"network": None}, "network=None is not a Network"),
         ({"wire": "pipe", "buckets": 4}, "after backward"),
         ({"wire": "model", "algorithm": "star"}, "knows the ring only"),
         ({"algorithm": "rong"}, "algorithm='rong'"),

@@ -179,8 +179,8 @@ def test_whole_numbers_are_no_gradients(name):
         (lambda: compression.qsgd(norm="l1"), "norm='l1' is not known"),
         (lambda: compression.low_rank(0), "rank=0 is out of range"),
         (lambda: compression.top_k(k=5).compress(np.ones(4)), "k=5 of 4 elements"),
-        (lambda: compression.own(None, abs), "compress=None is no function"),
-        (lambda: compression.gathered("top_k"), "'top_k' is no way of compressing"),
+        (lambda: compression.own(None, abs), "compress=None is not a function"),
+        (lambda: compression.gathered("top_k"), "'top_k' is not a compressor"),
     ],
 )
 def test_what_cannot_be_is_told(make, said):

@@ -89,11 +89,11 @@ def test_a_name_that_comes_back_in_another_shape_is_refused():
     ("use", "said"),
     [
         (lambda m: m.send({}, compression.sign()), "there are no gradients to send"),
-        (lambda m: m.send([np.ones(3)], compression.sign()), r"gradients=\[array.* is no dict"),
+        (lambda m: m.send([np.ones(3)], compression.sign()), r"gradients=\[array.* is not a dict"),
         (lambda m: m.send({"a": np.ones(3)}, "top_k"), "method='top_k' makes no messages"),
         (lambda m: m.send({"a": np.ones((4, 4))}, compression.low_rank(1)), "makes no messages"),
-        (lambda m: Memory(m), "owed=Memory: no residuals is no dict"),
-        (lambda m: Memory([np.ones(3)]), "owed=.* is no dict"),
+        (lambda m: Memory(m), "owed=Memory: no residuals is not a dict"),
+        (lambda m: Memory([np.ones(3)]), "owed=.* is not a dict"),
     ],
 )
 def test_what_a_memory_cannot_take_is_told(use, said):
@@ -121,9 +121,9 @@ def test_a_warm_up_sends_less_and_less():
 @pytest.mark.parametrize(
     ("make", "said"),
     [
-        (lambda: compression.plan("top_k"), "'top_k' is no method\nmake one"),
-        (lambda: compression.plan([(0, compression.sign())]), "is no rule"),
-        (lambda: compression.plan([(0, None, "sign")]), "is no rule"),
+        (lambda: compression.plan("top_k"), "'top_k' is not a compression method\nmake one"),
+        (lambda: compression.plan([(0, compression.sign())]), "is not a rule"),
+        (lambda: compression.plan([(0, None, "sign")]), "is not a rule"),
         (lambda: compression.plan([(-1, None, None)]), "step=-1 is out of range"),
         (lambda: compression.plan([(0, [0.5], None)]), "layers=0.5 is not an integer"),
         (lambda: compression.plan(compression.sign(), correct=True, feedback=False), "correct=True without feedback"),

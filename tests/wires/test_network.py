@@ -78,9 +78,9 @@ def test_a_lone_rank_needs_nobody():
 
 
 def test_what_is_no_network_is_refused():
-    with pytest.raises(verdicts.BadInput, match="is no Network"):
+    with pytest.raises(verdicts.BadInput, match="is not a Network"):
         rl.run("ring", wire="virtual", network="400G")
-    with pytest.raises(verdicts.BadInput, match=r"network\.speed is no field"):
+    with pytest.raises(verdicts.BadInput, match=r"network\.speed is not a field"):
         ROUNDS.but(speed=1)
     with pytest.raises(verdicts.BadInput, match=r"network\.eager is -1"):
         rl.run("ring", wire="virtual", eager=-1)

@@ -92,7 +92,7 @@ class Audit:
             wrong = (case, self.run) if self.run.verdict is not None else None
         if wrong is not None:
             name, where = wrong[1].algorithm, f"{plural(wrong[0].P, 'rank')} with {plural(wrong[0].n, 'number')} each"
-            self._text += f"\nbut {name} is no all-reduce: {where} do not end with the sum. rl.check says why"
+            self._text += f"\nbut {name} is not an all-reduce: {where} do not end with the sum. rl.check says why"
 
     def __bool__(self):
         return self.stands

@@ -143,7 +143,9 @@ def _value(node, values):
             raise BadInput(
                 f"{ast.unparse(node)!r} cannot be worked out", f"known are {', '.join(FUNCTIONS)}, of numbers"
             )
-    raise BadInput(f"{ast.unparse(node)!r} is no part of a claim", "use numbers, names, + - * / // % **, == < > and or")
+    raise BadInput(
+        f"{ast.unparse(node)!r} is not allowed in a claim", "use numbers, names, + - * / // % **, == < > and or"
+    )
 
 
 def _worked_out(operation, node, *numbers):

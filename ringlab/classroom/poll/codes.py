@@ -67,7 +67,7 @@ def read_code(code, lessons):
     """The Guess that a code stands for; BadInput when it stands for none."""
     found = CODE.fullmatch(code.strip())
     if found is None:
-        raise BadInput(f"{code!r} is no code", "such as 03-2B: lesson 03, question 2, choice B")
+        raise BadInput(f"{code!r} is not a prediction code", "such as 03-2B: lesson 03, question 2, choice B")
     number = number_of(found[1])
     asked = next((asked for asked in lessons if asked.number == number), None)
     if asked is None:
@@ -77,7 +77,7 @@ def read_code(code, lessons):
     question, labels = called
     if found[4]:
         if labels or number_in(found[4]) is None:
-            raise BadInput(f"{code}: that question has letters" if labels else f"{code}: {found[4]} is no number")
+            raise BadInput(f"{code}: that question has letters" if labels else f"{code}: {found[4]} is not a number")
         return Guess(question, str(number_in(found[4])))
     letter = LETTERS.index(found[3].upper())
     if letter >= len(labels):

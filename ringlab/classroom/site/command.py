@@ -24,7 +24,7 @@ def command(options):
     file = Path(options.output or f"{path.stem}.html")
     file = file / f"{path.stem}.html" if file.is_dir() else file
     if file.suffix.lower() not in (".html", ".htm"):
-        raise BadInput(f"{file} is no HTML file", f"name it so: -o {file.stem}.html")
+        raise BadInput(f"{file} is not an HTML file", f"name it so: -o {file.stem}.html")
     given.places_to_write(output=file)
     text = pages.alone(path, stranger)
     pages.write(file, text)

@@ -62,7 +62,9 @@ def read(path):
         return notebook
     except Exception as error:  # nbformat's own kinds, and what a broken file makes of its reader
         said = str(error).partition("\n")[0][:100]
-        raise BadInput(f"{path.name} is no notebook: {said}", "open it in JupyterLab, save it, and try again") from None
+        raise BadInput(
+            f"{path.name} is not a notebook: {said}", "open it in JupyterLab, save it, and try again"
+        ) from None
 
 
 def page_of(path, pages=(), stranger=False):

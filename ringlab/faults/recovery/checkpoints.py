@@ -81,7 +81,7 @@ def load(folder, like=None, before=False):
     """
     path = Path(given.place(folder, "folder")) / (BEFORE if given.truth("before", before) else NAME)
     if like is not None and not isinstance(like, dict):
-        raise BadInput(f"like={given.shown(like)} is no state", "give a dict with the parts that must be there")
+        raise BadInput(f"like={given.shown(like)} is not a state", "give a dict with the parts that must be there")
     try:
         with _open(path) as file:
             state = _read(file, path)
@@ -114,7 +114,7 @@ def _unreadable(path, error):
 
 def _open(path):
     if not stat.S_ISREG(os.stat(path).st_mode):  # a pipe would keep us waiting for ever
-        raise BadCheckpoint(f"{path} is no file", "name the folder that a checkpoint was saved in")
+        raise BadCheckpoint(f"{path} is not a file", "name the folder that a checkpoint was saved in")
     return open(path, "rb")
 
 
@@ -133,7 +133,7 @@ def _read(file, path):
     raw, length = file.read(HEAD.size), os.fstat(file.fileno()).st_size
     other = f"there may be an older one: rename {BEFORE} to {NAME}"
     if raw[: len(MAGIC)] != MAGIC[: len(raw)] or not raw:
-        raise BadCheckpoint(f"{path} is no checkpoint of the lab", "its first bytes are others; nothing of it was read")
+        raise BadCheckpoint(f"{path} is not a ringlab checkpoint", "its header does not match, so nothing was read")
     if len(raw) < HEAD.size:
         raise BadCheckpoint(f"{path} is cut short: {len(raw)} bytes", other)
     _, version, header_size, size, digest = HEAD.unpack(raw)

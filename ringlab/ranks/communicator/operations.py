@@ -17,7 +17,7 @@ UFUNCS: dict[str, Any] = {**REDUCE, "prod": np.multiply, **BITWISE}
 def check_operation(op: object, dtype: np.dtype[Any]) -> str:
     """Return the name of an operation that is defined on `dtype`, or raise BadInput."""
     if not isinstance(op, str) or op not in UFUNCS:
-        raise BadInput(f"op={given.shown(op)} is no operation of an all-reduce", f"use one of {', '.join(UFUNCS)}")
+        raise BadInput(f"op={given.shown(op)} is not a reduction operation", f"use one of {', '.join(UFUNCS)}")
     if op in BITWISE and dtype.kind not in "iu":
         raise BadInput(f"op={op!r} is not defined on {dtype}", "bitwise operations need integers")
     return op

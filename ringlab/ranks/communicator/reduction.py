@@ -16,7 +16,7 @@ OPS = tuple(ADDERS)
 def check_op(op):
     """The operation's name, or BadInput."""
     if not isinstance(op, str) or op not in OPS:
-        raise BadInput(f"op={given.shown(op)} is no operation of an all-reduce", f"use one of {', '.join(OPS)}")
+        raise BadInput(f"op={given.shown(op)} is not a reduction operation", f"use one of {', '.join(OPS)}")
     return op
 
 
@@ -37,7 +37,9 @@ def check_array(x, rank):
     except BadInput:
         raise
     except ValueError:
-        raise BadInput(f"rank {rank}'s input is no rectangular array", "give one array per rank", rank=rank) from None
+        raise BadInput(
+            f"rank {rank}'s input is not a rectangular array", "give one array per rank", rank=rank
+        ) from None
     except (TypeError, RuntimeError) as error:
         way = "give one NumPy array or CPU tensor per rank"
         raise BadInput(f"rank {rank}'s input cannot be converted to an array: {error}", way, rank=rank) from None
@@ -64,7 +66,7 @@ def numbers(x, name, real=False):
     try:
         array = np.asarray(x)
     except (ValueError, TypeError, RuntimeError):
-        raise BadInput(f"{name} holds a list that is no rectangle", "give numbers, or arrays of one shape") from None
+        raise BadInput(f"{name} holds a list that is not rectangular", "give numbers, or arrays of one shape") from None
     if not is_number(array.dtype):
         raise BadInput(f"{name} holds {given.shown(x)}, which is not a valid number", "give numbers, or arrays of them")
     if real and array.dtype.kind == "c":

@@ -69,7 +69,7 @@ def check_start(start):
     Never "fork": the kernel has threads, and its copies would hold each other's lines open.
     """
     if start not in STARTS or (start == "forkserver" and sys.platform != "linux"):
-        raise BadInput(f"start={start!r} is no way to start ranks", "use 'spawn', or 'forkserver' on Linux")
+        raise BadInput(f"start={start!r} is not a start method", "use 'spawn', or 'forkserver' on Linux")
     if start == "spawn":
         try:
             from multiprocess import resource_tracker  # noqa: F401

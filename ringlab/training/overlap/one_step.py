@@ -220,7 +220,7 @@ def step(
     ranks, device = given.ranks(ranks), Waits() if device is None else device
     if not hasattr(device, "prepare"):
         raise BadInput(
-            f"device={given.shown(device)} is no device", "use rl.overlap.Waits(seconds) or Computes(layers)"
+            f"device={given.shown(device)} is not a device", "use rl.overlap.Waits(seconds) or Computes(layers)"
         )
     if isinstance(device, Waits):
         given.number("seconds", device.seconds, "seconds", most=given.LONGEST)
@@ -281,7 +281,7 @@ def _orders(order, ranks, count):
     """Per rank the order in which its buckets become ready."""
     orders = [list(range(count))] * ranks
     if order is not None and not isinstance(order, dict):
-        raise BadInput(f"order={given.shown(order)} is no dict", "give {rank: [its buckets in their order]}")
+        raise BadInput(f"order={given.shown(order)} is not a dict", "give {rank: [its buckets in their order]}")
     for rank, mine in (order or {}).items():
         if (
             rank not in range(ranks)

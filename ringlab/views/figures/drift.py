@@ -38,7 +38,7 @@ def drift_curves(drift=None, algorithms=("ring", "tree"), dtypes=("float16", "fl
     limits = given.truth("limits", limits)
     drift = saved_drift() if drift is None else drift
     if not isinstance(drift, Drift):
-        raise BadInput(f"drift={given.shown(drift)} is no Drift", "give what rl.numerics.measure_drift returned")
+        raise BadInput(f"drift={given.shown(drift)} is not a Drift", "give what rl.numerics.measure_drift returned")
     drift = drift.only(algorithms, dtypes)
     algorithms, dtypes = (list(dict.fromkeys(row[i] for row in drift.rows)) for i in (0, 1))
     data, names, ranks = [], [dtype_of(dtype).name for dtype in dtypes], sorted({row.p for row in drift.rows})

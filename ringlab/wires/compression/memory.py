@@ -73,5 +73,5 @@ class Memory:
 
 def _named(name, arrays):
     if not isinstance(arrays, dict):
-        raise BadInput(f"{name}={given.shown(arrays)} is no dict", 'give arrays by name, as {"weights": x}')
+        raise BadInput(f"{name}={given.shown(arrays)} is not a dict", 'give arrays by name, as {"weights": x}')
     return arrays

@@ -44,7 +44,9 @@ def own(compress, decompress, adopt=True):
     """Your own way: `compress(x)` gives plain data for a vector of floats, `decompress(message)` a vector as long."""
     for name, function in (("compress", compress), ("decompress", decompress)):
         if not callable(function):
-            raise BadInput(f"{name}={given.shown(function)} is no function", "give compress(x) and decompress(message)")
+            raise BadInput(
+                f"{name}={given.shown(function)} is not a function", "give compress(x) and decompress(message)"
+            )
     return Own(squeeze=compress, expand=decompress, adopt=adopt)
 
 

@@ -67,7 +67,7 @@ def plan(how, feedback=None, correct=False, mask=False, clip=None):
     have; each of P ranks shortens its own part to clip / sqrt(P), before anything is added to it.
     """
     if isinstance(how, str) or callable(how):
-        raise BadInput(f"{given.shown(how)} is no method", "make one, as in rl.compression.top_k(0.01)")
+        raise BadInput(f"{given.shown(how)} is not a compression method", "make one, as in rl.compression.top_k(0.01)")
     rules = [(0, None, how)] if _is_method(how) else given.several("how", how, "rules (step, layers, method)")
     feedback = None if feedback is None else given.truth("feedback", feedback)
     correct, mask = given.truth("correct", correct), given.truth("mask", mask)
@@ -102,7 +102,9 @@ def _is_method(how):
 def _rule(rule):
     parts = given.several("rule", rule, "parts")
     if len(parts) != 3 or not _is_method(parts[2]):
-        raise BadInput(f"{given.shown(rule)} is no rule", "give (step, layers, method), as in (0, None, top_k(0.01))")
+        raise BadInput(
+            f"{given.shown(rule)} is not a rule", "give (step, layers, method), as in (0, None, top_k(0.01))"
+        )
     step, layers, method = parts
     if layers is not None:
         layers = tuple(given.whole("layers", number, 0) for number in given.several("layers", layers, "numbers"))
