@@ -142,7 +142,7 @@ class Prediction:
     def reveal(self, value):
         """Print the answer, the same line whatever was guessed; the buttons show whether the guess was right.
 
-        value: what the run gave. A value that is not one of the choices is printed, and said to be none of them. Who goes
+        value: what the run gave. A value that is none of the choices is printed, and said to be none of them. Who goes
         through a notebook cell by cell and has not guessed is asked to, once. The first answer stays: a cell that was
         changed and run again prints what came out this time, and the guess is judged by the first.
         """
