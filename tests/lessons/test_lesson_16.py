@@ -1,8 +1,12 @@
 """Lesson 16: every experiment as it is claimed there cannot tell, and one change mends it."""
 
+import ast
+import inspect
+
 import numpy as np
 import pytest
 from bank import experiments
+from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab.classroom.exercises.hand import CARDS, settle
@@ -37,11 +41,19 @@ def test_the_last_table_has_the_guesses():
 @pytest.mark.parametrize("name", CARDS)
 def test_an_experiment_passes_when_its_flaw_is_mended(name):
     flawed = rl.check(experiment(name), what=name)
-    assert not flawed and flawed.lines[0].startswith("not yet: it gives ")
-    assert "as claimed" in str(flawed) or "is printed" in str(flawed)
+    # A flawed experiment confirms a false claim, or contradicts a true one by measuring something else.
+    contradicting = {"messages": "480, and 30 is claimed", "repeat": "2, and 1 is claimed"}
+    gives = contradicting.get(name, f"{CARDS[name].printed}, as claimed")
+    assert not flawed and flawed.lines[0].startswith(f"not yet: it gives {gives}. ")
     mended = rl.check(experiment(name, mended=True), what=name)
     assert mended and str(mended).startswith(f"passed: it gives {CARDS[name].found:g}, ")
-    assert ("the claim stands" in str(mended)) == (name in ("messages", "repeat"))
+    assert ("the claim stands" in str(mended)) == (name in contradicting)
+
+
+@pytest.mark.parametrize("name", ["root", "opening", "messages", "touched"])
+def test_the_lesson_has_the_experiments_that_are_tested_here(name):
+    in_lesson = inspect.getsource(getattr(definitions("16"), name))
+    assert ast.dump(ast.parse(in_lesson)) == ast.dump(ast.parse(experiments.source(name)))
 
 
 def root(ranks=8):
