@@ -106,7 +106,8 @@ def run(
     limits = given.limits(check_options(wire, timeout), deadline)
     arrays = check_inputs(inputs, wanted, 8 if size is None else size, virtual=wire == "virtual")
     if inputs is None and hasattr(function, "input_dtype"):  # a homework adapter
-        length = 2 * len(arrays) if size is None and function.divisible else arrays[0].size
+        per_chunk = 1 if function.scalar_chunks else 2
+        length = per_chunk * len(arrays) if size is None and function.divisible else arrays[0].size
         arrays = [np.resize(array, length).astype(function.input_dtype) for array in arrays]
     check_size(arrays, ranks, size, world)
     check_op(op)

@@ -88,6 +88,7 @@ def test_the_operator_follows_the_run(mpi):
         "r = comm.Irecv(got, source=left); comm.Send(out, dest=right); r.Test()",
         "RANK or comm.Recv(got, left); comm.Send(out, right); RANK and comm.Recv(got, left)",
         "got = comm.sendrecv(out, dest=right, source=left)",
+        "got = comm.sendrecv(out, dest=right)",
         "_, got = comm.sendrecv((k, out), dest=right, source=left)",
         "comm.Isend(out, right); s = MPI.Status(); comm.Recv(recv, left, status=s); got = recv[: s.count // 8]",
         "comm.isend('x', right, 1); comm.Isend(out, right, 2); comm.Recv(got, left, 2); comm.recv(None, left, 1)",
@@ -113,7 +114,9 @@ def test_right_exchanges_pass(mpi, exchange):
         ("comm.Isend(out[::2], right)", "EXCEPTION", "not contiguous"),
         ("comm.Allreduce(send, recv)", "EXCEPTION", "Comm.Allreduce is not supported"),
         ("MPI.Win.Create(got)", "EXCEPTION", "MPI.Win is not supported"),
-        ("comm.Recv(got)", "EXCEPTION", "ANY_SOURCE"),
+        ("comm.Recv(got)", "DEADLOCK", "rank 0 waits for rank 2"),
+        ("comm.Isend(out, right, 1); comm.Recv(got, tag=2)", "DEADLOCK", "waits for tag 2"),
+        ("comm.Send(out, right); comm.Recv(got)", "DEADLOCK", "unless sends are buffered"),
     ],
 )
 def test_mistakes_are_named_with_their_line(mpi, exchange, code, says):
@@ -130,7 +133,79 @@ def test_wrong_arithmetic_is_diagnosed_as_in_a_native_ring(mpi):
         return chunks
 
     ours, theirs = rl.check(native, ranks=4), rl.check(mpi(old="k < size - 1", new="True"), ranks=4)
-    assert (theirs.lines[0], theirs.family, theirs.credit) == (ours.lines[0], ours.family, ours.credit)
+    assert (theirs.lines, theirs.family, theirs.credit) == (ours.lines, ours.family, ours.credit)
+
+
+def test_needless_rounds_are_blamed_on_the_loop(mpi):
+    verdict = rl.check(mpi(old="2 * size - 2", new="2 * size"), ranks=3, at_most="ring")
+    assert verdict.verdict == "OVER_BOUND" and "needs only 4 messages" in verdict.finding.fill["mend"]
+
+
+def take_turns(send, recv, comm):
+    """Needs no buffering, but only if a rank's wildcards match the senders that can really be waiting."""
+    recv[:], got = send, np.empty_like(send)
+    for turn in range(comm.size):
+        if turn != comm.rank:
+            comm.Send(send, turn)
+        for _ in range((comm.size - 1) * (turn == comm.rank)):
+            comm.Recv(got)
+            recv += got
+
+
+def two_phases(send, recv, comm):
+    """Only the barrier keeps a wildcard from matching a message of the second phase."""
+    recv[:] = send
+    if comm.rank == 0:
+        recv += comm.recv()
+    elif comm.rank == 2:
+        comm.isend(comm.recv() + send, 0)
+    else:
+        comm.isend(send, 2)
+    comm.barrier()
+    if comm.rank == 1:
+        comm.send(np.zeros(1), 0)
+    if comm.rank:
+        comm.Recv(recv)
+    else:
+        comm.recv()
+        comm.Send(recv, 1)
+        comm.Send(recv, 2)
+
+
+@pytest.mark.parametrize(("function", "ranks"), [(take_turns, (1, 4)), (two_phases, 3)])
+def test_receives_from_any_source(function, ranks):
+    assert rl.check(rl.interop.from_mpi4py(function), ranks)
+    inputs = np.arange(3.0 * 2000).reshape(3, -1)
+    assert np.array_equal(rl.run(rl.interop.from_mpi4py(function), inputs, wire="virtual").outputs[1], inputs.sum(0))
+
+
+ONE_EACH = "got = np.empty(1); " + SENDRECV
+
+
+def test_a_function_for_one_element_per_rank_has_the_trace_of_the_ring(mpi):
+    assert "use scalar_chunks=True" in repr(rl.check(mpi(ONE_EACH), ranks=3))
+    ring, ours = mpi(ONE_EACH, scalar_chunks=True), rl.run("ring", size=4, wire="virtual")
+    assert rl.check(ring, ranks=(1, 3), at_most="ring")
+    run = rl.run(ring)
+    assert run.verdict is None and np.array_equal(run.outputs, ours.outputs) and run.sent == ours.sent
+    with pytest.raises(rl.verdicts.RinglabError, match="one element per rank"):
+        rl.run(ring, size=8, wire="virtual")
+    words = ["check", f"{ring.path}:ring", "--ranks", "2", "--adapter", "mpi4py", "--scalar-chunks"]
+    assert __main__.main(words) == 0
+
+
+@pytest.mark.parametrize(
+    ("exchange", "old", "new"),
+    [
+        (SENDRECV, "k < size - 1", "True"),
+        (SENDRECV, "2 * size - 2", "2 * size - 3"),
+        ("comm.Send(out, right); comm.Recv(got, left)", "", ""),
+        ("x = out.copy(); r = comm.Isend(x, right); x[:] = 0; comm.Recv(got, left); r.Wait()", "", ""),
+    ],
+)
+def test_one_element_per_rank_gives_the_same_diagnoses(mpi, exchange, old, new):
+    usual, scalar = (rl.check(mpi(exchange, old, new, scalar_chunks=one), ranks=3) for one in (False, True))
+    assert scalar.lines == usual.lines
 
 
 def test_a_result_that_is_not_stored_and_a_stub(mpi):
@@ -140,7 +215,8 @@ def test_a_result_that_is_not_stored_and_a_stub(mpi):
 
 def test_a_lost_remainder_is_wrong_unless_the_assignment_allows_it(mpi):
     change = {"old": "split(work,", "new": "split(work[: len(work) // size * size],"}
-    assert rl.check(mpi(**change), ranks=3).verdict == "WRONG_RESULT"
+    verdict = rl.check(mpi(**change), ranks=3)
+    assert verdict.verdict == "WRONG_RESULT" and "use divisible=True" in repr(verdict)
     assert rl.check(mpi(**change, divisible=True), ranks=3)
     assert rl.run(mpi(**change, divisible=True), ranks=3).verdict is None
 
@@ -210,7 +286,8 @@ class TestTorch:
 
         assert rl.check(rl.interop.from_torch(functools.partial(two_buffers, verbose=False)), (1, 3), at_most="ring")
         assert rl.check(rl.interop.from_torch(mean), ranks=3, what="mean")
-        assert rl.check(rl.interop.from_torch(mean), ranks=3).family == "mean_not_sum"
+        verdict = rl.check(rl.interop.from_torch(mean), ranks=3)
+        assert verdict.family == "mean_not_sum" and 'use what="mean"' in repr(verdict)
 
     @pytest.mark.parametrize(
         ("exchange", "says"),

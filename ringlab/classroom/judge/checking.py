@@ -107,10 +107,31 @@ def check(
         function, sizes, what, shift, at_most, same_bits, None if seed is None else given.whole("seed", seed, 0)
     )
     judged.judge(wire, timeout)
+    judged.assumption = _assumption(judged, wire, timeout)
     verdict = remembered(tell(judged))
     if not verdict.borrowed and verdict.verdict != "NOT_WRITTEN":
         ledger.keep("exercises", verdict.name, verdict.passed)
     return verdict
+
+
+def _assumption(judged, wire, timeout):
+    """For adapted homework that fails, what its assignment may have allowed and would make it pass; else ''."""
+    wrong = [(ranks, found) for ranks, found in judged.findings.items() if found and ranks > 1]
+    if not wrong or not hasattr(judged.function, "narrower") or wrong[0][1].verdict in (*LAST, "OVER_BOUND"):
+        return ""
+    mean = 'computes the mean; if that is the task, use what="mean" (--what mean)'
+    if wrong[0][1].family == "mean_not_sum":
+        return f"it {mean}"
+    sizes = sorted({wrong[0][0], wrong[-1][0]})  # enough for a note, and a failing check stays quick
+    for function, words in judged.function.narrower():
+        for what in (judged.what, "mean"):
+            other = Check(function, sizes, what, judged.shift, seed=judged.seed)
+            other.judge(wire, timeout)
+            if not other.wrong:
+                return f"it works if the length is {words}" + f". It also {mean}" * (what != judged.what)
+            if not any(found and found.family == "mean_not_sum" for found in other.findings.values()):
+                break
+    return ""
 
 
 def _sizes(ranks):
@@ -135,7 +156,7 @@ class Check:
         self.name = source.name_of(function)
         self.same_bits, self.drifting, self.seed = same_bits, {}, seed
         self.seen, self.findings, self.marked, self.grades = {}, {}, set(), {}
-        self.pattern = ""
+        self.pattern = self.assumption = ""
         self.seconds = 0.0
 
     @property

@@ -30,6 +30,7 @@ def add_arguments(parser):
     parser.add_argument("--adapter", choices=("torch", "mpi4py"), help="the library that the function is written for")
     parser.add_argument("--dtype", choices=("float32", "float64"), help="with --adapter: the dtype of the test data")
     parser.add_argument("--divisible", action="store_true", help="with --adapter: only lengths divisible by the ranks")
+    parser.add_argument("--scalar-chunks", action="store_true", help="with --adapter: exactly one element per rank")
     parser.add_argument("--json", action="store_true", help="print the result as JSON, with its hints")
 
 
@@ -68,11 +69,14 @@ def named(text):
 
 
 def _adapted(function, options):
-    settings = {name: value for name in ("dtype", "divisible") if (value := getattr(options, name, None))}
+    names = ("dtype", "divisible", "scalar_chunks")
+    settings = {name: value for name in names if (value := getattr(options, name, None))}
     if getattr(options, "adapter", None):
         return getattr(interop, f"from_{options.adapter}")(function, **settings)
     if settings:
-        raise BadInput(f"--{next(iter(settings))} needs an adapter", "add --adapter torch or --adapter mpi4py")
+        raise BadInput(
+            f"--{next(iter(settings)).replace('_', '-')} needs an adapter", "add --adapter torch or --adapter mpi4py"
+        )
     return function
 
 

@@ -26,6 +26,7 @@ from .endings import line_in_own_file, mend, own_frames
 from .finding import Finding
 
 LARGE = 100_000  # elements of the case that rounds
+LARGE_FOR_HOMEWORK = 10_000  # which often loops over the elements in Python
 
 
 class Case(NamedTuple):
@@ -41,7 +42,7 @@ class Case(NamedTuple):
 
     def why(self):
         """What is special about this case."""
-        if self.elements >= LARGE:
+        if self.elements >= LARGE_FOR_HOMEWORK:
             return "Here they are long, and sums are rounded."
         empty = "empty" if self.elements < len(self.buffers) else "of unequal length"
         return f"Here some are {empty}." if len(self.buffers) > 1 else "Here they are short."
@@ -55,16 +56,19 @@ class Case(NamedTuple):
 
 
 @functools.cache
-def cases(ranks, seed=None, dtype=None, divisible=False):
+def cases(ranks, seed=None, dtype=None, divisible=False, scalar_chunks=False):
     """The runs for one number of ranks: 1 element, fewer than ranks, not divisible, and LARGE with rounding.
 
-    A homework adapter fixes the `dtype`, and may ask for lengths that are `divisible` by the number of ranks.
+    A homework adapter fixes the `dtype`, and may ask for lengths that are `divisible` by the number of ranks, or
+    equal to it (`scalar_chunks`).
     """
     rng = np.random.default_rng(ranks if seed is None else (ranks, seed))
     sizes = [ranks, 3 * ranks] if divisible else sorted({1, max(1, ranks - 1), 2 * ranks + 1})
+    sizes = [ranks] if scalar_chunks else sizes
     high = 2**24 // ranks if dtype == "float32" else 10**10  # sums must be exact
     made = [Case([rng.integers(high // 10, high, size).astype(dtype) for _ in range(ranks)]) for size in sizes]
-    length = LARGE + (-LARGE % ranks if divisible else 0)
+    length = ranks if scalar_chunks else LARGE_FOR_HOMEWORK if dtype else LARGE
+    length += -length % ranks if divisible else 0
     large = [(rng.standard_normal(length) + rank).astype(dtype or np.float32) for rank in range(ranks)]
     return (*made, Case(large, rounds=True))
 
@@ -79,7 +83,8 @@ def judge(function, seen, what, shift=0, wire="pipe", timeout=5.0, seed=None):
 
 def _judge(function, seen, what, shift, wire, timeout, seed):
     owner = faults.ownership(seen) if what == "reduce_scatter" else None
-    for case in cases(seen.ranks, seed, getattr(function, "input_dtype", None), getattr(function, "divisible", False)):
+    settings = [getattr(function, name, None) for name in ("input_dtype", "divisible", "scalar_chunks")]
+    for case in cases(seen.ranks, seed, *settings):
         dtypes = Dtypes.of(case.buffers[0].dtype)
         spec = RunSpec(function, case.buffers, case.buffers, dtypes, wire, given.limits(timeout, None))
         try:

@@ -151,4 +151,8 @@ def over(graded, at_most, what="allreduce", model=None):
     allowance = listed(allowed[name](limits[name]) for name in broken)
     text = f"{listed(words[name] for name in broken)}; {bound} {allowance}"
     where = f"Count what rank {rank} sends and receives in each round."
-    return Finding("OVER_BOUND", "over", text, rank=rank, where=where, fill={"mend": MENDS[broken[0]]})
+    mend = MENDS[broken[0]]
+    if broken[0] == "bytes" and len(set(graded.sent)) == 1 and graded.peak * graded.ranks == max(graded.messages):
+        needed = plural(int(graded.bound * graded.ranks), "message")
+        mend = f"Each message is one chunk already, but each rank needs only {needed}. Check the bounds of the loops."
+    return Finding("OVER_BOUND", "over", text, rank=rank, where=where, fill={"mend": mend})

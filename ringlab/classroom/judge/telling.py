@@ -72,7 +72,7 @@ def _lines(judged, ranks, finding, milestones):
         lines += [f"  {line}" for line in own_lines(judged.function, finding)]
     if all(reached == of for reached, of in milestones[:2]):
         done = ""  # nothing is missing there
-    lines += [_which(judged), done, LINE]
+    lines += [_which(judged), done, judged.assumption and f"note: {judged.assumption}", LINE]
     return [line for line in lines if line]
 
 

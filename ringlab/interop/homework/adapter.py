@@ -3,7 +3,7 @@
 import copy
 import functools
 import inspect
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any
 
 import numpy as np
@@ -20,9 +20,9 @@ from ...verdicts import BadInput, given
 from ...verdicts.door import door
 from ...wires.tensors import to_numpy, to_tensor
 from ..pytorch.launcher import require_torch
-from . import mpi_api, torch_api
+from . import mpi_api, rehearsal, scalar_chunks, torch_api
 from .dry_run import DryRunMailbox
-from .mailbox import CURRENT, Mailbox
+from .mailbox import CURRENT, Array, Mailbox
 
 FORMS = {"torch": "f(tensor) or f(send, recv)", "mpi4py": "f(send, recv, comm) or f(send, recv, comm, op)"}
 POSITIONS = {"torch": ("input", "output"), "mpi4py": ("input", "output", "comm", "op")}
@@ -32,7 +32,9 @@ TORCH_IMPORT_SECONDS = 15.0  # what a rank may need on top of the time limit if 
 
 
 @door
-def from_torch(f: Callable[..., Any], *, dtype: str = "float32", divisible: bool = False) -> "Adapter":
+def from_torch(
+    f: Callable[..., Any], *, dtype: str = "float32", divisible: bool = False, scalar_chunks: bool = False
+) -> "Adapter":
     """Adapt an all-reduce written with torch.distributed for `rl.run` and `rl.check`.
 
     Parameters
@@ -45,6 +47,8 @@ def from_torch(f: Callable[..., Any], *, dtype: str = "float32", divisible: bool
         "float32" or "float64": the dtype of the test data.
     divisible
         Check only lengths that are multiples of the number of ranks, if the assignment allows that assumption.
+    scalar_chunks
+        Use inputs with exactly one element per rank, as some assignments do. This allows up to 16 ranks.
 
     Raises
     ------
@@ -53,7 +57,7 @@ def from_torch(f: Callable[..., Any], *, dtype: str = "float32", divisible: bool
     NoResource
         If PyTorch is not installed.
     """
-    adapter = Adapter("torch", f, dtype, divisible)
+    adapter = Adapter("torch", f, dtype, divisible, scalar_chunks)
     require_torch()
     if pool.START == "forkserver" and not serving:
         preload(["torch"])
@@ -62,7 +66,9 @@ def from_torch(f: Callable[..., Any], *, dtype: str = "float32", divisible: bool
 
 
 @door
-def from_mpi4py(f: Callable[..., Any], *, dtype: str = "float64", divisible: bool = False) -> "Adapter":
+def from_mpi4py(
+    f: Callable[..., Any], *, dtype: str = "float64", divisible: bool = False, scalar_chunks: bool = False
+) -> "Adapter":
     """Adapt an all-reduce written with mpi4py for `rl.run` and `rl.check`. No MPI launcher is needed.
 
     Parameters
@@ -74,23 +80,31 @@ def from_mpi4py(f: Callable[..., Any], *, dtype: str = "float64", divisible: boo
         "float32" or "float64": the dtype of the test data.
     divisible
         Check only lengths that are multiples of the number of ranks, if the assignment allows that assumption.
+    scalar_chunks
+        Use inputs with exactly one element per rank, as some assignments do. This allows up to 16 ranks.
 
     Raises
     ------
     BadInput
         If `f` has some other signature.
     """
-    return Adapter("mpi4py", f, dtype, divisible)
+    return Adapter("mpi4py", f, dtype, divisible, scalar_chunks)
 
 
 class Adapter:
-    """A homework function as an algorithm. Runs and checks read `input_dtype`, `divisible` and `startup_seconds`."""
+    """A homework function as an algorithm.
+
+    Runs and checks read `input_dtype`, `divisible`, `scalar_chunks`, `startup_seconds` and `narrower`.
+    """
 
     learners = True  # for `shipping`: ranks that have run this are replaced
 
-    def __init__(self, library: str, function: Callable[..., Any], dtype: str, divisible: bool) -> None:
+    def __init__(
+        self, library: str, function: Callable[..., Any], dtype: str, divisible: bool, scalar_chunks: bool = False
+    ) -> None:
         self.library, self.function = library, check_function(function, "f", f"give {FORMS[library]}")
-        self.input_dtype, self.divisible = given.choice("dtype", dtype, ("float32", "float64")), bool(divisible)
+        self.input_dtype = given.choice("dtype", dtype, ("float32", "float64"))
+        self.divisible, self.scalar_chunks = bool(divisible or scalar_chunks), bool(scalar_chunks)
         self.startup_seconds = TORCH_IMPORT_SECONDS if library == "torch" else 0.0
         self._positional, self._keywords = _roles(library, function)
         # Traces and verdicts show the student's name and source.
@@ -104,22 +118,44 @@ class Adapter:
     def __reduce__(self) -> tuple[Any, ...]:
         return _arrive, (self.library,), vars(self)
 
+    def narrower(self) -> Iterator[tuple["Adapter", str]]:
+        """Yield copies that assume more about the length, each with the words for a function that passes only so."""
+        if not self.divisible:
+            words = "a multiple of the number of ranks; if that may be assumed, use divisible=True (--divisible)"
+            yield Adapter(self.library, self.function, self.input_dtype, True), words
+        if not self.scalar_chunks:
+            words = "equal to the number of ranks; if that may be assumed, use scalar_chunks=True (--scalar-chunks)"
+            yield Adapter(self.library, self.function, self.input_dtype, True, True), words
+
     def __call__(self, chunks: Chunks, rank: int, send: Callable[..., None], recv: Callable[[int], Any]) -> Chunks:
-        dry = isinstance(chunks, TracedChunks)
-        mailbox = Mailbox(chunks, rank, send, recv)
-        if isinstance(chunks, TracedChunks):
+        size, mailbox = len(chunks), Mailbox(chunks, rank, send, recv)
+        data = chunks.buffer
+        if self.scalar_chunks and size > scalar_chunks.MAX_RANKS:
+            raise ValueError(f"scalar_chunks=True works with at most {scalar_chunks.MAX_RANKS} ranks")
+        if isinstance(chunks, TracedChunks) and self.scalar_chunks:
+            mailbox = scalar_chunks.ScalarDryRunMailbox(chunks, rank, send, recv, self.input_dtype, self._play)
+            data = np.ones(size, self.input_dtype)
+        elif isinstance(chunks, TracedChunks):
             mailbox = DryRunMailbox(chunks, rank, send, recv, self.input_dtype)
-        data = np.array(chunks.buffer, self.input_dtype if dry else None)
-        values: dict[str, Any] = {"input": data, "output": np.zeros_like(data)}
+            data = data.astype(self.input_dtype)
+        elif self.scalar_chunks and data.size != size:
+            raise ValueError(f"scalar_chunks=True needs one element per rank, not {data.size} for {size} ranks")
+        mailbox.find_sources = lambda: rehearsal.sources(self._play, size, data.size, data.dtype.name)[rank]
+        mailbox.finish(self._play(mailbox, data))
+        return chunks
+
+    def _play(self, mailbox: Mailbox, data: Array) -> Array:
+        """Call the function on a copy of `data`, and return its result."""
+        values: dict[str, Any] = {"input": np.array(data), "output": np.zeros(data.shape, data.dtype)}
         if self.library == "torch":
             torch_api.install()
             values = {role: to_tensor(array) for role, array in values.items()}
-        op = mpi_api.Op(chunks.buffer.choose if isinstance(chunks.buffer, Maximum) else np.add)
-        values |= {"rank": rank, "size": len(chunks), "group": None, "comm": mpi_api.COMM_WORLD, "op": op}
+        op = mpi_api.Op(data.choose if isinstance(data, Maximum) else np.add)
+        values |= {"rank": mailbox.rank, "size": mailbox.size, "group": None, "comm": mpi_api.COMM_WORLD, "op": op}
         function = self.function
         if hasattr(function, "scope"):  # from a file, whose globals may hold the rank
             function = copy.copy(function)
-            function.scope = rank, len(chunks)
+            function.scope = mailbox.rank, mailbox.size, isinstance(mailbox, rehearsal.RehearsedRank)
         token = CURRENT.set(mailbox)
         try:
             keywords = {name: values[role] for name, role in self._keywords.items()}
@@ -127,17 +163,16 @@ class Adapter:
         finally:
             CURRENT.reset(token)
         in_place = "output" not in (*self._positional, *self._keywords.values())
-        result = to_numpy(values["input" if in_place else "output"])
+        result: Array = to_numpy(values["input" if in_place else "output"])
         if isinstance(returned, np.ndarray) and (in_place or not result.any()):
             result = returned
-        elif dry and not in_place and not result.any():
-            if len(chunks) > 1 and not any(mailbox.sent + mailbox.received):
-                return chunks  # a stub
+        elif isinstance(mailbox, DryRunMailbox) and not in_place and not result.any():
+            if mailbox.size > 1 and not any(mailbox.sent + mailbox.received):
+                return data  # a stub
             raise ValueError("the output array is still all zeros: store the result in it, as in recv[:] = result")
         if result.size != data.size:
             raise ValueError(f"the result has {result.size} elements, but the input has {data.size}")
-        mailbox.finish(result.reshape(-1))
-        return chunks
+        return result.reshape(-1)
 
 
 @functools.cache

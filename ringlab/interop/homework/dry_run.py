@@ -98,32 +98,42 @@ class DryRunMailbox(Mailbox):
         The partial sums are taken to be in the local variable of full size that holds the most contributions. This
         choice affects only pictures and explanations; the verdict depends on the result.
         """
-        for transfer, copy in list(self._in_flight.items())[-2 * self.size :]:
-            copy[...] = self._widened(transfer.value)
+        self._update_in_flight()
         best = None
-        for frame in _user_frames():
-            for name, value in frame.f_locals.items():
-                if (marks := self._as_marks(value)) is not None:
-                    changed = not np.array_equal(marks, self._initial)
-                    has_own = bool(marks[self._initial != 0].all())
-                    score = np.count_nonzero(marks), changed and name == self._accumulator, has_own, changed
-                    if best is None or score > best[0]:
-                        best = score, name, marks
+        for name, flat in self._variables():
+            if (marks := self._as_marks(flat)) is not None:
+                changed = not np.array_equal(marks, self._initial)
+                has_own = bool(marks[self._initial != 0].all())
+                score = np.count_nonzero(marks), changed and name == self._accumulator, has_own, changed
+                if best is None or score > best[0]:
+                    best = score, name, marks
         if best:
             _, self._accumulator, marks = best
             self.chunks[:] = marks.reshape(self.size, -1)
 
-    def _as_marks(self, value: object) -> Array | None:
-        """Return an array, or a list of chunks, as flat marks; None if it is anything else, or uninitialized."""
-        parts = list(value) if isinstance(value, (list, tuple)) and len(value) == self.size else [value]
-        if not all(isinstance(part, np.ndarray) or is_tensor(part) for part in parts):
-            return None
-        arrays = [to_numpy(part) for part in parts]
-        if sum(array.size for array in arrays) != self._initial.size or any(a.dtype.kind != "f" for a in arrays):
-            return None
-        rows = self._widened(np.concatenate([array.reshape(-1) for array in arrays])).reshape(self.size, -1)
+    def _update_in_flight(self) -> None:
+        for transfer, copy in list(self._in_flight.items())[-2 * self.size :]:
+            copy[...] = self._widened(transfer.value)
+
+    def _variables(self) -> Iterator[tuple[str, Array]]:
+        return local_arrays(self.size, self._initial.size)
+
+    def _as_marks(self, flat: Array) -> Array | None:
+        """Return an array as marks; None if it is anything else, or uninitialized."""
+        rows = self._widened(flat).reshape(self.size, -1)
         plausible = (rows == 0) | (self._arrived & (rows > 1e-6) & (rows < 1e6))
         return rows.reshape(-1) if plausible.all() and rows.any(axis=1).all() else None
+
+
+def local_arrays(ranks: int, length: int) -> Iterator[tuple[str, Array]]:
+    """Yield the name and a flat copy of each of the student's arrays, or lists of chunks, with `length` floats."""
+    for frame in _user_frames():
+        for name, value in frame.f_locals.items():
+            parts = list(value) if isinstance(value, (list, tuple)) and len(value) == ranks else [value]
+            if all(isinstance(part, np.ndarray) or is_tensor(part) for part in parts):
+                arrays = [to_numpy(part) for part in parts]
+                if sum(array.size for array in arrays) == length and all(one.dtype.kind == "f" for one in arrays):
+                    yield name, np.concatenate([array.reshape(-1) for array in arrays])
 
 
 def _user_frames() -> Iterator[FrameType]:

@@ -12,6 +12,7 @@ from numpy.typing import NDArray
 from ...algorithms.chunks import Chunks
 
 Array = NDArray[Any]
+ANY = -1  # the peer of a receive from any source, until a rehearsal has matched it
 # On the virtual wire all ranks share one process, but each greenlet has its own context.
 CURRENT: contextvars.ContextVar["Mailbox | None"] = contextvars.ContextVar("mailbox", default=None)
 
@@ -40,7 +41,10 @@ class Transfer:
 
 
 class Mailbox:
-    """One rank's messages. Sends are buffered, and a receive is carried out when it is waited for."""
+    """One rank's messages. Sends are buffered, and a receive is carried out when it is waited for.
+
+    The adapter sets `find_sources`, which returns the senders of this rank's receives from any source.
+    """
 
     def __init__(self, chunks: Chunks, rank: int, send: Callable[..., None], recv: Callable[[int], Any]) -> None:
         self.chunks, self.rank, self.size = chunks, rank, len(chunks)
@@ -48,6 +52,8 @@ class Mailbox:
         self.sent, self.received = [0] * self.size, [0] * self.size
         self._posted: list[Transfer] = []
         self._unexpected: list[Transfer] = []
+        self.find_sources: Callable[[], list[int]] = list
+        self._wildcards = 0
 
     def isend(self, value: Any, peer: int, tag: int) -> Transfer:
         """Send an array, or other plain data."""
@@ -66,11 +72,7 @@ class Mailbox:
 
     def irecv(self, buffer: Array | None, peer: int | None, tag: int | None) -> Transfer:
         """Post a receive, into `buffer` if there is one."""
-        if peer is None and self.size != 2:
-            raise UnsupportedCall(
-                "receiving from any source (ANY_SOURCE, or no source) is not supported: name the rank"
-            )
-        transfer = Transfer(False, 1 - self.rank if peer is None else self._checked(peer), tag, buffer)
+        transfer = Transfer(False, self._any_source() if peer is None else self._checked(peer), tag, buffer)
         self._posted.append(transfer)
         return transfer
 
@@ -96,6 +98,13 @@ class Mailbox:
             raise RuntimeError(f"a message from rank {message.peer} with tag {message.tag} was never received")
         self.chunks.buffer[...] = result
 
+    def _any_source(self) -> int:
+        sources = self.find_sources()
+        if self._wildcards >= len(sources):
+            raise UnsupportedCall("receiving from any source is not supported if the calls vary with the data")
+        self._wildcards += 1
+        return sources[self._wildcards - 1]
+
     def _next(self, transfer: Transfer) -> Any:
         return self._recv(transfer.peer)
 
@@ -113,11 +122,13 @@ class Mailbox:
     def _match(self) -> None:
         """Give each message to the oldest receive that accepts it, as MPI does."""
         for message in list(self._unexpected):
-            waiting = (one for one in self._posted if one.peer == message.peer and one.tag in (None, message.tag))
+            peers, tags = (ANY, message.peer), (None, message.tag)
+            waiting = (one for one in self._posted if one.peer in peers and one.tag in tags)
             if receive := next(waiting, None):
                 self._unexpected.remove(message)
                 self._posted.remove(receive)
-                receive.tag, receive.value, receive.number = message.tag, message.value, message.number
+                receive.peer, receive.tag = message.peer, message.tag
+                receive.value, receive.number = message.value, message.number
                 if receive.buffer is not None:
                     _copy(np.asarray(message.value), receive.buffer, message.peer)
 

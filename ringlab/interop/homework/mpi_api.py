@@ -186,7 +186,8 @@ def _array(spec: Any) -> Array:
     if rest and isinstance(rest[-1], (np.dtype, str)):
         datatype = np.dtype(rest.pop())
         if datatype not in (array.dtype, np.uint8):
-            raise TypeError(f"the MPI datatype is {datatype}, but the array is {array.dtype}: set the adapter's dtype")
+            advice = f": to test with {datatype}, give the adapter that dtype (--dtype)" * (datatype.kind == "f")
+            raise TypeError(f"the MPI datatype is {datatype}, but the array is {array.dtype}{advice}")
         array = array.view(datatype)
     extent = list(rest[0]) if rest and isinstance(rest[0], tuple) else rest
     count, start = [*extent, None, None][:2]

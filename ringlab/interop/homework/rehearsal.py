@@ -1,0 +1,133 @@
+"""Run all ranks of a homework function privately, to learn what a single rank cannot see.
+
+An algorithm's `recv` needs a source, so a receive from any source takes the one that it was matched with here. The
+schedule is deterministic, and every rank therefore arrives at the same matching.
+"""
+
+import contextlib
+import functools
+import io
+from collections.abc import Callable, Sequence
+from typing import Any
+
+import numpy as np
+from greenlet import getcurrent, greenlet
+
+from ...algorithms.chunks import Chunks
+from .dry_run import local_arrays
+from .mailbox import ANY, Array, Mailbox, Transfer
+
+MAX_LENGTH = 1024  # of the inputs that decide a matching; homework often loops over elements in Python
+Program = Callable[[Mailbox, Array], Array]
+
+
+class Rehearsal:
+    """One run on `inputs`, as far as it gets. The real run reports any error or deadlock."""
+
+    def __init__(self, program: Program, inputs: Sequence[Array], watch: bool = False) -> None:
+        self.steps, self.buffered, self.watch = 0, False, watch
+        self.scheduler = getcurrent()
+        self.ranks = [RehearsedRank(self, rank, len(inputs), data) for rank, data in enumerate(inputs)]
+        tasks = [greenlet(functools.partial(rank.play, program)) for rank in self.ranks]
+        with contextlib.redirect_stdout(io.StringIO()):
+            while tasks:
+                before = self.steps
+                for task in tasks:
+                    task.switch()
+                tasks = [task for task in tasks if not task.dead]
+                if self.steps == before:
+                    if self.buffered:
+                        break
+                    self.buffered = True  # a last resort, so that a matching that needs no buffering is preferred
+            for task in tasks:
+                task.throw()
+
+
+class RehearsedRank(Mailbox):
+    """A rank of a rehearsal, and its record.
+
+    Attributes
+    ----------
+    wildcards
+        Its receives from any source.
+    messages
+        What it sent.
+    states
+        Its local arrays at each send and wait, if the rehearsal is to `watch` them.
+    result
+        Its result, or its input if it did not finish.
+    """
+
+    def __init__(self, rehearsal: Rehearsal, rank: int, size: int, data: Array) -> None:
+        super().__init__(Chunks(data, size), rank, _no_wire, _no_wire)
+        self._rehearsal, self._barriers = rehearsal, 0
+        self.wildcards: list[Transfer] = []
+        self.messages: list[Any] = []
+        self.states: list[dict[str, Array]] = []
+        self.result = data
+
+    def play(self, program: Program) -> None:
+        with contextlib.suppress(Exception, SystemExit):
+            self.result = program(self, self.chunks.buffer)
+
+    def isend(self, value: Any, peer: int, tag: int) -> Transfer:
+        self._step()
+        self.messages.append(value.copy() if isinstance(value, np.ndarray) else value)
+        message = Transfer(True, self.rank, tag, value=self.messages[-1], number=0)
+        self._rehearsal.ranks[self._checked(peer)]._unexpected.append(message)
+        self.sent[peer] += 1
+        return Transfer(True, peer, tag, value=message, number=0)
+
+    def irecv(self, buffer: Array | None, peer: int | None, tag: int | None) -> Transfer:
+        transfer = super().irecv(buffer, peer, tag)
+        if peer is None:
+            self.wildcards.append(transfer)
+        return transfer
+
+    def wait(self, transfer: Transfer) -> Any:
+        self._step()
+        if transfer.sending:
+            inbox = self._rehearsal.ranks[transfer.peer]._unexpected
+            self._until(lambda: self._rehearsal.buffered or transfer.value not in inbox)
+        else:
+            self._until(lambda: transfer.number is not None)
+        return transfer.value
+
+    def barrier(self) -> None:
+        self._barriers += 1
+        self._rehearsal.steps += 1
+        self._until(lambda: all(other._barriers >= self._barriers for other in self._rehearsal.ranks))
+
+    def sources(self) -> list[int]:
+        """Return the sender for each wildcard. One without a message waits for a rank that sent another tag, if any."""
+        fallback = self._unexpected[0].peer if self._unexpected else (self.rank - 1) % self.size
+        return [fallback if one.peer == ANY else one.peer for one in self.wildcards]
+
+    def _any_source(self) -> int:
+        return ANY
+
+    def _step(self) -> None:
+        self._rehearsal.steps += 1
+        if self._rehearsal.watch:
+            self.states.append(dict(local_arrays(self.size, self.chunks.buffer.size)))
+
+    def _until(self, done: Callable[[], bool]) -> None:
+        while True:
+            waiting = len(self._unexpected)
+            self._match()
+            self._rehearsal.steps += waiting - len(self._unexpected)
+            if done():
+                return
+            self._rehearsal.scheduler.switch()
+
+
+@functools.lru_cache(maxsize=1)  # ranks that share a process need only one
+def sources(program: Program, size: int, length: int, dtype: str) -> list[list[int]]:
+    """Return the senders of each rank's receives from any source, for inputs of `length` elements."""
+    if length > MAX_LENGTH:
+        length = size * max(1, MAX_LENGTH // size) + length % size
+    return [rank.sources() for rank in Rehearsal(program, [np.ones(length, dtype) for _ in range(size)]).ranks]
+
+
+def _no_wire(*_: object) -> None:
+    raise NotImplementedError
