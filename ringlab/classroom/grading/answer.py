@@ -16,7 +16,7 @@ from ...ranks.worker.rank import serving
 from ...runs.launch import launch
 from ...trace.source import PACKAGE
 from ..judge.learnerfile import LearnerFunction
-from . import lockdown, statements
+from . import lockdown, statements, transfer
 from .submission import Notebook
 
 # Subpackages that hold what exercises ask for. The others may act while an answer runs: they forward its output, say.
@@ -71,7 +71,11 @@ class Answer(LearnerFunction):
 
     def _call_on_a_rank(self, args: tuple[Any, ...], options: dict[str, Any]) -> Any:
         """Serve a teacher's test that calls the function directly. Only plain data comes back."""
-        ((raised, value),) = launch(_call, 1, args=(self, args, options), timeout=CALL_TIMEOUT, progress=False)
+        shared = transfer.reachable([*args, *options.values()])
+        ((raised, data),) = launch(_call, 1, args=(self, args, options, shared), timeout=CALL_TIMEOUT, progress=False)
+        if raised == transfer.Unsupported.__name__:
+            raise transfer.Unsupported(f"{self.__name__} produces {data}, which cannot be passed to the tests")
+        value = transfer.unpack(data, shared)
         if not raised:
             return value
         kind = getattr(builtins, raised, None)
@@ -123,11 +127,17 @@ def _signature(parameters: Sequence[tuple[str, str, bool]] | None) -> inspect.Si
     )
 
 
-def _call(comm: object, answer: Answer, args: tuple[Any, ...], options: dict[str, Any]) -> tuple[str, Any]:
+def _call(
+    comm: object, answer: Answer, args: tuple[Any, ...], options: dict[str, Any], shared: list[Any]
+) -> tuple[str, Any]:
     try:
-        return "", answer(*args, **options)
-    except Exception as error:
-        return type(error).__name__, str(error)[:1000]
+        try:
+            return "", transfer.pack(answer(*args, **options), shared)  # a generator's body runs in `pack`
+        except Exception as error:
+            kind = next(kind for kind in type(error).__mro__ if kind.__module__ == "builtins")
+            return (type(error) if kind is Exception else kind).__name__, transfer.pack(str(error)[:1000], shared)
+    except transfer.Unsupported as error:
+        return transfer.Unsupported.__name__, str(error)
 
 
 def _without_ringlab(call: Callable[[], Any]) -> Any:

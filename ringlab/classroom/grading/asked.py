@@ -2,7 +2,8 @@
 
 import ast
 import functools
-from collections.abc import Iterator
+import re
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -13,6 +14,8 @@ from .statements import Aliases, Statement
 ALLREDUCE_CHECK = "ringlab.check"
 EXERCISES = "ringlab.exercises."
 ADAPTERS = "ringlab.interop.from_"
+ASSERTION = re.compile(r"assert(_\w+|[A-Z]\w*)|raises|test(_\w+)?")  # as in NumPy, unittest and pytest
+DISPLAYS = frozenset({"print", "display", "ringlab", "matplotlib", "plotly", "IPython"})
 
 
 @dataclass(frozen=True)
@@ -35,8 +38,7 @@ class Exercise:
     @functools.cached_property
     def tests(self) -> frozenset[str]:
         """The fingerprints of the statements that test the answer."""
-        known = statements.aliases(self.steps)
-        return frozenset(step.fingerprint for step in self.steps if _is_test(step, known))
+        return frozenset(step.fingerprint for step in _tests(self.steps, statements.aliases(self.steps)))
 
     @functools.cached_property
     def checkers(self) -> frozenset[str]:
@@ -62,6 +64,8 @@ class Lesson:
     exercises: tuple[Exercise, ...]
     id: str = ""  # from the notebook's metadata
     release: str = ""  # empty for the current edition
+    errors: tuple[str, ...] = ()  # cells with a stub or a test that are not valid Python
+    unused: tuple[str, ...] = ()  # code that its author may take for part of an exercise, and why it is not
 
 
 def masters(place: str | Path) -> list[Path]:
@@ -81,10 +85,13 @@ def lesson(path: Path) -> Lesson:
         (notebook,) = submission.read(path)
     except ValueError as error:
         raise BadInput(f"{path} cannot be used as a master: {error}") from None
+    master = _Master(notebook)
     exercises: dict[str, Exercise] = {}
-    for exercise in _exercises(notebook):
+    for exercise in master.exercises():
         exercises.setdefault(exercise.name, exercise)
-    return Lesson(path.stem, notebook.fingerprints, tuple(exercises.values()), notebook.lesson_id)
+    found = tuple(exercises.values())
+    errors, unused = tuple(master.errors()), tuple(master.unused(found))
+    return Lesson(path.stem, notebook.fingerprints, found, notebook.lesson_id, errors=errors, unused=unused)
 
 
 def checker(node: ast.AST, known: Aliases) -> str:
@@ -125,52 +132,143 @@ def is_stub(node: ast.AST) -> bool:
     return True
 
 
-def _is_test(statement: Statement, known: Aliases) -> bool:
-    return bool(checkers_in(statement, known)) or _asserts(statement)
+def _called(node: ast.AST) -> str:
+    """The last part of the name that a call calls, or "" for any other node."""
+    match node:
+        case ast.Call(ast.Name(name) | ast.Attribute(_, name)):
+            return name
+    return ""
 
 
-def _asserts(statement: Statement) -> bool:
-    """Whether it has an ``assert``, or a call such as ``np.testing.assert_allclose``."""
-    return any(
-        isinstance(node, ast.Assert)
-        or (isinstance(node, ast.Call) and ast.unparse(node.func).rpartition(".")[2].startswith("assert_"))
-        for node in statements.executed_nodes(statement.node)
-    )
+def _tests(every: Sequence[Statement], known: Aliases, answers: Collection[Statement] = ()) -> list[Statement]:
+    """The statements that check, assert or raise, directly or through a function of the notebook."""
+    helpers: set[str] = set()
 
-
-def _exercises(notebook: submission.Notebook) -> Iterator[Exercise]:
-    every = [one for one in notebook.parsed[0] if not notebook.cells[one.cell - 1].disabled]
-    known = statements.aliases(every)
-    tags = {one: set(notebook.cells[one.cell - 1].tags) for one in every}
-    tests = [one for one in every if _is_test(one, known) and "demo" not in tags[one]]
-    checks = {test: found for test in tests if (found := checkers_in(test, known))}
-    called = {name for names in checks.values() for name in names}
-
-    def is_answer(one: Statement) -> bool:
-        if not isinstance(one.node, ast.FunctionDef) or "demo" in tags[one] or one.binds & called:
-            return False
-        checked_here = any(test.cell == one.cell and one.binds & test.uses for test in checks)
-        return checked_here or is_stub(one.node) or bool(tags[one] & {"exercise", "optional"})
-
-    answers = set(filter(is_answer, every))
-    groups: dict[tuple[Statement, ...], list[Statement]] = {}
-    for test in tests:
-        if tested := tuple(one for one in statements.with_dependencies(every, [test], answers) if one in answers):
-            groups.setdefault(tested, []).append(test)
-    for tested, group in groups.items():
-        cell = notebook.cells[tested[-1].cell - 1]
-        if any(test.cell == tested[-1].cell and test in checks for test in group):  # later calls only explore
-            group = [test for test in group if test.cell == tested[-1].cell or _asserts(test)]
-        names = tuple(name for one in tested for name in one.binds)
-        ours = [name.split(".")[2] for test in group for name in checks.get(test, ()) if name.startswith(EXERCISES)]
-        alone = (tested[0],) in groups and len(tested) > 1  # a joint test of functions that have their own tests
-        steps = [one for one in statements.with_dependencies(every, group, answers) if one not in answers]
-        yield Exercise(
-            name=ours[0] if ours else "+".join(names) if alone else names[0],
-            lesson=notebook.name,
-            answers=names,
-            program="\n".join(ast.unparse(step.node) for step in steps),
-            optional=any("optional" in tags[one] for one in (*tested, *group)),
-            id=cell.id,
-            stub=cell.source,
+    def fails(node: ast.AST) -> bool:
+        name = _called(node)
+        return bool(
+            isinstance(node, (ast.Assert, ast.Raise))
+            or name in helpers
+            or ASSERTION.fullmatch(name)
+            or checker(node, known)
         )
+
+    pending = [one for one in every if isinstance(one.node, statements.FUNCTIONS) and one not in answers]
+    while found := [one for one in pending if not is_stub(one.node) and any(map(fails, ast.walk(one.node)))]:
+        helpers.update(*(one.binds for one in found))
+        pending = [one for one in pending if one not in found]
+    code = (one for one in every if not isinstance(one.node, statements.DEFINITIONS))
+    return [one for one in code if any(map(fails, statements.executed_nodes(one.node)))]
+
+
+class _Master:
+    """A master's statements, sorted into answers, their tests, and the rest."""
+
+    def __init__(self, notebook: submission.Notebook) -> None:
+        self._notebook = notebook
+        every = [one for one in notebook.parsed[0] if not notebook.cells[one.cell - 1].disabled]
+        used = {name for one in every for name in one.uses}
+        for one in list(every):  # run test functions that nothing calls, as pytest would
+            match one.node:
+                case ast.FunctionDef(name, ast.arguments(args=[])) if name.startswith("test_") and name not in used:
+                    every.append(Statement.of(ast.parse(f"{name}()").body[0], one.cell))
+        self._every, self._known = every, statements.aliases(every)
+        self._graded = [one for one in every if "demo" not in self._tags(one.cell)]
+        self._checks = {one: found for one in self._graded if (found := checkers_in(one, self._known))}
+        candidates = set(filter(self._is_answer, self._graded))
+        self._answers = candidates - self._callbacks(candidates)
+        self._tests = [one for one in _tests(every, self._known, self._answers) if one in self._graded]
+
+    def _tags(self, cell: int) -> set[str]:
+        return set(self._notebook.cells[cell - 1].tags)
+
+    def _is_answer(self, one: Statement) -> bool:
+        if not isinstance(one.node, ast.FunctionDef) or any(one.node.name in names for names in self._checks.values()):
+            return False
+        if ASSERTION.fullmatch(one.node.name) and not is_stub(one.node):
+            return False
+        checked_here = any(test.cell == one.cell and one.binds & test.uses for test in self._checks)
+        return checked_here or is_stub(one.node) or bool(self._tags(one.cell) & {"exercise", "optional"})
+
+    def _callbacks(self, candidates: Collection[Statement]) -> set[Statement]:
+        """Functions that look like stubs, but are only ever passed to an answer: a test's own `send`, say."""
+        names = {name for one in candidates for name in one.binds}
+        nodes = [node for one in self._every for node in ast.walk(one.node)]
+        calls = [node for node in nodes if isinstance(node, ast.Call) and _called(node) in names]
+        passed = {part for call in calls for part in (*call.args, *(keyword.value for keyword in call.keywords))}
+        mentions = [node for node in nodes if isinstance(node, ast.Name)]
+        only = {one.id for one in mentions if one in passed} - {one.id for one in mentions if one not in passed}
+        return {one for one in candidates if one.binds <= only and "exercise" not in self._tags(one.cell)}
+
+    def _needed(self, wanted: Sequence[Statement]) -> list[Statement]:
+        return statements.with_dependencies(self._every, wanted, self._answers)
+
+    def _answers_used(self, statement: Statement) -> tuple[Statement, ...]:
+        return tuple(one for one in self._needed([statement]) if one in self._answers)
+
+    def _before(self, test: Statement) -> list[Statement]:
+        """The earlier statements that may act on what a test sees without assigning it: its cell's, and seeds."""
+        if test in self._checks and all(name.startswith("ringlab.") for name in self._checks[test]):
+            return []
+        found = []
+        for one in self._every[: self._every.index(test)]:
+            call = one.node.value if isinstance(one.node, ast.Expr) else None
+            if call is not None and _called(call).endswith("seed"):
+                found.append(one)
+            elif one.cell == test.cell and not isinstance(one.node, statements.DEFINITIONS):
+                shown = isinstance(call, ast.Call) and (
+                    statements.resolve(call.func, self._known) or {ast.unparse(call.func)}
+                )
+                if not shown or one in self._tests or min(shown).partition(".")[0] not in DISPLAYS:
+                    found.append(one)
+        return found
+
+    def _tested_by(self, test: Statement) -> tuple[Statement, ...]:
+        """A test that names no answer, as in ``sort(x); assert x == ...``, is about the last one that its cell used."""
+        return next(filter(None, map(self._answers_used, (test, *reversed(self._before(test))))), ())
+
+    def exercises(self) -> Iterator[Exercise]:
+        groups: dict[tuple[Statement, ...], list[Statement]] = {}
+        for test in self._tests:
+            if tested := self._tested_by(test):
+                groups.setdefault(tested, []).append(test)
+        for tested, group in groups.items():
+            cell = self._notebook.cells[tested[-1].cell - 1]
+            names = tuple(name for one in tested for name in one.binds)
+            checks = [name for test in group for name in self._checks.get(test, ())]
+            ours = [name.split(".")[2] for name in checks if name.startswith(EXERCISES)]
+            alone = len(tested) > 1 and any((one,) in groups for one in tested)  # they have tests of their own too
+            before = {one for test in group for one in self._before(test) if one not in self._tests}
+            setup = [one for one in before if set(self._answers_used(one)) <= set(tested)]
+            steps = [one for one in self._needed([*setup, *group]) if one not in self._answers]
+            yield Exercise(
+                name=ours[0] if ours else "+".join(names) if alone else names[0],
+                lesson=self._notebook.name,
+                answers=names,
+                program="\n".join(ast.unparse(step.node) for step in steps),
+                optional=any("optional" in self._tags(one.cell) for one in tested)
+                or all("optional" in self._tags(one.cell) for one in group),
+                id=cell.id,
+                stub=cell.source,
+            )
+
+    def errors(self) -> Iterator[str]:
+        for cell, error in self._notebook.parsed[1].items():
+            source = self._notebook.cells[cell - 1].source
+            if "demo" not in self._tags(cell) and re.search(r"\b(def |assert|check\w*\()", source):
+                yield f"cell {cell}, line {error.lineno}: {error.msg}"
+
+    def unused(self, exercises: Collection[Exercise]) -> Iterator[str]:
+        run = {step.fingerprint for exercise in exercises for step in exercise.steps}
+        names = {name for exercise in exercises for name in exercise.answers}
+        for one in self._graded:
+            if one in self._answers:
+                reason = "" if one.binds <= names else "has no test"
+            elif one.fingerprint in run:
+                reason = ""
+            elif one in self._tests:
+                reason = "tests no exercise (a function that is a stub, or in a cell tagged `exercise`)"
+            else:
+                reason = "uses an answer, but is not a test" if one.uses & names else ""
+            if reason:
+                yield f"cell {one.cell}: `{ast.unparse(one.node).splitlines()[0][:60]}` {reason}"

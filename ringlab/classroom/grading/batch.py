@@ -50,7 +50,7 @@ class _Judge:
             stdout=subprocess.PIPE,
             stderr=errors,
             start_new_session=True,
-            env={**os.environ, "RINGLAB_PROGRESS": "off"},
+            env={**os.environ, "RINGLAB_PROGRESS": "off", "MPLBACKEND": "agg"},
         )
         self._said = queue.Queue()
         threading.Thread(target=self._listen, daemon=True).start()
@@ -66,7 +66,7 @@ class _Judge:
             said = self._next(limit)
             if said is None:
                 slow = time.monotonic() - began >= limit
-                why = f"no answer within {limit:.0f} s" if slow else "its judge was killed: too much memory, perhaps"
+                why = f"grading timed out after {limit:.0f} s" if slow else "grading crashed, perhaps out of memory"
                 yield Mark("", "", 0.0, "TOO_LONG" if slow else "KILLED", why)
                 self.close(0)
             if not said:

@@ -15,7 +15,7 @@ from ...verdicts import BadInput, NoResource, RinglabError, StartupFailed, machi
 from .. import exercises
 from ..exercises.outcome import STUB
 from ..judge.verdict import Verdict
-from . import asked, statements
+from . import asked, statements, transfer
 from .answer import Version
 from .asked import Exercise
 from .replay import HOOK
@@ -32,6 +32,7 @@ class Result(NamedTuple):
     verdict: str
     text: str
     line: int = 0
+    passed: frozenset[str] = frozenset()  # the fingerprints of the tests that passed before one failed
 
 
 class CheckFailed(Exception):
@@ -87,26 +88,35 @@ class _Run(ast.NodeTransformer):
         return self.generic_visit(node)
 
     def visit_FunctionDef(self, node: ast.FunctionDef) -> ast.AST:
+        """A teacher's function interprets its own checks, except those whose result it discards."""
+        for part in list(ast.walk(node)):
+            if isinstance(part, ast.Expr) and asked.checker(part.value, self._known):
+                part.value = self.visit(part.value)
         return node
 
     def result(self, answers: Mapping[str, Callable[..., Any]]) -> Result:
         namespace = {"__name__": "__main__", "rl": sys.modules["ringlab"], HOOK: self._check, **answers}
-        involved = set(answers)
+        involved, passed = set(answers), set[str]()
         for step in self._exercise.steps:
+            is_test = step.fingerprint in self._exercise.tests
             if step.uses & involved:
                 involved |= step.binds | step.modifies
             try:
                 exec(statements.Statement.of(self.visit(copy.deepcopy(step.node)), 0).code, namespace)  # nosec B102
             except _Failed:
                 break
-            except (NoResource, StartupFailed, CheckFailed):
+            except transfer.Unsupported as error:
+                return Result(0.0, "LOOK", str(error))
+            except (NoResource, StartupFailed, CheckFailed, KeyboardInterrupt):
                 raise
-            except Exception as error:
+            except BaseException as error:  # pytest's failures are not Exceptions
                 source = ast.unparse(step.node).rpartition("\n")[2].strip()
-                if not step.uses & involved or _is_masters_mistake(error):
+                if not (is_test or step.uses & involved) or _is_masters_mistake(error):
                     raise CheckFailed(f"`{source}` raised {type(error).__name__}: {error}") from error
-                return _of_error(error, source)
-        return self._last
+                self._last = _of_error(error, source)
+                break
+            passed.update([step.fingerprint] if is_test else [])
+        return self._last._replace(passed=frozenset(passed))
 
     def _check(self, name: str, check: Callable[..., Any], /, *args: Any, **options: Any) -> Any:
         if self._wrapped is not None:
@@ -155,19 +165,19 @@ class _Run(ast.NodeTransformer):
         return outcome
 
 
-def _is_masters_mistake(error: Exception) -> bool:
+def _is_masters_mistake(error: BaseException) -> bool:
     """Whether a name or module is missing here. An error relayed from a student's function carries no `name`."""
     if isinstance(error, AttributeError):
         return isinstance(error.obj, type(sys))
     return isinstance(error, (NameError, ImportError)) and error.name is not None
 
 
-def _of_error(error: Exception, source: str) -> Result:
+def _of_error(error: BaseException, source: str) -> Result:
     if isinstance(error, RinglabError):
         return Result(0.0, error.verdict, error.lines[0], _line(str(error)))
     if borrowed := BORROWED.search(str(error)):
         return Result(0.0, "BORROWED", borrowed[1])
-    if isinstance(error, AssertionError):
+    if isinstance(error, AssertionError) or not isinstance(error, Exception):
         return Result(0.0, "WRONG", str(error) or f"`{source}` failed")
     return Result(0.0, "EXCEPTION", f"`{source}` raised {type(error).__name__}: {error}")
 

@@ -22,6 +22,8 @@ ALLOWED = frozenset(
     "sys.stderr sys.stdout sys.maxsize sys.float_info sys.version_info sys.getsizeof "
     "logging.debug logging.info logging.warning logging.error logging.exception logging.getLogger "
     "logging.basicConfig logging.DEBUG logging.INFO logging.WARNING logging.ERROR "
+    "numpy.testing.assert_allclose numpy.testing.assert_almost_equal numpy.testing.assert_array_almost_equal "
+    "numpy.testing.assert_array_equal numpy.testing.assert_equal "
     "ringlab.__version__ ringlab.training.model".split()
 )
 RUN = frozenset(f"ringlab.{name}" for name in ("run", "Network", "ALGORITHMS", *algorithms.__all__))

@@ -23,6 +23,8 @@ from .marks import NOT_IN_COPY, Mark, short
 from .submission import Notebook
 from .versions import Versions
 
+SOLVED = "the progress file says that it was solved"
+
 
 def judge(
     path: str | Path, known: Sequence[Lesson], seed: int = 0, assignment: Assignment | None = None
@@ -35,17 +37,30 @@ def judge(
         unrelated = isinstance(error, submission.NotANotebook) and ".ipynb" not in Path(path).name.lower()
         yield Mark.of_file("SKIPPED" if unrelated else "UNREADABLE", str(error))
         return
-    graded, recognized = False, []
+    graded: set[str] = set()
+    recognized = []
     for notebook in notebooks:
         if edition := editions.recognize(notebook, known, assignment.lessons):
             recognized.append(edition.name)
             for mark in _judge_copy(notebook, edition, known, seed, assignment):
-                graded = True
+                graded.add(mark.exercise)
                 yield mark
+    yield from _unsaved(notebooks, known, assignment, graded)
     if not graded and recognized:
         yield Mark.of_file("NOT_SET", f"it is {', '.join(recognized)}, in which no exercise was assigned")
     elif not graded:
         yield Mark.of_file("NO_LESSON", "it is not a copy of a lesson, and neither defines nor checks an answer")
+
+
+def _unsaved(
+    notebooks: Sequence[Notebook], known: Sequence[Lesson], assignment: Assignment, graded: set[str]
+) -> Iterator[Mark]:
+    """Flag assigned exercises that a report's progress file has as solved, but none of its notebooks has at all."""
+    solved = {name for notebook in notebooks for name in notebook.solved} - graded
+    for exercise in (one for lesson in known if lesson.name in assignment.lessons for one in lesson.exercises):
+        if exercise.name in solved and assignment.counts(exercise):
+            mark = _mark(exercise, 0.0, "MISSING", "the report has no notebook with this exercise")
+            yield mark._replace(note=SOLVED, disputed=True)
 
 
 def _judge_copy(
@@ -57,8 +72,8 @@ def _judge_copy(
         key: one for key, one in present.items() if assignment.counts(one) and assignment.counts(today.get(key, one))
     }
     for exercise in due.values():
-        mark = _best_mark(notebook, edition, exercise, seed, assignment.allow)
-        yield _compare_with_saved_check(mark, notebook, edition, exercise)
+        mark, passed = _best_mark(notebook, edition, exercise, seed, assignment.allow)
+        yield _compare_with_saved_check(mark, notebook, edition, exercise, passed)
     original = {one.name for one in edition.exercises}
     covered = {edition.name, *(lesson for lesson, name in present if name in original)}
     for key, exercise in today.items():
@@ -67,23 +82,28 @@ def _judge_copy(
             yield _mark(exercise, 0.0, NOT_IN_COPY, f"{exercise.name} {state} this older copy and does not count")
 
 
-def _best_mark(notebook: Notebook, edition: Lesson, exercise: Exercise, seed: int, allow: Sequence[str]) -> Mark:
+def _best_mark(
+    notebook: Notebook, edition: Lesson, exercise: Exercise, seed: int, allow: Sequence[str]
+) -> tuple[Mark, frozenset[str]]:
+    """Return the mark of the best version, and the fingerprints of the master's tests that it passed."""
     versions = Versions(notebook, edition, exercise, honest.may_use(exercise).union(allow), 2 * checks.patience())
-    marks = []
+    passed: dict[Mark, frozenset[str]] = {}
     for version in versions:
-        mark = _check(version, notebook, edition, exercise, seed)
+        mark, tests = _check(version, notebook, edition, exercise, seed)
         if mark.verdict == "PASSED":
-            return mark
-        marks.append(mark)
+            return mark, tests
+        passed[mark] = tests
+    marks = list(passed)
     for verdict, text, cell, line in versions.doubts:
         text = f"{text} (cell {cell})" if cell else text
         marks.append(_mark(exercise, 0.0, verdict, text, _line(notebook, cell, line)))
     marks += _syntax_errors(notebook, exercise)
     marks.append(_mark(exercise, 0.0, "MISSING", f"the notebook does not define {' and '.join(exercise.answers)}"))
-    best = max(marks, key=_relevance)
+    best = max(marks, key=lambda mark: (*_relevance(mark), len(passed.get(mark, ()))))
+    tests = passed.get(best, frozenset())
     if versions.untried:
-        return best._replace(note=f"{versions.untried} more versions were not tried", disputed=True)
-    return best
+        best = best._replace(note=f"{versions.untried} more versions were not tried", disputed=True)
+    return best, tests
 
 
 def _relevance(mark: Mark) -> tuple[bool, float, int]:
@@ -94,19 +114,22 @@ def _relevance(mark: Mark) -> tuple[bool, float, int]:
     return mark.ungraded or mark.disputed, mark.share, telling
 
 
-def _check(version: Version, notebook: Notebook, edition: Lesson, exercise: Exercise, seed: int) -> Mark:
+def _check(
+    version: Version, notebook: Notebook, edition: Lesson, exercise: Exercise, seed: int
+) -> tuple[Mark, frozenset[str]]:
     definition = version.definition(notebook)
     if definition and definition.fingerprint in edition.fingerprints and asked.is_stub(definition.node):
-        return _mark(exercise, 0.0, "NOT_WRITTEN", f"{version.first.__name__} is still the stub")
+        return _mark(exercise, 0.0, "NOT_WRITTEN", f"{version.first.__name__} is still the stub"), frozenset()
     for _ in range(2):
         try:
-            share, verdict, text, line = checks.evaluate(exercise, version, seed)
-            return _mark(exercise, share, verdict, text, _line(notebook, version.first.cell, line))
+            share, verdict, text, line, passed = checks.evaluate(exercise, version, seed)
+            return _mark(exercise, share, verdict, text, _line(notebook, version.first.cell, line)), passed
         except (NoResource, StartupFailed) as error:  # this machine's fault, and perhaps only for a moment
             cause = f"{error.verdict}: {error.lines[0]}"
         except checks.CheckFailed as error:
-            return _mark(exercise, 0.0, "NOT_JUDGED", f"the check itself failed: {error}")
-    return _mark(exercise, 0.0, "NOT_JUDGED", cause)
+            cause = f"the check itself failed: {error}"
+            break
+    return _mark(exercise, 0.0, "NOT_JUDGED", cause), frozenset()
 
 
 def _syntax_errors(notebook: Notebook, exercise: Exercise) -> Iterator[Mark]:
@@ -126,11 +149,20 @@ def _syntax_errors(notebook: Notebook, exercise: Exercise) -> Iterator[Mark]:
             yield mark._replace(note=short(f"written in Python {notebook.python}"), disputed=True) if newer else mark
 
 
-def _compare_with_saved_check(mark: Mark, notebook: Notebook, edition: Lesson, exercise: Exercise) -> Mark:
-    """Flag a disagreement with what the student saw. Saved output can be edited, so it never earns points."""
+def _compare_with_saved_check(
+    mark: Mark, notebook: Notebook, edition: Lesson, exercise: Exercise, agreed: frozenset[str]
+) -> Mark:
+    """Flag a disagreement with what the student saw. Saved output can be edited, so it never earns points.
+
+    `agreed` are the tests that the answer passed in the grader too.
+    """
     every, broken = notebook.parsed
     known = statements.aliases(every)
-    own = {one.cell for one in every if one.fingerprint in exercise.tests}
+    failing = next((one.fingerprint for one in exercise.steps if one.fingerprint in exercise.tests - agreed), None)
+    if failing and failing not in notebook.fingerprints and agreed & notebook.fingerprints:
+        return mark  # the student could not see this test
+    visible = [one for one in every if one.fingerprint in (exercise.tests - agreed or agreed)]
+    own = {one.cell for one in visible}
     own |= {
         cell for cell in broken if any(f"def {name}(" in notebook.cells[cell - 1].source for name in exercise.answers)
     }
@@ -140,12 +172,16 @@ def _compare_with_saved_check(mark: Mark, notebook: Notebook, edition: Lesson, e
     names = {name for one in written if not isinstance(one.node, statements.IMPORTS) for name in one.binds} - others
     names.update(exercise.answers)
     similar = {one.cell for one in written if one.uses & names and exercise.checkers & {*asked.checkers_in(one, known)}}
-    if mark.share and any(notebook.cells[cell - 1].passed is False for cell in own & {one.cell for one in written}):
-        similar = set()  # it passed an easier check, and the student saw the real one fail
+    failed = any(notebook.cells[cell - 1].passed is False for cell in own & {one.cell for one in written})
+    if agreed or (mark.share and failed):
+        similar = set()  # it passed an easier check, but not the real one
     saved = {cell: notebook.cells[cell - 1].passed for cell in sorted(own | similar)}
     passed = [f"the saved check in cell {cell} passed" for cell, state in saved.items() if state]
-    if exercise.name in notebook.solved and False not in saved.values():
-        passed.append("the progress file says that it was solved")
+    if exercise.name in notebook.solved and False not in saved.values() and not agreed:
+        passed.append(SOLVED)
+    silent = {one.cell: notebook.cells[one.cell - 1] for one in visible if not asked.checkers_in(one, known)}
+    if silent and mark.verdict != "NOT_WRITTEN" and all(one.count and not one.raised for one in silent.values()):
+        passed.append(f"the test in cell {min(silent)} ran without an error in the notebook")  # as assertions pass
     if passed and mark.verdict not in ("PASSED", "BORROWED"):
         return mark._replace(note=passed[0], disputed=True)
     if mark.verdict == "PASSED" and not passed and False in saved.values() and checks.is_builtin(exercise):

@@ -34,6 +34,7 @@ class Cell:
     disabled: bool = False  # a Markdown or raw cell that consists of Python definitions
     id: str = ""
     tags: tuple[str, ...] = ()
+    raised: bool = False  # the saved output has an exception
 
 
 @dataclass(frozen=True)
@@ -116,7 +117,8 @@ def _cell(cell: dict[str, Any]) -> Cell:
     shown = (_joined(output.get("text", _mapping(output.get("data")).get("text/plain"))) for output in outputs)
     passed = any(re.search(r"^passed\b", text, re.M | re.I) for text in shown) if outputs else None
     tags = tuple(map(_joined, _list(_mapping(cell.get("metadata")).get("tags"))))
-    return Cell(source, _count(cell.get("execution_count")), passed, id=_joined(cell.get("id")), tags=tags)
+    raised = any(output.get("output_type") in ("error", "pyerr") for output in outputs)
+    return Cell(source, _count(cell.get("execution_count")), passed, False, _joined(cell.get("id")), tags, raised)
 
 
 def _report(data: dict[str, Any]) -> list[Notebook]:
@@ -131,7 +133,8 @@ def _report(data: dict[str, Any]) -> list[Notebook]:
         for number, source in enumerate(_cell_list(sources), 1):
             state = _mapping(_mapping(details.get("cells")).get(str(number)))
             passed = state["passed"] is True if "passed" in state else None
-            cells.append(Cell(_joined(source), _count(state.get("count")), passed, state.get("disabled") is True))
+            disabled, raised = state.get("disabled") is True, state.get("raised") is True
+            cells.append(Cell(_joined(source), _count(state.get("count")), passed, disabled, raised=raised))
         lesson_id, python = _joined(details.get("lesson")), _joined(details.get("python"))
         notebooks.append(Notebook(tuple(cells), name, lesson_id, python, solved, excerpt=version == 1))
     return notebooks
@@ -142,6 +145,7 @@ def details(notebook: Notebook) -> dict[str, Any]:
     cells = {}
     for number, cell in enumerate(notebook.cells, 1):
         state = {"count": cell.count, "passed": cell.passed, "disabled": cell.disabled or None}
+        state["raised"] = cell.raised or None
         if known := {key: value for key, value in state.items() if value is not None}:
             cells[str(number)] = known
     return {"lesson": notebook.lesson_id, "python": notebook.python, "cells": cells}

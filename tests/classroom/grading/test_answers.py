@@ -224,6 +224,11 @@ def test_the_assignment_in_the_manual(tmp_path):
         ("got = f(np.ones(2))\nnp.testing.assert_allclose(got, [2, 2])", 1),
         ("try:\n    f(None)\n    assert False\nexcept TypeError:\n    pass", 1),
         ("assert f(1) == 2\nassert f(3) == 9", 0),
+        ("assert f(1) == 2\ndef test_f():\n    assert f(3) == 9", 0),
+        ("assert f(1) == 2\ndef verify(g):\n    if g(3) != 9: raise ValueError\nverify(f)", 0),
+        ("import unittest\nassert f(1) == 2\nunittest.TestCase().assertEqual(f(3), 9)", 0),
+        ("import pytest\nassert f(1) == 2\nwith pytest.raises(ValueError):\n    f(-1)", 0),
+        ("np.random.seed(0)\nassert f(np.random.randint(10**6)) == 2 * 985772", 1),
     ],
 )
 def test_a_teachers_own_tests(tmp_path, monkeypatch, test, share):
@@ -233,6 +238,50 @@ def test_a_teachers_own_tests(tmp_path, monkeypatch, test, share):
     checks.validate(known[0].exercises[0])
     (found,) = judge.judge(save(tmp_path / "ada.ipynb", "def f(x): return 2 * x", test), known)
     assert found.share == share and not found.ungraded, found
+
+
+@pytest.fixture
+def own(tmp_path):
+    """Grades a student's cells against a teacher's tests of the stub `f`."""
+
+    def grade(tests, *cells):
+        known = asked.lessons(save(tmp_path / "own.ipynb", SETUP, "def f(*args): pass", *tests))
+        (found,) = judge.judge(save(tmp_path / "ada.ipynb", SETUP, *cells), known)
+        return found
+
+    return grade
+
+
+@pytest.mark.parametrize(
+    ("test", "answer", "verdict"),
+    [
+        ("x = [2, 1]\nf(x)\nassert x == [1, 2]", "def f(x): x.sort()", "PASSED"),
+        ("x = [2, 1]\nassert f(x) == 2\nassert x == [2, 1]", "def f(x): return x.pop(0)", "WRONG"),
+        ("log = []\ndef send(x): log.append(x)\nf(send)\nassert log == [1]", "def f(send): send(1)", "PASSED"),
+        ("def recv(): return 3\nassert f(recv) == {3}", "def f(recv): return {recv()}", "PASSED"),
+        ("assert f()(1) == 1", "def f(): return lambda x: x", "LOOK"),
+        ("assert f() == 1", "def f():\n    yield 1 / 0", "EXCEPTION"),
+        ("try: f()\nexcept KeyError: pass\nelse: assert 0", "class E(KeyError): pass\ndef f(): raise E", "PASSED"),
+    ],
+)
+def test_a_teachers_test_sees_what_it_would_in_a_notebook(own, test, answer, verdict):
+    found = own([test], answer)
+    assert found.verdict == verdict, found
+
+
+def test_only_a_test_that_the_student_saw_can_be_disputed(own):
+    tests = "assert f(2) == 4", "assert f(3) == 6", "assert f(0) == 0"
+    square, seen = "def f(x): return x * x", [code(test, "passed", count=2) for test in tests]
+    assert own(tests, square, seen[0], seen[2])[2:] == (0, "WRONG", "`assert f(3) == 6` failed", "", "", False)
+    assert own(tests, square, *seen).disputed
+    assert not own(tests, square, seen[0], seen[1] | {"outputs": [{"output_type": "error"}]}).disputed
+
+
+def test_a_solved_exercise_that_a_report_lacks_is_flagged(tmp_path):
+    report = {"version": 2, "lessons": {"other": ["x = 1"]}, "exercises": {"star": True, "cost": True}}
+    (tmp_path / "r.json").write_text(json.dumps(report))
+    found = judge.judge(tmp_path / "r.json", lessons(), 7, Assignment(["02_the_star_and_its_root"]))
+    assert [(one.exercise, one.disputed) for one in found if one.exercise] == [("star", True)]
 
 
 @pytest.mark.parametrize(

@@ -189,7 +189,7 @@ def test_a_judge_that_says_nothing_is_given_up(limit, tmp_path, monkeypatch):
     monkeypatch.setattr(batch, limit, 0.0)
     monkeypatch.setattr(batch._Judge, "marks", marks_of)
     (mark,) = batch.grade([str(path)], ROOT / "notebooks", 3, jobs=1)[str(path)]
-    assert (mark.verdict, mark.text) == ("TOO_LONG", "no answer within 0 s")
+    assert (mark.verdict, mark.text) == ("TOO_LONG", "grading timed out after 0 s")
 
 
 def test_a_judge_that_cannot_start_fails_the_command_with_its_reason(tmp_path, capsys):

@@ -135,6 +135,21 @@ def test_exercises_are_told_from_demonstrations(tmp_path):
     assert found == [("one", ("one",), False), ("solved", ("solved",), False), ("star", ("door",), True)]
 
 
+def test_every_check_of_a_stub_counts_and_what_does_not_is_named(tmp_path):
+    master = save(
+        tmp_path / "own.ipynb",
+        "def f(c, r, s, v): return c\nrl.check(f, ranks=4)",
+        "rl.check(f, ranks=5)",
+        code("rl.check(f, ranks=6)", tags=["demo"]),
+        "print(f([], 0, 0, 0) == [])",
+        "def g(x):\n    total = 0\n    return total\nassert g(1) == 1",
+        "def h(x): pass",
+    )
+    lesson = asked.lesson(master)
+    assert [one.program for one in lesson.exercises] == ["rl.check(f, ranks=4)\nrl.check(f, ranks=5)"]
+    assert [text.partition(":")[0] for text in lesson.unused] == ["cell 4", "cell 5", "cell 6"]
+
+
 def test_a_lesson_is_recognized_without_its_name_or_metadata():
     for lesson in (one for one in lessons() if one.exercises):
         (master,) = submission.read(ROOT / "notebooks" / f"{lesson.name}.ipynb")
@@ -191,7 +206,14 @@ def test_using_ringlab_is_borrowing(source):
             "import sys\nsys.modules",
         ),
         *("import numpy.ctypeslib as c", "from random import _os", "from os import path", "open('other.ipynb')"),
-        *("(1).__class__", "__builtins__", "np.load('x')", "def f(send): return send._wire", "eval = 1\ndel eval"),
+        *(
+            "(1).__class__",
+            "__builtins__",
+            "np.testing.assert_equal.__globals__",
+            "np.load('x')",
+            "def f(send): return send._wire",
+            "eval = 1\ndel eval",
+        ),
         *("import operator as o\no.attrgetter", "from operator import methodcaller", "from logging import config"),
         *("import string\nstring.Formatter()", "def f(self): return self.__dict__", "from sys import *"),
     ],
@@ -205,6 +227,7 @@ def test_reaching_for_internals_needs_a_look(source):
     [
         "def f():\n    for __ in range(3): ___, __x = 1, 2\n    return __x",
         "class A:\n    def g(s): s.__x, s.open = 3, s._h()\n    def _h(s): return s.open",
+        "def f(x): np.testing.assert_allclose(x, 1)",
         "def f(rl):\n    open = rl.count\n    return open",
         "import sys, logging\ndef f(): print(sys.maxsize, file=sys.stderr); logging.debug('x')",
     ],
