@@ -6,20 +6,21 @@ import os
 import secrets
 import sys
 import tempfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
 from ...verdicts import BadInput, given, machine
 from ...verdicts.wording import plural
 from ..lab import copies
-from . import asked, batch, editions, files, gradebook, identity, lockdown, spreadsheet, tables
+from . import asked, batch, checks, editions, files, gradebook, identity, lockdown, spreadsheet, tables
 from .assignment import Assignment, choose_exercises, choose_lessons
-from .decisions import Decision, Decisions
+from .decisions import Decision, Decisions, lasting_names
 from .gradebook import Grade, Lateness
 from .marks import Mark
 from .roster import CANVAS, CANVAS_COLUMNS, LAYOUTS, MOODLE, MOODLE_COLUMNS, Roster, Student
 
 OUTPUTS = ("csv", "moodle", "canvas", "decisions")
+MIN_ATTEMPTS = 3  # failures of everyone that cast doubt on a test
 UNLOCKED = "Note: this system cannot sandbox students' code. Grade on Linux or in WSL what you would not run yourself."
 NO_GROUPS = (
     "Without --roster, group work cannot be told from individual work. If this is a group assignment, "
@@ -34,22 +35,22 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--lesson", action="append", metavar="NN", help="an assigned lesson; repeatable (default: all handed in)")
     add("--exercise", action="append", metavar="NAME[=POINTS]", help="count only the exercises named; repeatable")
     add("--optional", action="store_true", help="count optional exercises too")
-    add("--masters", metavar="PATH", help="your own assignment: a notebook with stubs and checks, or a folder of them")
-    add("--allow", action="append", metavar="NAME", help="a module or function that answers may use; repeatable")
+    add("--masters", metavar="PATH", help="your own assignment: a notebook with stubs and tests, or a folder of them")
+    add("--allow", action="append", metavar="NAME", help="another module or function that answers may use; repeatable")
     add("--due", metavar="TIME", help='the deadline, as "2026-12-17 18:00"; submission times come from the LMS')
-    add("--late", type=float, default=10, metavar="PERCENT", help="penalty per day begun after --due (default: 10)")
+    add("--late", type=float, default=10, metavar="PERCENT", help="penalty for each day or part of one (default: 10)")
     add = parser.add_argument_group("tables").add_argument
     add("--roster", metavar="FILE", help="the Canvas gradebook or Moodle grading worksheet to fill in")
     add("--assignment", metavar="NAME", help='the column in the Canvas gradebook, as "Rings (1234)"')
     add("--groups", metavar="FILE", help="for group work in Canvas: the group set's CSV export")
     add("--decisions", metavar="FILE", help="your overrides, applied on every run; open cases are appended to it")
-    add("--csv", metavar="FILE", help="write a row per file and exercise: points, verdict and the line at fault")
+    add("--csv", metavar="FILE", help="write a row per file and exercise: points, verdict and the failing line")
     add("--moodle", metavar="FILE", help="write the Moodle worksheet here, and leave --roster unchanged")
     add("--canvas", metavar="FILE", help="write the Canvas gradebook here, and leave --roster unchanged")
     add("--out-of", type=float, metavar="N", help="full marks (default: the roster's maximum, or the sum of points)")
     add = parser.add_argument_group("running").add_argument
     add("--seed", type=int, metavar="N", help="seed of the test data (default: the one in --csv, or a new one)")
-    add("--jobs", type=int, metavar="N", help="submissions to grade at a time (default: one per core)")
+    add("--jobs", type=int, metavar="N", help="files to grade in parallel (default: one per core)")
     add("--memory", type=float, default=1, metavar="GB", help="memory limit per process (default: 1)")
 
 
@@ -104,7 +105,9 @@ class _Job:
                 late = gradebook.lateness(student, owner, self.roster, due)
                 self.handed_in.setdefault(student, {})[file] = late or Lateness()
                 self.undated.update([student] if late is None else [])
-        names = [one.name for lesson in (*self.known, *editions.released()) for one in lesson.exercises]
+        every = [one for lesson in (*self.known, *editions.released()) for one in lesson.exercises]
+        names = {one.answers[0]: one.name for one in reversed(every) if self.assignment.counts(one)}
+        names |= {one.name: one.name for one in every}
         self.decided = self.decisions.by_student({*self.handed_in, *(self.roster.rows if self.roster else ())}, names)
         for student, decision in self.decided.items():
             if decision.points:
@@ -159,7 +162,7 @@ class _Job:
         options = self.options
         grades, points = self._grades(judged)
         full = sum(points.values())
-        lines = [*tables.summary(grades, self.owners, full), *self.decisions.notes]
+        lines = [*tables.summary(grades, self.owners, full), *self.decisions.notes, *self._warnings(grades, points)]
         if points:
             counted = ", ".join(f"{name} ({weight:g})" for (_, name), weight in points.items())
             lines.append(f"Exercises and points: {counted}. Test data from --seed {self.seed}.")
@@ -185,12 +188,28 @@ class _Job:
         finally:
             print("\n".join(lines))
 
+    def _warnings(self, grades: Sequence[Grade], points: Mapping[tuple[str, str], float]) -> Iterator[str]:
+        """Yield what suggests a mistake in the decisions or in the teacher's own master."""
+        for grade in grades:
+            counted = {"", *(entry.mark.exercise for entry in grade.entries)}
+            for name in sorted(self.decided.get(grade.student, Decision()).points.keys() - counted):
+                yield f"{self.options.decisions}: {name} is not assigned; ignored for {grade.student.name}."
+        marks = [entry.mark for grade in grades for entry in grade.entries if entry.points is not None]
+        for lesson in (one for one in self.known if any(name == one.name for name, _ in points)):
+            if self.options.masters or not all(map(checks.is_builtin, lesson.exercises)):
+                yield from (f"Not used for grading: {lesson.name}, {text}." for text in lesson.unused)
+                for name in (name for home, name in points if home == lesson.name):
+                    tried = [one.share for one in marks if one.exercise == name and one.verdict not in gradebook.BLANK]
+                    if len(tried) >= MIN_ATTEMPTS and max(tried) < 1:
+                        yield f"Nobody passed {name}. Grade your own solution to check its tests."
+
     def _open_cases(self, grades: Sequence[Grade]) -> list[dict[str, str]]:
+        names = lasting_names(self.owners)
         return [
             {"learner": grade.student.name, "id": grade.student.id, "exercise": exercise, "reason": reason}
             for grade in grades
             for exercise, reason in grade.pending.items()
-        ] + [{"file": file.label, "reason": owner.note} for file, owner in self.owners.items() if owner.note]
+        ] + [{"file": names[file], "reason": owner.note} for file, owner in self.owners.items() if owner.note]
 
 
 def _deadline(text: str | None) -> datetime.datetime | None:
@@ -208,6 +227,12 @@ def _deadline(text: str | None) -> datetime.datetime | None:
 
 def _assignment(options: argparse.Namespace, masters: Path, known: Sequence[asked.Lesson]) -> Assignment:
     lessons = choose_lessons(options.lesson or (), masters) or ([known[0].name] if len(known) == 1 else [])
+    for lesson in known:
+        if lesson.errors and (lesson.name in lessons or not lessons):  # its tests would be left out
+            raise BadInput(
+                f"the master {lesson.name} is not valid Python in {lesson.errors[0]}",
+                "correct that cell, or tag it `demo` if it is not part of an exercise",
+            )
     chosen = choose_exercises(options.exercise or (), [one for one in known if one.name in lessons or not lessons])
     lessons = list(dict.fromkeys(exercise.lesson for exercise in chosen)) or lessons
     weights = {exercise.name: weight for exercise, weight in chosen.items()}
@@ -215,7 +240,8 @@ def _assignment(options: argparse.Namespace, masters: Path, known: Sequence[aske
     if not assignment.points(known, [lesson.name for lesson in known]):
         raise BadInput(
             f"there is no required exercise in {', '.join(lessons) or masters}",
-            "an exercise is a function stub with a check or an assert; optional ones count with --optional",
+            "an exercise is a tested function that is a stub, or whose cell is tagged `exercise`; "
+            "optional ones count with --optional",
         )
     return assignment
 

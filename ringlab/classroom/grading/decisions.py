@@ -1,8 +1,10 @@
 """The teacher's decisions: a small table that overrides the grader each time it runs."""
 
 import os
+import re
 import unicodedata
-from collections.abc import Collection, Iterable
+from collections import Counter
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -10,7 +12,7 @@ from ...verdicts import BadInput
 from . import spreadsheet
 from .cells import printable
 from .files import File
-from .identity import Owner
+from .identity import Owner, same_name, shared_depth
 from .roster import Roster, Student
 
 COLUMNS = ["learner", "id", "exercise", "points", "days late", "file", "comment", "reason"]
@@ -49,7 +51,7 @@ class Decisions:
             if student is None and roster:
                 raise BadInput(f"{table.path}: {who!r} is not in the roster", "copy the name or the id from there")
             wanted = "/" + _key(name).replace("\\", "/").strip("/") + "/"
-            paths = {file: _key(f"/{Path(file.label).as_posix()}/") for file in owners if owners[file].students}
+            paths = {file: _path_key(file) for file in owners if owners[file].students}
             found = {file: path.partition(wanted)[0] for file, path in paths.items() if wanted in path}
             if len(set(found.values())) > 1:
                 raise BadInput(f"{table.path}: several files are called {name!r}", "give its folder too")
@@ -59,9 +61,12 @@ class Decisions:
                 assigned.setdefault(file, {})[student or Student(printable(who))] = None
         return owners | {file: Owner(tuple(students), owners[file].late) for file, students in assigned.items()}
 
-    def by_student(self, students: Collection[Student], exercises: Collection[str]) -> dict[Student, Decision]:
-        """Return the decisions on points and lateness. Raises `BadInput` for a row that is unclear."""
-        table, names = self._table, {_key(name): name for name in ("", *exercises)}
+    def by_student(self, students: Collection[Student], exercises: Mapping[str, str]) -> dict[Student, Decision]:
+        """Return the decisions on points and lateness. Raises `BadInput` for a row that is unclear.
+
+        `exercises` maps each name that a teacher may write to the exercise that it stands for.
+        """
+        table, names = self._table, {_key(written): name for written, name in {"": "", **exercises}.items()}
         found: dict[Student, Decision] = {}
         for row in table.rows:
             points, days, comment = (
@@ -76,6 +81,8 @@ class Decisions:
                 raise BadInput(f"{table.path}: there is no exercise {table.get(row, 'exercise')!r}")
             if student is None:
                 who = table.get(row, "learner") or table.get(row, "id")
+                if not who:
+                    raise BadInput(f"{table.path} has a decision without a student", "fill in the column 'learner'")
                 self.notes.append(f"{table.path}: the decision for {who!r} matches no student, and was not applied.")
                 continue
             decision = found.setdefault(student, Decision())
@@ -84,16 +91,26 @@ class Decisions:
             if days is not None:
                 if not days.is_integer():
                     raise BadInput(f"{table.path}: the days late for {student.name} must be a whole number")
+                if decision.days_late not in (None, days):
+                    raise BadInput(f"{table.path} has conflicting days late for {student.name}", "keep one of them")
                 decision.days_late = int(days)
             decision.comments += [comment] if comment else []
         return found
 
-    def _find(self, row: list[str], students: Iterable[Student]) -> Student | None:
-        name, number = self._table.get(row, "learner"), spreadsheet.digits(self._table.get(row, "id"))
-        found = [
-            one for one in students if (one.id == number if number else name and _key(name) in (_key(one.name), one.id))
-        ]
-        found = [one for one in found if one.name == name] or found
+    def _find(self, row: list[str], students: Collection[Student]) -> Student | None:
+        name = self._table.get(row, "learner")
+        number = spreadsheet.digits(re.sub(r"(?i)^participant\s*", "", self._table.get(row, "id")))
+        named = (
+            [one for one in students if name and one.name == name]
+            or [one for one in students if name and _key(name) in (_key(one.name), one.id)]
+            or [one for one in students if one.id and same_name(name, one.name)]  # Canvas writes "Park, Ada"
+        )
+        found = [one for one in students if one.id == number] if number else named
+        if found and named and found[0] not in named:
+            raise BadInput(
+                f"{self._table.path}: the id {number} is that of {found[0].name}, not of {name}",
+                "correct one of them, or leave the id empty",
+            )
         if len(found) > 1:
             raise BadInput(f"{self._table.path}: several students are called {name!r}", "fill in the column 'id'")
         return found[0] if found else None
@@ -113,6 +130,19 @@ class Decisions:
             rows = [row + [""] * len(added) for row in table.rows]
             rows += [[case.get(name.lower(), "") for name in header] for case in new]
             spreadsheet.write(self._path, [header, *rows])
+
+
+def lasting_names(files: Collection[File]) -> dict[File, str]:
+    """Return each file's path below the download or folder, whose own name may differ the next time."""
+    parts = {file: Path(file.label).parts for file in files}
+    shared = shared_depth([Path(file.label) for file in files])
+    names = {file: Path(*path[shared:]).as_posix() for file, path in parts.items()}
+    ends = Counter(path[start:] for path in parts.values() for start in range(len(path)))
+    return {file: name if ends[Path(name).parts] == 1 else file.label for file, name in names.items()}
+
+
+def _path_key(file: File) -> str:
+    return _key(f"/{Path(file.label).as_posix()}/")
 
 
 def _key(text: str) -> str:

@@ -13,6 +13,8 @@ from .identity import Owner
 from .marks import NOT_IN_COPY, Mark
 from .roster import Roster, Student
 
+BLANK = ("NOT_WRITTEN", "MISSING")
+
 
 class Lateness(NamedTuple):
     """How late a file is, and how that is known."""
@@ -89,6 +91,7 @@ def grade(
                 attempts.setdefault((mark.lesson, mark.exercise), []).append(result.entries[-1])
     earned = possible = 0.0
     settled = True  # whether nothing in an unread file could raise the grade
+    begun = {lesson for (lesson, _), entries in attempts.items() for one in entries if one.mark.verdict not in BLANK}
     for key, entries in attempts.items():
         decided = decision.points.get(key[1])
         # An untouched new copy beside the old one does not make its exercises due.
@@ -96,6 +99,7 @@ def grade(
             result.remarks.append(excused[key])
             continue
         possible += points.get(key, 1.0)
+        begun.update([] if decided is None else [key[0]])
         if decided is not None and not entries:
             late = result.entries[0].late if result.entries else Lateness()
             entries.append(Entry("", Mark(key[1], key[0], 0.0, "MISSING", "not handed in"), late))
@@ -109,10 +113,13 @@ def grade(
             settled = False
     result.share = earned / possible if possible else 0.0
     unread = [one for one in result.entries if not one.mark.exercise and one.mark.ungraded]
+    skipped = [one for one in result.entries if one.mark.verdict in ("SKIPPED", "NO_LESSON")]
     if unread and not (settled and possible):
         result.pending[""] = f"{unread[0].file}: {unread[0].mark.text}"
     elif not possible or not any(attempts.values()):
         result.pending[""] = "none of the files contains an assigned exercise"
+    elif skipped and (untouched := {lesson for lesson, _ in points} - begun):  # the work may be in a PDF or a link
+        result.pending[""] = f"no answer to {min(untouched)} was found, but {skipped[0].file} was not graded"
     if "" in decision.points and points:
         _override(result, decision.points[""], sum(points.values()))
     result.remarks = list(dict.fromkeys(result.remarks + decision.comments))
@@ -125,9 +132,7 @@ def _settle(result: Grade, entries: list[Entry], weight: float, percent: float, 
     def kept(entry: Entry) -> float:
         return max(0.0, 1 - entry.late.days * percent / 100)
 
-    best = max(
-        entries, key=lambda one: (one.mark.share * kept(one), one.mark.verdict not in ("NOT_WRITTEN", "MISSING"))
-    )
+    best = max(entries, key=lambda one: (one.mark.share * kept(one), one.mark.verdict not in BLANK))
     if best.mark.verdict != "PASSED":
         best = next((one for one in (best, *entries) if one.mark.ungraded or one.mark.disputed), best)
     for entry in entries:

@@ -48,7 +48,7 @@ def identify(
 ) -> dict[File, Owner]:
     """Return the owner of each file. Names are read as Canvas's only if `canvas` says that they are."""
     places = {file: Path(os.path.abspath(file.place)) for file in files if file.skipped is not SYSTEM_FILE}
-    shared = _shared_depth(places.values())
+    shared = shared_depth(places.values())
     readings = {file: _canvas_names(place, shared, lessons) for file, place in places.items()}
     users: defaultdict[str, set[_CanvasName]] = defaultdict(set)
     for reading in itertools.chain.from_iterable(readings.values()):
@@ -84,7 +84,7 @@ def _words(name: str) -> list[str]:
     return re.findall(r"[^\W_]+", letters)
 
 
-def _same_name(written: str, name: str) -> bool:
+def same_name(written: str, name: str) -> bool:
     """Whether a name in a file name is this name, given name first or last, and without regard to punctuation."""
     words = _words(name)
     return "".join(_words(written)) in {"".join(words[turn:] + words[:turn]) for turn in range(len(words))}
@@ -141,9 +141,9 @@ def _canvas_owner(readings: list[_CanvasName], users: dict[str, set[_CanvasName]
         for one in readings:
             student = roster.by_id[one.id]
             for group, members in roster.groups.items():  # the file has the group's name and one member's id
-                if student in members and _same_name(one.name, group):
+                if student in members and same_name(one.name, group):
                     return Owner(tuple(members), one.late)
-            if _same_name(one.name, student.name):
+            if same_name(one.name, student.name):
                 return Owner((student,), one.late)
     if len(readings) > 1:
         return Owner(late=late, note=f"the Canvas id could be {ids}; add {'--groups' if roster else '--roster'}")
@@ -166,7 +166,7 @@ def _by_name(owner: Owner, roster: Roster) -> Owner:
     found = [
         student
         for student in roster.rows
-        if any(_same_name(part, student.name) for part in parts)
+        if any(same_name(part, student.name) for part in parts)
         or {login.casefold() for login in roster.logins(student)}.intersection(map(str.casefold, parts))
     ]
     if len(found) == 1:
@@ -178,7 +178,8 @@ def _stem(name: str) -> str:
     return EXTENSIONS.sub("", name)
 
 
-def _shared_depth(places: Collection[Path]) -> int:
+def shared_depth(places: Collection[Path]) -> int:
+    """Return how many leading folders all these paths have in common."""
     levels = zip(*(place.parent.parts for place in places))
     return sum(1 for _ in itertools.takewhile(lambda names: len(set(names)) == 1, levels))
 
@@ -203,9 +204,9 @@ def _by_location(places: dict[File, Path], lessons: Collection[str], shared: int
         while ours.fullmatch(home.name) and not (mixed and len(home.parts) == shared + 1):
             home = home.parent
         if ours.fullmatch(home.name):
-            notes[file] = "nothing says whose it is, so it is graded separately; put it in a folder named after them"
+            notes[file] = "the owner is unknown, so it is graded separately; put it in a folder named after the student"
         elif home != homes[file] and file.path and homes[file].name.endswith(")"):
-            notes[file] = "it is numbered like a download, and was taken to belong to the student that its folder names"
+            notes[file] = "it is numbered like a repeated download, and was credited to the student named by its folder"
         homes[file] = home
     neighbours: defaultdict[str, set[Path]] = defaultdict(set)
     keys = {
@@ -221,7 +222,7 @@ def _by_location(places: dict[File, Path], lessons: Collection[str], shared: int
             (homes[file],) = near
         elif len(near) > 1:
             notes.setdefault(file, f"the files in or named {printable(keys[file])} are graded as separate students")
-    depth = min(shared, _shared_depth(homes.values()))
+    depth = min(shared, shared_depth(homes.values()))
     return {
         file: Owner((Student(printable("/".join(home.parts[depth:]))),), note=notes.get(file, ""))
         for file, home in homes.items()

@@ -125,6 +125,11 @@ class Roster:
         if not text:
             return None
         submitted = spreadsheet.moment(text, source)
+        if due.tzinfo and not submitted.tzinfo:  # the zone of this computer need not be that of the Moodle profile
+            raise BadInput(
+                f"--due has a time zone, but the times in {self.table.path} do not",
+                "give the deadline as Moodle shows it to you, without a time zone",
+            )
         extensions = re.findall(r"(?i)extension granted until:? *(.+?)(?= -|$)", self.table.get(row, "Status"))
         # Moodle adds the column "Due date" when some students have an override.
         own = [one for one in (*extensions, self.table.get(row, "Due date").strip("-")) if one]
@@ -135,20 +140,34 @@ class Roster:
     def fill(self, path: str, grades: Mapping[str, tuple[str, str]]) -> list[str]:
         """Save the table with a grade and feedback for each id in `grades`. Returns notes for the teacher."""
         table, notes = self.table, []
+        kept: list[str] = []
+        changed = []
         grade_column, feedback_column = table.header.index(self.column), table.column("Feedback comments")
         for student, row in self.rows.items():
+            before = row[grade_column].strip()
             if student.id not in grades:
+                kept += [f"{student.name} ({printable(before)})"] if re.search(r"[1-9]", before) else []
                 continue
-            (grade, feedback), before = grades[student.id], row[grade_column].strip()
+            grade, feedback = grades[student.id]
             if before.upper() == "EX" or table.get(row, "Grade can be changed").lower() == "no":
                 notes.append(f"{student.name} is excused or locked in {self.system}, so that row is unchanged.")
                 continue
             if before and not grade:
                 notes.append(f"{student.name} had the grade {printable(before)}, which is now empty pending review.")
+            elif before and not _same_number(before, grade):
+                changed.append(f"{student.name} ({printable(before)} to {grade})")
             if table.get(row, "Status").lower().startswith("draft"):
                 notes.append(f"{student.name}'s work was graded, but is still a draft in Moodle.")
             row[grade_column] = grade
             if feedback_column is not None:
                 row[feedback_column] = feedback
         spreadsheet.write(path, [table.header, *filter(None, table.rows)])
-        return notes
+        notes += [f"Earlier grade replaced: {'; '.join(changed)}"] if changed else []
+        return notes + ([f"Earlier grade kept without a submission; check it: {'; '.join(kept)}"] if kept else [])
+
+
+def _same_number(written: str, number: str) -> bool:
+    try:
+        return float(written.replace(",", ".")) == float(number)
+    except ValueError:
+        return False

@@ -179,6 +179,8 @@ def test_an_archive_beyond_a_limit_costs_only_its_owner(grade, monkeypatch, limi
         ("=UNREADABLE", ALL, "10"),
         ("a=LOOK b=1", HALF, "10"),
         ("a=BORROWED b=NOT_WRITTEN", "=SKIPPED", "0"),
+        ("a=NOT_WRITTEN b=MISSING", "=SKIPPED", ""),
+        ("a=NOT_WRITTEN b=MISSING", "=NOT_SET", "0"),
         ("a=0.5 b=NOT_IN_COPY", "=SKIPPED", "5"),
         ("a=1 b=NOT_IN_COPY", "a=NOT_WRITTEN b=NOT_WRITTEN", "10"),
         ("a=1 retired=0 b=NOT_IN_COPY", "=SKIPPED", "5"),
@@ -215,6 +217,36 @@ def test_decisions_survive_regrading(grade):
     for _ in range(2):
         grade(work, flags)
         assert column("m.csv", "Grade") == ["7.5", "10", "5", "10"]
+
+
+def test_a_decision_about_a_file_survives_a_download_with_another_name(grade):
+    work, flags = {ZOE: ALL, "mail.ipynb": HALF}, "--roster m.csv --decisions d.csv"
+    grade(work, flags)
+    Path("d.csv").write_text(Path("d.csv").read_text("utf-8").replace("\n,", "\nRoy Kim,"), "utf-8")
+    Path("in.zip").rename("again.zip")
+    assert __main__.main(["grade", "again.zip", "--masters", "hw.ipynb", *flags.split()]) == 0
+    assert column("m.csv", "Grade") == ["10", "", "", "5"]
+
+
+def test_a_decision_never_goes_astray_in_silence(grade):
+    Path("d.csv").write_text("learner,id,exercise,points\nKim Roy,3,a,0\n")
+    assert "that of Zoë O'Neil, not of Kim Roy" in grade({ZOE: ALL}, "--roster m.csv --decisions d.csv", status=1)
+    Path("d.csv").write_text("learner,id,exercise,points\n,Participant 3,c,1\n")
+    assert "c is not assigned" in grade({ZOE: ALL}, "--roster m.csv --decisions d.csv")
+
+
+def test_grades_from_an_earlier_run_are_pointed_out(grade):
+    assert "Earlier" not in grade({ZOE: HALF, SAM: ALL}, "--roster m.csv")
+    said = grade({ZOE: ALL}, "--roster m.csv")
+    assert "replaced: Zoë O'Neil (5 to 10)" in said and "check it: Sam Lee (10)" in said
+
+
+def test_mistakes_in_a_master_are_pointed_out(grade):
+    save(Path("hw.ipynb"), "def a(): pass\nassert a()", "print(a() == 1)")
+    said = grade(dict.fromkeys((ZOE, SAM, OTHER_SAM), "a=0"))
+    assert "Not used for grading: hw, cell 2" in said and "Nobody passed a" in said
+    save(Path("hw.ipynb"), "def a(): pass\nassert a()", "assert a() = 1")
+    assert "not valid Python in cell 2" in grade({ZOE: "a=1"}, status=1)
 
 
 @pytest.mark.parametrize(
@@ -281,6 +313,7 @@ def test_the_teacher_is_told_when_there_is_no_sandbox(grade, monkeypatch):
     ("flags", "says"),
     [
         ("--due soon", "is not a time"),
+        ("--roster m.csv --due 2026-03-02T18:00Z", "without a time zone"),
         ("--lesson 99", "'99'"),
         ("--exercise z", "choose from a, b, c"),
         ("--exercise a=x", "not a number"),
