@@ -19,7 +19,7 @@ from typing import Any
 from ..verdicts import BadInput, stored_files
 from ..verdicts.wording import plural
 from . import ledger
-from .grading import asked, cells, editions, submission
+from .grading import asked, cells, editions, statements, submission
 from .grading.statements import Statement
 from .lab import copies
 
@@ -59,15 +59,22 @@ def report(folder: str | Path, note: Note = lambda name, text: None) -> dict[str
     known = asked.lessons(copies.masters_folder())
     lessons: dict[str, list[str]] = {}
     details = {}
-    for file, notebook in _notebooks(Path(folder), note):
+    pending, modules = list(_notebooks(Path(folder), note)), set[str]()
+    present = set()
+    for file, notebook in pending:
         edition, broken = editions.recognize(notebook, known), notebook.parsed[1]
-        if edition is None and not any("ringlab" in cell.source for cell in notebook.cells):
+        if edition is None and file not in modules and not any("ringlab" in cell.source for cell in notebook.cells):
             note(file, "is not included: it is not a lesson, and does not use ringlab")
             continue
         if edition and notebook.fingerprints <= edition.fingerprints and not broken:
             continue
         if len(lessons) == submission.MAX_NOTEBOOKS:
             raise BadInput(f"{folder} has more than {len(lessons)} notebooks", "name the folder with your lessons")
+        present |= {one.name for one in editions.exercises_in(notebook, edition, known)} if edition else set()
+        for module in _imported_files(Path(folder), file, notebook):
+            if module not in modules:
+                modules.add(module)
+                pending += _read(Path(folder), module, note)
         for cell, error in broken.items():
             note(file, f"has a syntax error in cell {cell}: {error.msg}")
         name = base = edition.name if edition else "notebook"  # a file name might identify the student
@@ -78,6 +85,9 @@ def report(folder: str | Path, note: Note = lambda name, text: None) -> dict[str
         lessons[name] = _code(notebook, edition.fingerprints if edition else frozenset())
         details[name] = submission.details(notebook)
     progress = _progress(Path(folder, ledger.FILE), note)
+    for exercise in (one for lesson in known for one in lesson.exercises):
+        if progress["exercises"].get(exercise.name) is True and exercise.name not in present:
+            note(exercise.lesson, f"has no saved answer to {exercise.name}, which you solved: save it and try again")
     return {"version": submission.REPORT_VERSION, "lessons": lessons, "details": details, **progress}
 
 
@@ -86,11 +96,23 @@ def _notebooks(folder: Path, note: Note) -> Iterator[tuple[str, submission.Noteb
         folders[:] = sorted(name for name in folders if not name.startswith(".") and name != "site-packages")
         for name in sorted(names):
             if re.fullmatch(r"(?i)[^.].*\.ipynb(\.json|\.txt)?", name):
-                file = str(Path(parent, name).relative_to(folder))
-                try:
-                    yield from ((file, notebook) for notebook in submission.read(Path(parent, name)))
-                except submission.Unreadable as error:
-                    note(file, f"is not included: {error}")
+                yield from _read(folder, str(Path(parent, name).relative_to(folder)), note)
+
+
+def _read(folder: Path, file: str, note: Note) -> list[tuple[str, submission.Notebook]]:
+    try:
+        return [(file, notebook) for notebook in submission.read(folder / file)]
+    except submission.Unreadable as error:
+        note(file, f"is not included: {error}")
+        return []
+
+
+def _imported_files(folder: Path, file: str, notebook: submission.Notebook) -> list[str]:
+    """The Python files beside a notebook that it imports. An answer may be in one of them."""
+    nodes = (node for statement in notebook.parsed[0] for node in ast.walk(statement.node))
+    names = {dotted.partition(".")[0] for node in nodes for _, dotted in statements.imported(node)}
+    paths = (Path(file).with_name(f"{name}.py") for name in sorted(names))
+    return [str(path) for path in paths if (folder / path).is_file()]
 
 
 def _progress(path: Path, note: Note) -> dict[str, Any]:

@@ -49,6 +49,17 @@ def test_a_report_holds_answers_and_guesses_and_no_names_or_paths(mine, tmp_path
     assert list(json.loads(text)["lessons"]) == [NAME]
 
 
+def test_a_report_has_imported_files_and_names_unsaved_answers(mine):
+    handed_in.save(mine / "extra.ipynb", "import ringlab, helper")
+    (mine / "helper.py").write_text("from deeper import two")
+    (mine / "deeper.py").write_text("import helper\ndef two(): return 2  # by Ada")
+    (mine / "diary.py").write_text("def secret(): pass")
+    notes = []
+    text = json.dumps(reporting.report(mine, lambda name, text: notes.append(text)))
+    assert "def two(): return 2" in text and "Ada" not in text and "secret" not in text
+    assert [note.split(",")[0] for note in notes if "solved" in note] == ["has no saved answer to star"]
+
+
 def test_a_report_loses_no_answer(tmp_path, capsys):
     work = [
         handed_in.code("def next(p): return p", "passed", count=4),
