@@ -13,11 +13,11 @@ import numpy as np
 from ..algorithms.chunks import RowChunks, viewed
 from ..trace.source import calling_line
 from . import Wire, codec
-from .call_log import Doing
+from .call_log import CallLog
 from .choice import REAL
 from .exchange import BUFFERED, Exchange
 from .matching import NO_TAG, Mailbox, is_notice
-from .mismatches import TagMismatch, unexpected
+from .mismatches import TagMismatch, explain_message
 from .record import (
     BACKGROUND,
     BLOCKED,
@@ -40,6 +40,7 @@ from .record import (
     THREADED,
     WANTED,
     Block,
+    log_entries,
 )
 from .schedule import steps_of
 from .shm.replay import player
@@ -233,8 +234,8 @@ class RealEndpoint:
         return self.held.has(src, tag) or (None if finished else False)
 
     def _mismatch(self, inside, src, tag):
-        mine, theirs = Doing.read(self._block.doing(inside)), Doing.read(self._block.others[src].doing(tag))
-        return TagMismatch(src, unexpected(self._wire.rank, mine, src, tag, theirs))
+        mine, theirs = (CallLog(log_entries(block.copy_log())) for block in (self._block, self._block.others[src]))
+        return TagMismatch(src, explain_message(self._wire.rank, mine, inside, src, theirs, tag))
 
     def check_received(self):
         """Raise TagMismatch if a held message was never received."""

@@ -65,6 +65,12 @@ def unexpected(rank: int, mine: Doing | None, peer: int, tag: int, theirs: Doing
     return difference(rank, mine, peer, theirs)
 
 
+def explain_message(rank: int, mine: CallLog, inside: int, peer: int, theirs: CallLog, tag: int) -> str:
+    """Like `unexpected`, but name the first calls that differ: the root of a broadcast may have run far beyond them."""
+    first = tag & COLLECTIVE and _first_difference({rank: mine, peer: theirs}, rank, peer)
+    return first or unexpected(rank, mine.find(inside), peer, tag, theirs.find(tag))
+
+
 def explain_hang(
     logs: Sequence[CallLog], positions: Sequence[Position], waits: Mapping[int, Wait], done: Collection[int]
 ) -> Finding | None:
@@ -103,7 +109,7 @@ def explain_unread(logs: Sequence[CallLog], links: Iterable[tuple[int, int]]) ->
     return None
 
 
-def _first_difference(logs: Sequence[CallLog], rank: int, peer: int) -> str:
+def _first_difference(logs: Sequence[CallLog] | Mapping[int, CallLog], rank: int, peer: int) -> str:
     theirs = {call.position: call for call in logs[peer].calls}
     for call in logs[rank].calls:
         if theirs.get(call.position, call).tag != call.tag:

@@ -8,7 +8,7 @@ from ...verdicts import BadInput
 from ..call_log import CallLog
 from ..codec import NotPlain
 from ..matching import NO_TAG, Mailbox
-from ..mismatches import Position, TagMismatch, unexpected
+from ..mismatches import Position, TagMismatch, explain_message
 from .ports import rank_in
 
 
@@ -91,7 +91,7 @@ class VirtualEndpoint:
 
     def _mismatch(self, inside, src, tag):
         mine, theirs = (CallLog(self._marks.logs[rank]) for rank in (self._rank, src))
-        return TagMismatch(src, unexpected(self._rank, mine.find(inside), src, tag, theirs.find(tag)))
+        return TagMismatch(src, explain_message(self._rank, mine, inside, src, theirs, tag))
 
     def check_received(self):
         """Raise TagMismatch if a held message was never received."""
