@@ -170,9 +170,28 @@ def uneven(rank, size, barrier=False):
         torch.distributed.barrier()
 
 
+def validates_alone(rank, size):
+    import torch
+
+    model = torch.nn.parallel.DistributedDataParallel(torch.nn.BatchNorm1d(2))
+    if rank == 0:
+        model(torch.ones(3, 2))  # waits here on Gloo, in the broadcast of the buffers
+    torch.distributed.barrier()
+
+
+def group_without_the_others(rank, size):
+    import torch
+
+    if rank == 0:
+        torch.distributed.new_group([0])
+    torch.distributed.barrier(torch.distributed.new_group([0, 1]))  # each rank waits here
+
+
 @pytest.mark.parametrize(
     ("program", "args", "where", "error", "text"),
     [
+        (validates_alone, (), validates_alone, Mismatch, r"rank 0 .*\(broadcast from rank 0\), rank 1 .*\(barrier"),
+        (group_without_the_others, (), group_without_the_others, Mismatch, "two different groups"),
         (skipped, (), skipped, Mismatch, r"rank 0 is in its 1st collective \(sum .*rank 1 in its 1st \(barrier\)"),
         (send_first, (), send_first, Deadlock, "0 waits for 1 to receive, 1 waits for 0 to receive"),
         (uneven, (), ddp_steps, Mismatch, r"rank 0 finished .* while rank 1 is in .*\(bucket 0"),
@@ -277,3 +296,32 @@ def test_torchrun_runs_a_script_and_saves_its_trace(tmp_path, monkeypatch, capfd
     assert main(["torchrun", "--ranks", "2", "code/train.py", "hang"]) == 1
     assert "train.py, line 13: dist.barrier()" in capfd.readouterr().err
     assert rl.load("train.trace.json").failure["verdict"] == "MISMATCH"
+
+
+MODULE = """\
+import atexit, os, sys, threading, time
+import torch, torch.distributed as dist, torch.distributed.checkpoint as checkpoint
+
+if "gpu" in sys.argv:
+    torch.zeros(1).to("cuda")
+dist.init_process_group("gloo")
+checkpoint.async_save({"x": torch.ones(2)}, checkpoint_id="saved").result()
+log = open(f"log{dist.get_rank()}", "w")
+log.write("script")
+threading.Timer(0.2, log.write, [" thread"]).start()
+atexit.register(log.write, " handler")
+"""
+
+
+def test_torchrun_takes_a_real_command_line_and_ends_as_python_does(tmp_path, monkeypatch, capfd):
+    monkeypatch.setattr("ringlab.ranks.launching.forked.inherit_stderr", False)
+    (tmp_path / "job").mkdir()
+    (tmp_path / "job/train.py").write_text(MODULE, encoding="utf-8")
+    monkeypatch.chdir(tmp_path)
+    words = "torchrun --nnodes=1:1 --node_rank 0 --master_port=1 --rdzv-backend c10d --nproc-per-node 2 -m job.train"
+    assert main(words.split()) == 0
+    assert [(tmp_path / f"log{rank}").read_text(encoding="utf-8") for rank in (0, 1)] == ["script thread handler"] * 2
+    assert (tmp_path / "saved/.metadata").exists() and rl.load("job.train.trace.json").collectives
+    if not importlib.import_module("torch").cuda.is_available():
+        assert main([*words.split(), "gpu"]) == 1
+        assert "ringlab runs on the CPU" in capfd.readouterr().err

@@ -95,6 +95,10 @@ class GroupBase(dist.ProcessGroup):  # type: ignore[misc]
         """The name by which device meshes and functional collectives find this group."""
         return self._group_name
 
+    @property
+    def _device_types(self) -> list[Any]:
+        return [torch.device("cpu")]
+
     def getGroupName(self) -> str:
         """Return `group_name`, for C++ callers."""
         return self._group_name

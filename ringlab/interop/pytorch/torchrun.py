@@ -1,15 +1,24 @@
 """`ringlab torchrun`: run an unchanged torchrun script and save its trace."""
 
 import argparse
+import atexit
+import contextlib
 import functools
+import gc
+import io
+import logging
 import os
+import re
 import runpy
 import sys
+import threading
 from collections import Counter
+from collections.abc import Iterator
 from pathlib import Path
 
 from ...algorithms import ALGORITHMS
 from ...ranks.launching import forked
+from ...ranks.supervision.reports import UNCHANGED
 from ...trace.trace import Trace
 from ...verdicts import BadInput, RinglabError, given
 from ...verdicts.wording import plural
@@ -18,6 +27,9 @@ from .config import TorchConfig
 from .launcher import WIRES, start
 
 TIMEOUT = 1800.0  # seconds, as for Gloo
+# Options of torchrun that only say how its processes find each other, or when to restart them.
+IGNORED = ["master-addr", "master-port", "local-addr", "max-restarts", "monitor-interval", "start-method", "role"]
+IGNORED += ["rdzv-backend", "rdzv-endpoint", "rdzv-id", "rdzv-conf"]
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -28,10 +40,10 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--ranks",
         "--nproc-per-node",
         "--nproc_per_node",
-        type=int,
+        type=processes,
         default=4,
         metavar="P",
-        help="processes (default: 4)",
+        help="processes, or cpu for one per core (default: 4)",
     )
     add("--wire", choices=WIRES, default="pipe", help="the transport (default: pipe; shm is the fastest)")
     add("--algorithm", choices=(AUTO, *ALGORITHMS), default="ring", metavar="NAME", help="all-reduce (default: ring)")
@@ -40,21 +52,32 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--timeout", type=float, default=TIMEOUT, metavar="SECONDS", help="longest silence of a rank (default: 1800)")
     add("--no-regions", action="store_true", help="do not record forward, backward and optimizer steps")
     add("--standalone", action="store_true", help="accepted for compatibility with torchrun")
-    add("--nnodes", type=int, choices=[1], help="accepted for compatibility with torchrun")
+    add("--nnodes", choices=("1", "1:1"), help="accepted for compatibility with torchrun")
+    add("--node-rank", "--node_rank", choices=("0",), help=argparse.SUPPRESS)
+    for name in IGNORED:
+        add(*{f"--{name}", f"--{name.replace('-', '_')}"}, dest="ignored", help=argparse.SUPPRESS)
+    add("-m", "--module", action="store_true", help="run a module, as python -m does")
     add("script", help="a Python script that calls torch.distributed.init_process_group")
     add("arguments", nargs=argparse.REMAINDER, help="passed to the script")
+
+
+def processes(text: str) -> int:
+    """Read the number of ranks as torchrun does."""
+    return (os.cpu_count() or 1) if text in ("auto", "cpu") else int(text)
 
 
 def command(options: argparse.Namespace) -> int:
     """Run the script. The trace is saved even if the script fails."""
     script = Path(options.script)
-    if not script.is_file():
-        raise BadInput(f"{script} is not a file", "give the path of a Python script")
-    path = options.trace or f"{script.stem}.trace.json"
+    if not options.module and not script.is_file():
+        raise BadInput(f"{script} is not a file", "give the path of a Python script, or -m and the name of a module")
+    path = options.trace or f"{script.name if options.module else script.stem}.trace.json"
     given.places_to_write(**{"--trace": path, "--perfetto": options.perfetto})
-    if any(name and os.path.exists(name) and script.samefile(name) for name in (path, options.perfetto)):
+    existing = [name for name in (path, options.perfetto) if name and os.path.exists(name)]
+    if not options.module and any(map(script.samefile, existing)):
         raise BadInput(f"the trace would overwrite {script}", "choose another file name")
-    main = functools.partial(_run_script, str(script.absolute()), options.arguments, os.getcwd())
+    target = options.script if options.module else str(script.absolute())
+    main = functools.partial(_run_script, target, options.module, options.arguments, os.getcwd())
     vars(main)["__name__"] = script.name
     forked.inherit_stderr = True  # for the script's logging, warnings and progress bars
     config = TorchConfig("ringlab", options.wire, not options.no_regions, initialize=False)
@@ -64,7 +87,7 @@ def command(options: argparse.Namespace) -> int:
     except RinglabError as error:
         if error.trace is not None and error.trace.events:
             _save(error.trace, path, options.perfetto)
-        print(error.full(), file=sys.stderr)
+        print(_explain(error), file=sys.stderr)
         return 1
     counts = Counter(collective.kind for collective in result.trace.collectives)
     calls = ", ".join(f"{count} {kind}" for kind, count in counts.most_common()) or "none"
@@ -82,18 +105,46 @@ def _save(trace: Trace, path: str, perfetto: str | None) -> None:
     print(f"Trace saved{partial}. View it with rl.timeline(rl.load({path!r}))", file=sys.stderr)
 
 
-def _run_script(path: str, arguments: list[str], folder: str, rank: int, world_size: int) -> None:
-    """Run the script as Python would. Its output goes straight to the terminal, except from an MPI job."""
+def _explain(error: RinglabError) -> str:
+    """Return the error without its advice for notebooks, and with advice for a script that expects a GPU."""
+    lines = [line for line in error.full().splitlines() if not line.startswith(UNCHANGED)]
+    if error.verdict == "EXCEPTION" and re.search(r"cuda|accelerator|NVIDIA", error.lines[0], re.IGNORECASE):
+        lines.append("ringlab runs on the CPU: remove set_device(), device_ids= and moves to a GPU from the script")
+    return "\n".join(lines)
+
+
+def _run_script(target: str, is_module: bool, arguments: list[str], folder: str, rank: int, world_size: int) -> None:
+    """Run a script or module as Python would. Its output goes straight to the terminal, except from an MPI job."""
     os.chdir(folder)
-    sys.argv[:] = [path, *arguments]
-    sys.path.insert(0, os.path.dirname(path))
+    sys.argv[:] = [target, *arguments]
+    sys.path.insert(0, folder if is_module else os.path.dirname(os.path.realpath(target)))
     if "mpi4py.MPI" not in sys.modules:
         sys.stdout, sys.stderr = (open(fd, "w", 1, errors="backslashreplace", closefd=False) for fd in (1, 2))
+    with _python_exit():
+        if is_module:
+            runpy.run_module(target, run_name="__main__", alter_sys=True)
+        else:
+            runpy.run_path(target, run_name="__main__")
+
+
+@contextlib.contextmanager
+def _python_exit() -> Iterator[None]:
+    """Do what the interpreter does when a script ends, because a rank leaves through `os._exit`.
+
+    The private functions are those that `multiprocessing` calls for the same reason.
+    """
+    atexit._clear()  # the handlers so far belong to the process that forked this one
+    atexit.register(logging.shutdown)
     try:
-        runpy.run_path(path, run_name="__main__")
-    except SystemExit as stop:
-        if stop.code not in (None, 0):
-            raise
+        try:
+            yield
+        except SystemExit as stop:
+            if stop.code not in (None, 0):
+                raise
+        threading._shutdown()  # type: ignore[attr-defined]
+        atexit._run_exitfuncs()
     finally:
-        sys.stdout.flush()
-        sys.stderr.flush()
+        for one in gc.get_objects():
+            if issubclass(type(one), (io.TextIOWrapper, io.BufferedWriter, io.BufferedRandom)):
+                with contextlib.suppress(OSError, ValueError):  # closed, or detached
+                    one.flush()

@@ -65,12 +65,13 @@ def _set_environment(rank: int, size: int) -> None:
 
 
 def _register(world: Comm, config: TorchConfig, algorithm: Algorithm, scheduler: Scheduler, observer: Observer) -> None:
-    created: Counter[tuple[int, ...]] = Counter()
+    created: Counter[str] = Counter()
 
     def create(options: Any, _: object) -> RinglabGroup:
         ranks, name = private.group_options(options)
-        created[tuple(ranks)] += 1
-        comm = world._subgroup(ranks, (NAME, created[tuple(ranks)])) if ranks else world
+        # As with Gloo, groups meet by name, so a rank that has skipped a `new_group` call is in a different group.
+        created[key := f"{name} {ranks}"] += 1  # names start again after `destroy_process_group`
+        comm = world._subgroup(ranks, (NAME, name, created[key])) if ranks else world
         return RinglabGroup(comm, name, algorithm, scheduler, observer, can_probe=config.wire != "mpi")
 
     for cls in (RinglabGroup, CollectiveWork, MessageWork, Observer):
