@@ -116,6 +116,11 @@ def test_a_shortened_rank_list(read, kept, per_host):
     assert_is(read(rank_lines(kept) + "...\n" + table()), per_host=per_host)
 
 
+def test_a_bare_table_gives_its_rank_count(read):
+    assert read(table(ranks=2)).ranks == 2  # where busbw equals algbw, as for sendrecv on any number of ranks
+    assert read(table(ranks=128, sizes=[8, 16, 2**34], time=lambda size: 1e-3 + size / 200e9)).ranks == 128
+
+
 def test_a_rank_count_that_busbw_contradicts_is_refused(read):
     with pytest.raises(BadInput, match=r"(?s)contradicts its rank list.*busbw implies \d+ to 1,\d+"):
         read(rank_lines(range(8)) + table(ranks=1024))

@@ -94,6 +94,7 @@ def identify(section: Section, name: str, ranks: int | None, collective: str | N
     count, notes = ranks or layout.ranks, list(layout.notes)
     if count is None or not any(count in allowed for allowed in possible.values()):
         implied = _implied_ranks(section, list(possible), bounds)
+        implied = implied or _implied_ranks(section, _narrow(section, list(possible)), bounds)
         if ranks is not None or implied is None or implied < (count or 0):
             raise _rank_error(name, count, ranks is not None, possible, bounds)
         count = implied
@@ -137,6 +138,7 @@ def _parts(section: Section) -> int | None:
 def _factor_bounds(section: Section) -> tuple[float, float] | None:
     """Bounds on the bus factor from the most precise rows. Medians keep a damaged row from deciding."""
     bounds = [one.bus_factor for record in section.records for one in record.timings if one.bus_factor]
+    bounds = [pair for pair in bounds if pair[0]] or bounds  # a busbw of 0.00 says almost nothing
     best = sorted(bounds, key=lambda pair: pair[1] - pair[0])[: 5 if len(bounds) > 5 else 3]
     return (median(low for low, _ in best), median(high for _, high in best)) if best else None
 
