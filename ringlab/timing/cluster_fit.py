@@ -214,10 +214,11 @@ def fit_cluster(
     return ClusterFit(load_logs(logs), replace(DEFAULT, per_host=per_host, nics=nics))
 
 
-def load_logs(logs: LogSource | Sequence[LogSource]) -> list[Log]:
+def load_logs(logs: LogSource | Sequence[LogSource], ranks: int | None = None) -> list[Log]:
     """Every run in one or several logs."""
     sources = [logs] if isinstance(logs, (Log, str, PathLike)) else given.several("logs", logs, "logs")
-    return [log for one in sources for log in ([one] if isinstance(one, Log) else read_runs(given.place(one, "logs")))]
+    runs = ([one] if isinstance(one, Log) else read_runs(given.place(one, "logs"), ranks) for one in sources)
+    return [log for logs_of_one in runs for log in logs_of_one]
 
 
 def message_size(nbytes: float) -> str:
@@ -232,7 +233,8 @@ def _sweep(log: Log, per_host: int) -> Sweep:
         if row.nbytes:
             times.setdefault(row.nbytes, []).append(row.seconds)
     if log.ranks < 2 or not times:
-        raise BadInput(f"{log.name} measured no communication", "measure sizes above 0, with 2 ranks or more")
+        cause = ["under mpirun or srun, each process is alone unless nccl-tests is built with MPI=1"] * (log.ranks < 2)
+        raise BadInput(f"{log.name} measured no communication", "measure sizes above 0, with 2 ranks or more", *cause)
     return Sweep(log.ranks, min(log.ranks, log.per_host or per_host), tuple(times), tuple(map(median, times.values())))
 
 

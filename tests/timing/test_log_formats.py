@@ -1,6 +1,7 @@
 """Logs as people have them are read correctly or refused with the cause, and never misread."""
 
 import contextlib
+import gzip
 import json
 
 import pytest
@@ -207,6 +208,14 @@ def test_damage_gives_a_valid_log_or_a_clear_error(read, text, edits):
         log = read(text)
         assert all(0 < row.seconds < 3600 and row.nbytes >= 0 for row in log.rows)
         assert len(log.table().splitlines()) == len(log.rows) + 1
+
+
+def test_a_compressed_log_and_a_build_without_mpi_are_named(read, tmp_path):
+    (tmp_path / "job.log.gz").write_bytes(gzip.compress(run().encode()))
+    with pytest.raises(BadInput, match="is compressed"):
+        rl.read_nccl(tmp_path / "job.log.gz")
+    with pytest.raises(BadInput, match="MPI=1"):
+        rl.fit_cluster(read(2 * run(ranks=1)))
 
 
 def test_limits(read, tmp_path):

@@ -2,6 +2,7 @@
 
 import json
 import math
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
@@ -100,12 +101,14 @@ def test_a_log_of_one_host_says_nothing_about_the_network():
         assert "nominal link speeds" in plan.extrapolating[0]
 
 
-@pytest.mark.parametrize("model", [7e9, "7e9", "7b", "7,000,000,000", "7000M"])
+@pytest.mark.parametrize("model", [7e9, "7e9", "7b", "7,000,000,000", "7000M", "7bn", "7 billion", ".007T"])
 def test_spellings_of_a_size(model):
     assert rl.plan(1, model).params == 7 * 10**9
 
 
-@pytest.mark.parametrize("network", ["200G", "200 Gb/s", "200GbE", "25 GB/s", "hdr"])
+@pytest.mark.parametrize(
+    "network", ["200G", "200 Gb/s", "200GbE", "25 GB/s", "hdr", "200Gb", "0.2 Tbps", "25000MB/s", "NDR200"]
+)
 def test_spellings_of_a_link(network):
     links = rl.plan(1, network=network, chip="a100").network
     assert (1 / links.beta, 1 / links.groups[2]) == pytest.approx((300e9, 25e9))
@@ -116,6 +119,61 @@ def test_a_config_gives_the_published_parameter_count(tmp_path, config, params):
     (tmp_path / "config.json").write_text(json.dumps(config), encoding="utf-8-sig")
     for model in (config, tmp_path, str(tmp_path / "config.json"), {"text_config": config}):
         assert rl.plan(1, model).params == pytest.approx(params, rel=1e-3)
+
+
+def shape(family, *values, **more):
+    keys = ("hidden_size", "intermediate_size", "num_hidden_layers", "num_attention_heads", "vocab_size")
+    return {"model_type": family, **dict(zip(keys, values)), **more}
+
+
+MAVERICK = shape("llama4_text", 5120, 8192, 48, 40, 202048, num_key_value_heads=8, intermediate_size_mlp=16384)
+MAVERICK |= {"num_local_experts": 128, "num_experts_per_tok": 1, "interleave_moe_layer_step": 2}
+DISTILBERT = {"dim": 768, "hidden_dim": 3072, "n_layers": 6, "n_heads": 12, "vocab_size": 30522}
+CHATGLM = {"ffn_hidden_size": 13696, "num_layers": 28, "num_attention_heads": 32, "padded_vocab_size": 65024}
+
+
+@pytest.mark.parametrize(
+    ("config", "params"),
+    [
+        ({"text_config": MAVERICK}, 400e9),
+        ({"text_config": shape("gemma3_text", 2560, 10240, 34)}, 3.88e9),
+        ({"text_config": {"model_type": "llama", "vocab_size": 32064}}, 6.74e9),
+        (shape("distilbert", max_position_embeddings=512, **DISTILBERT), 66.4e6),
+        (shape("chatglm", 4096, multi_query_group_num=2, **CHATGLM), 6.24e9),
+        (shape("xlm-roberta", 768, 3072, 12, 12, 250002, max_position_embeddings=514), 278e6),
+        (shape("mpnet", 768, 3072, 12, 12, 30527, max_position_embeddings=514, hidden_act="gelu"), 109e6),
+    ],
+)
+def test_less_usual_configs_are_within_a_percent_of_the_published_count(config, params):
+    assert rl.plan(1, config).params == pytest.approx(params, rel=0.01)
+
+
+@pytest.mark.parametrize(
+    ("chip", "flops", "memory", "nvlink"),
+    [
+        ("NVIDIA A100-SXM4-40GB", 312e12, 40e9, 300e9),
+        ("a100 80gb", 312e12, 80e9, 300e9),
+        ("NVIDIA H100 80GB HBM3", 989e12, 80e9, 450e9),
+        ("H200-SXM-141GB", 989e12, 141e9, 450e9),
+        ("Tesla V100-SXM2-16GB", 125e12, 16e9, 150e9),
+    ],
+)
+def test_spellings_of_a_chip(chip, flops, memory, nvlink):
+    plan = rl.plan(1, chip=chip)
+    assert (plan.chip.flops, plan.chip.memory, 1 / plan.network.beta) == pytest.approx((flops, memory, nvlink))
+
+
+def test_spellings_of_a_context_and_the_speed_of_a_whole_host():
+    assert len({rl.plan(1, context=context).compute for context in (32768, 32768.0, "32768", "32k")}) == 1
+    assert "nics=1" in repr(rl.plan(16, network="3200 Gbps")) and "nics=1" not in repr(rl.plan(16, network="800G"))
+
+
+def test_frozen_parameters_have_weights_but_no_gradients():
+    sizes = {"base": (9000, False), "adapter": (1000, True)}
+    tensors = [(name, SimpleNamespace(shape=(size,), requires_grad=trained)) for name, (size, trained) in sizes.items()]
+    plan = rl.plan(4, SimpleNamespace(named_parameters=lambda: tensors), tokens=1, mfu=1)
+    assert (plan.params, plan.nbytes, plan.memory[0], plan.memory[3]) == (10_000, 2000, 34_000, 34_000 / 4)
+    assert plan.compute * plan.chip.flops == pytest.approx(4 * 9000 + 6 * 1000)
 
 
 def test_flops_count_attention_and_only_the_active_experts():
@@ -157,6 +215,8 @@ def test_the_figure_goes_on_to_131072_ranks():
         ({"ranks": 8, "model": {"is_encoder_decoder": True}}, "encoder-decoder"),
         ({"ranks": 8, "network": "0G"}, "network='0G' is not a link speed"),
         ({"ranks": 8, "mfu": 40}, "mfu=40 is out of range"),
+        ({"ranks": 8, "chip": "H100 PCIe"}, "chip='H100 PCIe' is not known"),
+        ({"ranks": 8, "network": "25GB"}, "network='25GB' is not a link speed"),
         ({"ranks": 8, "chip": "Z80"}, "chip='Z80' is not known"),
         ({"ranks": 8, "network": rl.Network(1, 0, slow={0: 2})}, "network= has links that are not all alike"),
     ],
@@ -165,6 +225,15 @@ def test_what_cannot_be_planned_is_told(arguments, says):
     with pytest.raises(BadInput) as caught:
         rl.plan(**arguments)
     assert says in str(caught.value)
+
+
+def test_the_command_takes_an_unquoted_speed_and_the_ranks_of_a_log(tmp_path, capsys):
+    assert main(["plan", "--ranks", "1024", "--network", "200", "Gbps", "--context", "8k"]) == 0
+    assert "8 NICs of 25 GB/s" in capsys.readouterr().out
+    (tmp_path / "osu.txt").write_text("# OSU MPI Allreduce Latency Test\n4 20.0\n1048576 90.0\n", encoding="utf-8")
+    words = ["plan", "--ranks", "64", "--network", str(tmp_path / "osu.txt")]
+    assert main(words) == 1 and "--log-ranks" in capsys.readouterr().err
+    assert main([*words, "--log-ranks", "16"]) == 0 and "from 16 measured ranks to 64" in capsys.readouterr().out
 
 
 def test_the_command(tmp_path, capsys):

@@ -14,6 +14,7 @@ from ...verdicts import BadInput, given
 from ..cost import BUS_FACTORS
 from .section import Layout, Section
 
+PASS_RANKS = "pass ranks= (--ranks on the command line)"
 SLACK = 1e-4  # on the bus factor, in addition to the rounding of the printed numbers
 ITEMSIZES = {"char": 1, "half": 2, "bfloat16": 2, "int": 4, "float": 4, "double": 8, "f8e4m3": 1, "f8e5m2": 1}
 ITEMSIZES |= {f"{sign}int{bits}": bits // 8 for sign in ("", "u") for bits in (8, 32, 64)}
@@ -164,7 +165,7 @@ def _rank_error(
     name: str, count: int | None, from_user: bool, possible: dict[str, range], bounds: tuple[float, float] | None
 ) -> BadInput:
     collective, allowed = next((pair for pair in possible.items() if pair[1]), next(iter(possible.items())))
-    advice = "pass ranks= (--ranks on the command line)"
+    advice = PASS_RANKS
     if not allowed:
         advice = "no rank count explains that: check which program wrote the table, and whether it was edited"
     elif allowed[-1] < given.MOST_RANKS:

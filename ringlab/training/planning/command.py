@@ -4,8 +4,11 @@ from argparse import ArgumentParser, Namespace
 
 from ...timing.command import save_outputs
 from ...verdicts import BadInput
+from ...wires.network import PRESETS
 from ..scaling import CHIPS
+from .interconnect import LinkSource, read_logs
 from .plan import plan
+from .spellings import bytes_per_second
 
 FORMAT_VERSION = 1
 
@@ -15,15 +18,16 @@ def add_arguments(parser: ArgumentParser) -> None:
     add = parser.add_argument
     add("--ranks", type=int, default=8192, metavar="P", help="number of GPUs (default: 8192)")
     add("--model", default="7B", help="7B, 350M, 7e9, gpt2-small, or a Hugging Face config.json (default: 7B)")
-    add("--context", type=int, metavar="N", help="sequence length, to count the FLOPs of attention")
+    add("--context", metavar="N", help="sequence length, such as 4096 or 128k, to count the FLOPs of attention")
     add("--per-host", type=int, metavar="N", help="GPUs per host (default: as in the log, or 8)")
     add("--nics", type=int, metavar="N", help="NICs per host (default: one per GPU)")
     links = "speed of one NIC, such as 200G or 25GB/s, or all_reduce_perf logs of the cluster (default: 400G)"
     add("--network", nargs="+", default=["400G"], metavar="LINK", help=links)
+    add("--log-ranks", type=int, metavar="P", help="ranks in the logs of --network, if they do not show it")
     add("--inside", metavar="LINK", help="speed or log of the link within a host (default: the chip's NVLink)")
     add("--alpha", type=float, metavar="US", help="latency between hosts in microseconds (default: from --network)")
     add("--chip", default="H100", help=f"{', '.join(CHIPS)} (default: H100)")
-    add("--tokens", type=int, metavar="N", help="tokens per GPU and step (default: 8192, or --context if larger)")
+    add("--tokens", metavar="N", help="tokens per GPU and step (default: 8192, or --context if larger)")
     add("--mfu", type=float, default=0.4, help="model FLOPs utilization of a single GPU (default: 0.4)")
     add("--itemsize", type=int, default=2, help="bytes per gradient element (default: 2)")
     add("--json", metavar="FILE", help="save the numbers as JSON; - prints them")
@@ -37,10 +41,17 @@ def command(options: Namespace) -> int:
     names = ("model", "per_host", "inside", "chip", "tokens", "mfu", "itemsize", "context", "nics")
     found = plan(
         options.ranks,
-        network=options.network if len(options.network) > 1 else options.network[0],
+        network=_network(options.network, options.log_ranks),
         alpha=None if options.alpha is None else options.alpha / 1e6,
         **{name: getattr(options, name) for name in names},
     )
     print(found)
     save_outputs(options, "plan", FORMAT_VERSION, found.to_dict(), found.figure)
     return 0
+
+
+def _network(words: list[str], log_ranks: int | None) -> LinkSource:
+    if log_ranks is not None:
+        return read_logs(words, log_ranks)
+    text = " ".join(words)  # a speed may come without quotes, as in --network 200 Gbps
+    return text if len(words) == 1 or text in PRESETS or bytes_per_second(text) else words

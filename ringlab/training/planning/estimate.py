@@ -50,7 +50,7 @@ class Estimate:
     def __init__(
         self, ranks: int, model: ModelSize, itemsize: int, links: Interconnect, chip: Chip, compute: float, tokens: int
     ) -> None:
-        self.ranks, self.params, self.nbytes = ranks, model.params, model.params * itemsize
+        self.ranks, self.params, self.nbytes = ranks, model.params, (model.params - model.frozen) * itemsize
         self.links, self.names, self.chip, self.compute = links, links.names, chip, compute
         self.per_host = min(ranks, links.cluster.per_host)
         self.network = Network(
@@ -75,7 +75,11 @@ class Estimate:
         self.whole_range = tuple(factor * self.best.whole for factor in factors)
         self.step_range = tuple(compute + self._exposed(nccl, self.best.bucket, factor) for factor in factors)
 
-        self.memory = [float(sharding.memory(self.params, ranks, one, gradients=itemsize)) for one in sharding.STAGES]
+        trained, frozen = model.params - model.frozen, WEIGHT_BYTES * model.frozen
+        self.memory = [
+            float(sharding.memory(trained, ranks, stage, gradients=itemsize)) + frozen / (ranks if stage == 3 else 1)
+            for stage in sharding.STAGES
+        ]
         self.gathered = model.largest_layer * (WEIGHT_BYTES + itemsize) * (ranks > 1)
         self.peak_memory = [*self.memory[:-1], self.memory[-1] + self.gathered]
 

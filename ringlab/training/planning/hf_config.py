@@ -8,11 +8,16 @@ from ...verdicts import BadInput, given
 MAX_DIMENSION = 10**8
 # Feed-forward blocks have two matrices in these families, and three (a gated unit) in the next.
 PLAIN = {"bert", "bloom", "falcon", "gpt2", "gpt_bigcode", "gpt_neo", "gpt_neox", "gptj", "mpt", "opt", "phi"}
-PLAIN |= {"roberta", "starcoder2"}
+PLAIN |= {"distilbert", "roberta", "starcoder2", "xlm-roberta"}
 GATED = {"deepseek_v3", "gemma", "gemma2", "gemma3_text", "gpt_oss", "llama", "mistral", "mixtral", "olmo", "olmo2"}
-GATED |= {"phi3", "qwen2", "qwen2_moe", "qwen3", "qwen3_moe"}
+GATED |= {"chatglm", "llama4_text", "phi3", "qwen2", "qwen2_moe", "qwen3", "qwen3_moe"}
 TIED_BY_DEFAULT = (PLAIN - {"gpt_neox", "gptj", "phi"}) | {"gemma", "gemma2", "gemma3_text"}
-LEARNED_POSITIONS = {"bert", "gpt2", "gpt_bigcode", "gpt_neo", "opt", "roberta"}
+LEARNED_POSITIONS = {"bert", "distilbert", "gpt2", "gpt_bigcode", "gpt_neo", "opt", "roberta", "xlm-roberta"}
+# A multimodal model's `text_config` omits the values that equal its family's defaults.
+OMITTED = {
+    "gemma3_text": {"head_dim": 256, "num_attention_heads": 8, "num_key_value_heads": 4, "vocab_size": 262_208},
+    "llama": {"hidden_size": 4096, "intermediate_size": 11008, "num_attention_heads": 32, "num_hidden_layers": 32},
+}
 
 
 class ModelSize(NamedTuple):
@@ -24,6 +29,7 @@ class ModelSize(NamedTuple):
     attention_width: int  # heads * head size, summed over the layers
     estimated_shape: bool = False
     notes: tuple[str, ...] = ()
+    frozen: int = 0  # parameters without gradients
 
 
 class _Config:
@@ -48,35 +54,43 @@ def from_config(values: object, source: str) -> ModelSize:
         raise BadInput(f"{source} is not a model configuration", "give a Hugging Face config.json")
     notes = []
     if isinstance(values.get("text_config"), Mapping):
-        values = {**values, **values["text_config"]}
+        text = values["text_config"]
+        values = {**values, **OMITTED.get(str(text.get("model_type")), {}), **text}
         notes.append("only the language model of this multimodal configuration is counted")
     if values.get("is_encoder_decoder"):
         raise BadInput(f"{source} describes an encoder-decoder model", 'give its size instead, such as "11B"')
     config, family = _Config(values, source), str(values.get("model_type"))
+    tied = family in TIED_BY_DEFAULT or family not in PLAIN | GATED  # the default of transformers' base class
     if family not in PLAIN | GATED:
-        notes.append(f"model_type {given.shown(family)} is counted as if it were Llama; check the parameter count")
+        activation = str(values.get("hidden_act", values.get("activation_function")))
+        is_plain = activation.startswith(("gelu", "relu")) and "rms_norm_eps" not in values
+        note = f"model_type {given.shown(family)} is counted as if it were {'BERT' if is_plain else 'Llama'}"
+        notes.append(f"{note}; check the parameter count")
+        family = "bert" if is_plain else "llama"
 
-    width = config.get("hidden_size", "n_embd", "n_embed", "d_model")
+    width = config.get("hidden_size", "n_embd", "n_embed", "d_model", "dim")
     layers = config.get("num_hidden_layers", "n_layer", "n_layers", "num_layers")
     attention, attention_width = _attention(config, width)
     per_unit = width * (2 if family in PLAIN else 3)
     usual = width * config.get("expansion_ratio", default=4)
-    inner = config.get("intermediate_size", "n_inner", "ffn_dim", "ffn_hidden_size", default=usual)
+    inner = config.get("intermediate_size", "n_inner", "ffn_dim", "ffn_hidden_size", "hidden_dim", default=usual)
     dense = sparse = attention + per_unit * inner
     sparse_layers = idle = 0
     if experts := config.get("num_local_experts", "num_experts", "n_routed_experts", default=0):
         expert = per_unit * config.get("moe_intermediate_size", default=inner)
         shared = per_unit * config.get("shared_expert_intermediate_size", default=0)
         shared += expert * config.get("n_shared_experts", default=0)
+        if family == "llama4_text":  # one shared expert, and wider dense layers in between
+            shared, dense = expert, attention + per_unit * config.get("intermediate_size_mlp", default=2 * inner)
         sparse = attention + experts * (expert + width) + shared
         sparse_layers = max(0, layers - config.get("first_k_dense_replace", default=0))
-        sparse_layers //= config.get("decoder_sparse_step", default=1)
+        sparse_layers //= config.get("decoder_sparse_step", "interleave_moe_layer_step", default=1)
         idle = sparse_layers * expert * max(0, experts - config.get("num_experts_per_tok", default=2))
         notes.append("every rank is assumed to hold all experts (no expert parallelism)")
 
-    embedding = width * config.get("vocab_size")
+    embedding = width * config.get("vocab_size", "padded_vocab_size")
     params = (layers - sparse_layers) * dense + sparse_layers * sparse
-    params += embedding * (1 if values.get("tie_word_embeddings", family in TIED_BY_DEFAULT) else 2)
+    params += embedding * (1 if values.get("tie_word_embeddings", tied) else 2)
     if family in LEARNED_POSITIONS:
         params += width * config.get("max_position_embeddings", "n_positions", default=0)
     return ModelSize(params, params - idle, max(sparse, embedding), layers * attention_width, notes=tuple(notes))
@@ -91,8 +105,8 @@ def _attention(config: _Config, width: int) -> tuple[int, int]:
         params = rank * (width + query) if rank else width * query
         params += width * (latent + rotary) + latent * heads * (plain + value) + heads * value * width
         return params, (query + heads * value) // 2
-    size = config.get("head_dim", default=max(1, width // heads))
-    shared = config.get("num_key_value_heads", "num_kv_heads", default=heads)
+    size = config.get("head_dim", "kv_channels", default=max(1, width // heads))
+    shared = config.get("num_key_value_heads", "num_kv_heads", "multi_query_group_num", default=heads)
     if config.values.get("multi_query") and not config.values.get("new_decoder_architecture"):
         shared = 1
     return 2 * width * size * (heads + shared), heads * size

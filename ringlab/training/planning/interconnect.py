@@ -1,7 +1,6 @@
 """The links that a plan runs on, from data sheets or from logs, and how far its predictions can be trusted."""
 
 import os
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
@@ -10,16 +9,16 @@ import numpy as np
 from ...timing.calibration import Sweep
 from ...timing.cluster import NETWORK_LATENCY, NVLINK_LATENCY, Cluster, Link, fastest
 from ...timing.cluster_fit import ClusterFit, LogSource, load_logs, message_size
+from ...timing.logs.identify import PASS_RANKS
 from ...timing.nccl import Log
 from ...verdicts import BadInput, given
 from ...verdicts.units import RATES, in_unit, time_text
 from ...wires.network import PRESETS, Network, need
 from ..scaling import alike
+from .spellings import bytes_per_second
 
 LinkSource = Network | ClusterFit | LogSource | Sequence[LogSource]
 
-RATE = re.compile(r"(\d{1,6}(?:\.\d{1,6})?) ?(?:(GB/s|GBps)|(?i:G|GbE|Gbps|Gb/s|Gbit|Gbit/s))")
-INFINIBAND = {"EDR": "100G", "HDR": "200G", "NDR": "400G", "XDR": "800G"}
 # Factors by which a real time may differ from the estimate; docs/cost-model.md has the evidence.
 MEASURED, EXTRAPOLATED, UNVALIDATED = 1.25, 2.0, 3.0
 MAX_TRUSTED_GROWTH, MIN_TRUSTED_HOSTS = 64, 8
@@ -117,13 +116,13 @@ def link(name: str, value: object) -> Network:
     try:
         found: Network = Network.preset(value) if isinstance(value, str) else need(value)
     except BadInput:
-        rate = RATE.fullmatch(INFINIBAND.get(value.upper(), value.strip())) if isinstance(value, str) else None
-        if not rate or not float(rate[1]):
+        rate = bytes_per_second(value) if isinstance(value, str) else None
+        if not rate:
             raise BadInput(
                 f"{name}={given.shown(value)} is not a link speed, a preset or an existing file",
                 f'use a speed such as "200G" or "25 GB/s", the path of an nccl-tests log, or {", ".join(PRESETS)}',
             ) from None
-        found = Network(1e-6, (1 if rate[2] else 8) / (1e9 * float(rate[1])), name="" if rate[2] else str(value))
+        found = Network(1e-6, 1 / rate, name="" if str(value).strip().endswith(("B/s", "Bps")) else str(value))
     alike(name, found, "give alpha and beta only; hosts are per_host=")
     return found
 
@@ -133,8 +132,17 @@ def _logs(source: LinkSource | None) -> list[Log]:
         pairs = zip(source.logs, source.sweeps, strict=True)
         return [Log(log.name, log.rows, log.bad, log.collective, log.ranks, one.per_host) for log, one in pairs]
     if isinstance(source, str):
-        return load_logs(source) if source not in PRESETS and os.path.isfile(source) else []
-    return load_logs(source) if isinstance(source, (Log, os.PathLike, list, tuple)) else []
+        return read_logs(source) if source not in PRESETS and os.path.isfile(source) else []
+    return read_logs(source) if isinstance(source, (Log, os.PathLike, list, tuple)) else []
+
+
+def read_logs(source: LogSource | Sequence[LogSource], ranks: int | None = None) -> list[Log]:
+    """Read logs for a plan, whose own `ranks` is not the one that the reader's advice refers to."""
+    try:
+        return load_logs(source, ranks)
+    except BadInput as error:
+        advice = "pass rl.read_nccl(path, ranks=...) (--log-ranks on the command line)"
+        raise BadInput(*(line.replace(PASS_RANKS, advice) for line in error.lines)) from None
 
 
 def _nominal(network: Network, latencies: tuple[float, ...]) -> Link:

@@ -8,6 +8,8 @@ from math import prod
 from pathlib import Path
 from typing import Any
 
+import numpy as np
+
 from ...verdicts import BadInput, given
 from ...verdicts.stored_files import read_json
 from ..shapes import SHAPES
@@ -16,7 +18,10 @@ from .hf_config import ModelSize, from_config
 MAX_PARAMS = 10**15
 MIN_PARAMS_AS_TEXT = 1000  # "7" is a slip for "7B"
 UNITS = {"": 1, "K": 10**3, "M": 10**6, "B": 10**9, "T": 10**12}
-SIZE = re.compile(r"(\d{1,15}(?:\.\d{1,9})?(?:e\+?\d\d?)?) ?([KMBT]?)", re.IGNORECASE | re.ASCII)
+SIZE = re.compile(
+    r"((?:\d{1,15}(?:\.\d{1,9})?|\.\d{1,9})(?:e\+?\d\d?)?) ?([KMBT]?|bn|million|billion|trillion)",
+    re.IGNORECASE | re.ASCII,
+)
 WIDTH_PER_LAYER = 128  # as in Llama 2 7B (4096 / 32) and GPT-3 (12288 / 96)
 
 
@@ -35,10 +40,8 @@ def model_size(model: Any) -> ModelSize:
         if hasattr(model, "model_type") and hasattr(model, "to_dict"):
             return from_config(model.to_dict(), "model")
         if hasattr(model, "named_parameters"):
-            tensors = [tensor for _, tensor in model.named_parameters()]
-            frozen = not all(tensor.requires_grad for tensor in tensors)
-            return _from_tensors(tensors)._replace(notes=("frozen parameters are counted as if trained",) * frozen)
-    if isinstance(model, float) and MIN_PARAMS_AS_TEXT <= model <= MAX_PARAMS:
+            return _from_parameters([tensor for _, tensor in model.named_parameters()])
+    if isinstance(model, (float, np.floating)) and MIN_PARAMS_AS_TEXT <= model <= MAX_PARAMS:
         model = round(model)
     return _from_count(model)
 
@@ -47,7 +50,7 @@ def _from_text(model: str | os.PathLike[str]) -> ModelSize:
     if isinstance(model, str) and (
         found := SIZE.fullmatch(re.sub(r"[,_](?=\d{3}(?!\w*[KMBT]))", "", model[:99].strip()))
     ):
-        params = int(Fraction(found[1]) * UNITS[found[2].upper()])
+        params = int(Fraction(found[1]) * UNITS[found[2][:1].upper()])
         if MIN_PARAMS_AS_TEXT <= params <= MAX_PARAMS:
             return _from_count(params)
     if os.path.exists(model) or str(model).endswith(".json"):
@@ -59,9 +62,22 @@ def _from_text(model: str | os.PathLike[str]) -> ModelSize:
     )
 
 
+def _from_parameters(tensors: list[Any]) -> ModelSize:
+    size = _from_tensors(tensors)
+    frozen = sum(prod(tensor.shape) for tensor in tensors if not tensor.requires_grad)
+    if frozen >= size.params:  # as in a model that was loaded for inference
+        return size._replace(notes=("all parameters are frozen, but they are counted as if trained",))
+    note = f"{frozen:,} frozen parameters need no gradients or optimizer state"
+    return size._replace(frozen=frozen, notes=(note,) * bool(frozen))
+
+
 def _from_tensors(tensors: Iterable[Any]) -> ModelSize:
     """Tied weights appear twice in a state dict but share their storage."""
-    sizes = {(one.data_ptr() if hasattr(one, "data_ptr") else 0) or id(one): prod(one.shape) for one in tensors}
+    try:
+        sizes = {(one.data_ptr() if hasattr(one, "data_ptr") else 0) or id(one): prod(one.shape) for one in tensors}
+    except (RuntimeError, ValueError):
+        advice = 'if it has lazy layers, run one forward pass first; or give its size, such as "7B"'
+        raise BadInput("the sizes of the model's tensors cannot be read", advice) from None
     size = _from_count(sum(sizes.values()))
     return size._replace(largest_layer=max(size.largest_layer, *sizes.values()))
 

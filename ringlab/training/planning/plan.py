@@ -4,16 +4,17 @@ from typing import TYPE_CHECKING, Any
 
 from ...verdicts import BadInput, given
 from ...verdicts.door import door
-from ..scaling import CHIPS, Chip, chip_of
+from ..scaling import Chip
 from .estimate import Estimate
 from .interconnect import Interconnect, LinkSource
 from .models import model_size
 from .report import report, size
+from .spellings import chip_and_nvlink, token_count
 
 if TYPE_CHECKING:
     from ...views.figures.plot import Plot
 
-NVLINK = {"V100": "150 GB/s", "A100": "300 GB/s", "A100-40GB": "300 GB/s", "B200": "900 GB/s"}  # in each direction
+FASTEST_NIC = 100e9  # bytes per second: 800 Gbit/s
 
 
 class Plan(Estimate):
@@ -70,10 +71,10 @@ def plan(
     network: LinkSource = "400G",
     inside: LinkSource | None = None,
     chip: str | Chip = "H100",
-    tokens: int | None = None,
+    tokens: int | str | None = None,
     mfu: float = 0.4,
     itemsize: int = 2,
-    context: int | None = None,
+    context: int | str | None = None,
     nics: int | None = None,
     alpha: float | None = None,
 ) -> Plan:
@@ -94,7 +95,8 @@ def plan(
     inside
         The link within a host, in the same forms. The default is the chip's NVLink.
     chip
-        "V100", "A100", "A100-40GB", "H100", "H200", "B200", "TPU v5p", or an ``rl.scaling.Chip``.
+        "V100", "A100", "A100-40GB", "H100", "H200", "B200", "TPU v5p", the name that nvidia-smi prints for one of
+        these, or an ``rl.scaling.Chip``.
     tokens
         Tokens per GPU and step. The default is 8192, or `context` if that is larger.
     mfu
@@ -102,7 +104,8 @@ def plan(
     itemsize
         Bytes per gradient element. A GPU also holds 2 bytes per weight and 12 for Adam's state.
     context
-        The sequence length. It adds 12 * layers * width * context FLOPs per token for attention to the 6 per parameter.
+        The sequence length, such as 4096 or ``"128k"``. It adds 12 * layers * width * context FLOPs per token for
+        attention to the 6 per parameter.
     nics
         NICs per host. The default is one per GPU.
     alpha
@@ -123,12 +126,11 @@ def plan(
         _count("per_host", per_host),
         _count("nics", nics),
     )
-    context, itemsize = _count("context", context) or 0, given.whole("itemsize", itemsize, 1, 8)
-    tokens = _count("tokens", tokens) or max(8192, context)
+    context, itemsize = token_count("context", context) or 0, given.whole("itemsize", itemsize, 1, 8)
+    tokens = token_count("tokens", tokens) or max(8192, context)
     mfu = given.number("mfu", mfu, least=1e-9, most=1, advice="give a fraction of the peak rate, usually 0.3 to 0.5")
     alpha = None if alpha is None else float(given.number("alpha", alpha, "seconds", most=1000))
-    shape, device = model_size(model), chip_of(chip)
-    nvlink = next((speed for name, speed in NVLINK.items() if CHIPS[name] is device), "NVLink")
+    shape, (device, nvlink) = model_size(model), chip_and_nvlink(chip)
     links = Interconnect(network, inside, nvlink, per_host, nics, alpha)
 
     per_host = min(ranks, links.cluster.per_host)
@@ -141,7 +143,10 @@ def plan(
         shape = shape._replace(notes=(*shape.notes, "attention FLOPs are not counted, as no context length was given"))
     elif shape.estimated_shape:
         shape = shape._replace(notes=(*shape.notes, "attention FLOPs assume a transformer of the usual proportions"))
-    flops = tokens * (6 * shape.active + 12 * shape.attention_width * context)
+    if ranks > per_host and not links.evidence(ranks) and 0 < links.far.beta < 1 / FASTEST_NIC:
+        note = "network= is taken as the speed of each NIC; if it is that of a whole host, add nics=1"
+        shape = shape._replace(notes=(*shape.notes, note))
+    flops = tokens * (6 * shape.active - 2 * shape.frozen + 12 * shape.attention_width * context)
     return Plan(ranks, shape, itemsize, links, device, float(flops / (device.flops * mfu)), tokens)
 
 
