@@ -170,8 +170,9 @@ class _Job:
             lines.append("Every lesson that anyone handed in counts. To choose, add --lesson 03, for example.")
         if self.undated:
             lines.append(
-                f"--due was not applied to {plural(len(self.undated), 'student')} without a submission time. "
-                "File dates are not used: add --roster, or enter the days late in --decisions."
+                f"--due was not applied to {plural(len(self.undated), 'student')} without a submission time"
+                + (f" ({'; '.join(sorted(one.name for one in self.undated))})" if self.roster else " from --roster")
+                + ". File dates are not used, but you can enter the days late in --decisions."
             )
         try:
             if options.csv:

@@ -52,6 +52,8 @@ def collect(names: Sequence[str], scratch: Path, tables: Collection[str] = ()) -
 
 
 def _is_system(name: str) -> bool:
+    if re.fullmatch(r"(?i)\.[^_~#].*\.ipynb", name):  # not the ._name and .~name that programs leave behind
+        return False
     return (name.startswith(".") and "_assignsubmission_" not in name) or name.lower() in SYSTEM_NAMES
 
 

@@ -49,7 +49,7 @@ def identify(
     """Return the owner of each file. Names are read as Canvas's only if `canvas` says that they are."""
     places = {file: Path(os.path.abspath(file.place)) for file in files if file.skipped is not SYSTEM_FILE}
     shared = shared_depth(places.values())
-    readings = {file: _canvas_names(place, shared, lessons) for file, place in places.items()}
+    readings = {file: _canvas_names(place, shared, lessons, roster) for file, place in places.items()}
     users: defaultdict[str, set[_CanvasName]] = defaultdict(set)
     for reading in itertools.chain.from_iterable(readings.values()):
         users[reading.id].add(reading)
@@ -108,19 +108,18 @@ def _moodle_owner(name: str, number: str, roster: Roster | None, prefixes: Colle
     if student is None:
         return Owner(unknown, note="the roster has no such participant or group")
     written, listed = "".join(_words(name)), _words(student.name)
-    has_name = bool(listed) and all(word in written for word in listed)
+    # Saving as Windows-1252 turns some names into question marks, which leaves no word to compare.
+    has_name = bool(listed or not roster.groups) and all(word in written for word in listed)
     # Blind marking hides the name, and some sites add the user name to it.
     if written == "participant" or listed[:1] == ["participant"] or has_name:
         return Owner((student,))
     return Owner(unknown, note=f"participant {number} is {student.name} in the roster; this may be a group")
 
 
-def _canvas_names(place: Path, shared: int, lessons: Collection[str]) -> list[_CanvasName]:
+def _canvas_names(place: Path, shared: int, lessons: Collection[str], roster: Roster | None) -> list[_CanvasName]:
     """All the ways to read a part of the path as a Canvas file name, outermost first."""
     readings = []
     for depth, part in enumerate(place.parts):
-        if depth < shared and (not part.lower().endswith(".zip") or CANVAS_IDS.search(place.parts[shared])):
-            continue  # above the submissions, unless the only submission is an archive
         found = []
         for ids in CANVAS_IDS.finditer(part):
             prefix = part[: ids.start()]
@@ -128,6 +127,10 @@ def _canvas_names(place: Path, shared: int, lessons: Collection[str]) -> list[_C
             if not re.search(r"_\d+_|_(LATE|late)_|^(LATE_)?anon(_|$)", name):  # Canvas removes _12_ from names
                 here = Path(*place.parts[: depth + 1])
                 found.append(_CanvasName(name, name != prefix, ids[1], ids[2] or "", ids[3] or "", here))
+        if depth < shared and (not part.lower().endswith(".zip") or CANVAS_IDS.search(place.parts[shared])):
+            # This is above the submissions, unless there is only one and the roster confirms it.
+            listed = roster.by_id if roster else {}
+            found = [one for one in found if one.id in listed and same_name(one.name, listed[one.id].name)]
         readings += found[:1] if found and found[0].original.startswith(tuple(lessons)) else found  # 11_does_it_scale
     return readings
 

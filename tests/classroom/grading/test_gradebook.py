@@ -113,6 +113,23 @@ def test_a_folder_with_numbers_in_its_name_is_not_a_student(grade):
     assert column("c.csv", "Rings (7)")[2:5] == ["10", "20", ""]
 
 
+def test_a_name_that_a_spreadsheet_could_not_encode_is_matched_by_id(grade):
+    text = "Identifier;Full name;Grade;Maximum grade\nParticipant 3;伟 张;;10\n"
+    Path("m.csv").write_text(text, encoding="cp1252", errors="replace")
+    grade({"伟 张_3_assignsubmission_file/x.ipynb": ALL}, "--roster m.csv")
+    assert column("m.csv", "Grade") == ["10"]
+
+
+def test_a_lone_archive_belongs_to_whoever_uploaded_it(grade):
+    grade({"roykim_105_9_x.zip": zipped({"parkada_104_8_x.ipynb": ALL})}, "--roster c.csv --assignment 7")
+    assert column("c.csv", "Rings (7)")[3:5] == ["", "20"]
+
+
+def test_a_notebook_whose_name_begins_with_a_dot_is_graded(grade):
+    said = grade({ZOE.replace("x.", ".x."): ALL, ZOE.replace("x.", "._x."): "=UNREADABLE"}, "--roster m.csv")
+    assert column("m.csv", "Grade")[0] == "10" and "1 of them hidden" in said
+
+
 def test_file_dates_are_no_submission_times(grade):
     assert "--due was not applied to 1 student" in grade({ZOE: ALL}, "--moodle new.csv --due 2020-01-01 --out-of 7")
     assert column("new.csv", "Grade") == ["7"]
