@@ -52,6 +52,9 @@ def judge_outputs(function, inputs, buffers, flat, op, probe, wire_dtype=None):
             return f"every rank holds a rounded {op}, {off}", None
         return _rounded(flat, right.values, op) or words, None
     words = _words(buffers, flat, probe, wrong=True)
+    homework = hasattr(function, "input_dtype") and op == "sum"  # which is often asked to average
+    if homework and all(mine.size == size and np.allclose(len(flat) * mine, right.values, 1e-5, 0) for mine in flat):
+        words = "every rank holds the mean, not the sum"
     rank, index = wrong[0], right.first_difference(flat[wrong[0]])
     if index is None:
         lines = [f"rank {rank} returned {given[rank].size} elements, {size} were expected"]

@@ -1567,4 +1567,18 @@ BUGS = [
         "output.text = str(output.text)",
         "classroom/test_site.py::test_raw_cells_and_progress_bars_look_as_in_a_notebook",
     ),
+    Bug(
+        "a wildcard receive matches a message from beyond a barrier",
+        "interop/homework/rehearsal.py",
+        "other._barriers >= self._barriers",
+        "True",
+        "interop/test_homework.py::test_receives_from_any_source",
+    ),
+    Bug(
+        "frozen parameters have gradients in a plan",
+        "training/planning/estimate.py",
+        "(model.params - model.frozen) * itemsize",
+        "model.params * itemsize",
+        "training/test_planning.py::test_frozen_parameters_have_weights_but_no_gradients",
+    ),
 ]

@@ -208,6 +208,10 @@ def test_one_element_per_rank_gives_the_same_diagnoses(mpi, exchange, old, new):
     assert scalar.lines == usual.lines
 
 
+def test_a_run_recognizes_an_average(mpi):
+    assert "the mean, not the sum" in repr(rl.run(mpi(old="= work", new="= work / size"), ranks=3, wire="virtual"))
+
+
 def test_a_result_that_is_not_stored_and_a_stub(mpi):
     assert "recv[:] = result" in repr(rl.check(mpi(old="recv[:] =", new="recv ="), ranks=2))
     assert rl.check(rl.interop.from_mpi4py(lambda send, recv, comm: None)).verdict == "NOT_WRITTEN"

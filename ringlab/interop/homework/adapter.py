@@ -20,7 +20,8 @@ from ...verdicts import BadInput, given
 from ...verdicts.door import door
 from ...wires.tensors import to_numpy, to_tensor
 from ..pytorch.launcher import require_torch
-from . import mpi_api, rehearsal, scalar_chunks, torch_api
+from . import mpi_api, rehearsal, torch_api
+from . import scalar_chunks as scalars
 from .dry_run import DryRunMailbox
 from .mailbox import CURRENT, Array, Mailbox
 
@@ -48,7 +49,7 @@ def from_torch(
     divisible
         Check only lengths that are multiples of the number of ranks, if the assignment allows that assumption.
     scalar_chunks
-        Use inputs with exactly one element per rank, as some assignments do. This allows up to 16 ranks.
+        Use inputs with exactly one element per rank, as some assignments do. This allows up to 8 ranks.
 
     Raises
     ------
@@ -81,7 +82,7 @@ def from_mpi4py(
     divisible
         Check only lengths that are multiples of the number of ranks, if the assignment allows that assumption.
     scalar_chunks
-        Use inputs with exactly one element per rank, as some assignments do. This allows up to 16 ranks.
+        Use inputs with exactly one element per rank, as some assignments do. This allows up to 8 ranks.
 
     Raises
     ------
@@ -106,6 +107,7 @@ class Adapter:
         self.input_dtype = given.choice("dtype", dtype, ("float32", "float64"))
         self.divisible, self.scalar_chunks = bool(divisible or scalar_chunks), bool(scalar_chunks)
         self.startup_seconds = TORCH_IMPORT_SECONDS if library == "torch" else 0.0
+        self.startup_seconds += scalars.REHEARSAL_SECONDS * self.scalar_chunks
         self._positional, self._keywords = _roles(library, function)
         # Traces and verdicts show the student's name and source.
         self.__name__, self.path = name_of(function), getattr(function, "path", None)
@@ -130,10 +132,10 @@ class Adapter:
     def __call__(self, chunks: Chunks, rank: int, send: Callable[..., None], recv: Callable[[int], Any]) -> Chunks:
         size, mailbox = len(chunks), Mailbox(chunks, rank, send, recv)
         data = chunks.buffer
-        if self.scalar_chunks and size > scalar_chunks.MAX_RANKS:
-            raise ValueError(f"scalar_chunks=True works with at most {scalar_chunks.MAX_RANKS} ranks")
+        if self.scalar_chunks and size > scalars.MAX_RANKS:
+            raise ValueError(f"scalar_chunks=True works with at most {scalars.MAX_RANKS} ranks")
         if isinstance(chunks, TracedChunks) and self.scalar_chunks:
-            mailbox = scalar_chunks.ScalarDryRunMailbox(chunks, rank, send, recv, self.input_dtype, self._play)
+            mailbox = scalars.ScalarDryRunMailbox(chunks, rank, send, recv, self.input_dtype, self._play)
             data = np.ones(size, self.input_dtype)
         elif isinstance(chunks, TracedChunks):
             mailbox = DryRunMailbox(chunks, rank, send, recv, self.input_dtype)

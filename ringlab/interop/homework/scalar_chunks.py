@@ -16,7 +16,8 @@ from .dry_run import DryRunMailbox
 from .mailbox import Array, Transfer
 from .rehearsal import Program, Rehearsal
 
-MAX_RANKS = 16  # the rehearsals take time proportional to P^4
+MAX_RANKS = 8  # the rehearsals take time proportional to P^4
+REHEARSAL_SECONDS = 10.0  # on top of the time limit, since no message is sent meanwhile
 
 
 class ScalarDryRunMailbox(DryRunMailbox):
