@@ -79,7 +79,9 @@ def _write_and_rename(target: str, content: bytes, mode: int | None, before_repl
             file.write(content)
             file.flush()
             _sync(file.fileno())
-        if mode is not None:
+        # Windows has no permission bits. Its chmod would also store the "hidden" attribute that Samba and Wine
+        # report for the temporary name, and JupyterLab does not open hidden files.
+        if mode is not None and sys.platform != "win32":
             with contextlib.suppress(OSError):  # FAT and some network drives have no permissions
                 os.chmod(temporary, mode)
         if before_replace:

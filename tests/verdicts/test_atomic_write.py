@@ -6,6 +6,7 @@ import stat
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+from jupyter_core.paths import is_hidden
 
 from ringlab.verdicts import BadInput
 from ringlab.verdicts import atomic_write as writer
@@ -22,6 +23,11 @@ def test_text_is_saved_as_utf8_with_its_line_endings(path):
     atomic_write(path, "α\r\nβ\n")
     assert path.read_bytes() == "α\r\nβ\n".encode()
     assert os.listdir(path.parent) == ["work"]
+
+
+def test_a_saved_file_is_not_hidden_from_jupyterlab(path):
+    atomic_write(path, "new")
+    assert not is_hidden(path, path.parent)
 
 
 @pytest.mark.parametrize("step", ["fsync", "replace"])
