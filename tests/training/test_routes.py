@@ -8,6 +8,7 @@ from ringlab.training import model
 from ringlab.training.handwritten import digits, split
 from ringlab.training.routes.comparing import LAYERS, ROUTES, loss_of
 from ringlab.training.routes.shares import by_class, shuffled
+from ringlab.views.figures.routes import LABELS
 
 SIZE = 8 * (64 * 32 + 32 + 32 * 10 + 10)  # bytes of the weights
 
@@ -150,7 +151,8 @@ def test_shares_by_class_and_by_amount():
 @pytest.mark.parametrize("by", ["seconds", "bytes", "steps"])
 def test_a_curve_for_each_route(compared, by):
     figure = compared.figure(by)
-    assert [curve["name"] for curve in figure.data] == list(ROUTES)
+    assert [curve["name"] for curve in figure.data if curve["mode"] == "lines"] == [LABELS[route] for route in ROUTES]
+    assert {label["text"] for label in figure.layout["annotations"]} == set(LABELS.values())
     assert repr(figure) == repr(compared)
     assert figure.data[1]["y"][-1] == round(compared.row("ring").loss, 4)
 

@@ -28,15 +28,15 @@ from .shares import shares_of
 LAYERS = (64, 32, 10)
 LOOKS = 10  # points of a curve
 ROUTES = {  # name -> what it is, in a few words
-    "star": "all to one, and back",
+    "star": "all-reduce through one root",
     "ring": "reduce-scatter and all-gather",
     "two_way_ring": "two rings at once",
-    "doubling": "partners 1, 2, 4 away",
-    "hierarchical": "rings in sites, rings across",
+    "doubling": "recursive doubling",
+    "hierarchical": "rings within sites and between them",
     "gossip": "average with both neighbours",
-    "push_sum": "half to one neighbour, by lot",
-    "one_peer": "half to the one 1, 2, 4 on",
-    "federated": "local steps, then sites to a hub",
+    "push_sum": "push-sum: send half to a random neighbour",
+    "one_peer": "gossip on the one-peer exponential graph",
+    "federated": "FedAvg: local steps, then averaging on a server",
 }
 
 
