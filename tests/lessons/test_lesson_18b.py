@@ -42,6 +42,20 @@ def test_every_layout_matches_a_single_process(shape):
     assert largest_error(shape, model.gradients) < 1e-12
 
 
+@pytest.mark.parametrize("shape", [(2, 2, 2), (1, 4, 2), (1, 8, 1)], ids=str)
+@pytest.mark.parametrize("m", [1, 2, 8])
+def test_the_gradient_depends_on_neither_the_schedule_nor_the_microbatches(shape, m):
+    params, batch = problem(*shape)
+    make_groups, gradient, schedules = LESSON.make_groups, LESSON.gradient_3d, (LESSON.gpipe, LESSON.one_f_one_b)
+
+    def difference(comm):
+        groups = make_groups(comm, dict(zip(AXES, shape)))
+        others = [gradient(groups, params, batch, m, schedule) for schedule in schedules]
+        return abs(others - gradient(groups, params, batch)).max()
+
+    assert max(rl.launch(difference, 8, "virtual")) < 1e-12
+
+
 @pytest.mark.slow
 def test_every_layout_matches_pytorch_autograd_on_real_processes():
     torch = importlib.import_module("torch") if os.environ.get("CI") else pytest.importorskip("torch")
@@ -84,6 +98,12 @@ def test_both_schedules_have_the_derived_bubble_and_memory(p, m):
         run = LESSON.simulate(schedule, p, m)
         assert LESSON.bubble(run) == pytest.approx((p - 1) / (m + p - 1), abs=1e-12)
         assert run.outputs == held
+
+
+def test_messages_that_take_no_time_do_not_split_the_rows_of_the_timeline():
+    figure = rl.timeline(LESSON.simulate(LESSON.one_f_one_b, 4, 8))
+    boxes = [series["y"] for series in figure.data if series.get("fill")]
+    assert {round(bottom - top, 2) for y in boxes for top, bottom in zip(y[::6], y[2::6])} == {0.38}
 
 
 @pytest.mark.slow

@@ -87,7 +87,8 @@ class CallTimeline(Figure):
             rows.setdefault((not bar.compute, bar.rank), []).append(bar)
         placed = []
         for (lower, rank), bars in sorted(rows.items()):
-            lanes = lanes_of(bars)
+            lasting = iter(lanes_of([bar for bar in bars if bar.end > bar.start]))
+            lanes = [next(lasting) if bar.end > bar.start else 0 for bar in bars]  # an instant overlaps nothing
             height, top = 0.38 / (1 + max(lanes)), rank + (0.02 if lower else -0.4)
             for bar, lane in zip(bars, lanes, strict=True):
                 placed.append((bar, round(top + lane * height, 3), round(top + (lane + 1) * height, 3)))
