@@ -64,6 +64,12 @@ def test_flat_ring_repeats_everything():
     assert repr(result).splitlines()[2].split() == "group sum again [0 2 3] - -".split()
 
 
+@pytest.mark.night
+def test_flat_ring_survives_a_death_at_every_rank_and_round():
+    for dead, round in itertools.product(range(4), range(6)):
+        assert run(4, None, crash(dead, round)).reformed == (tuple(r for r in range(4) if r != dead),)
+
+
 def test_no_fault_no_repair():
     result = run(4, 2)
     assert (result.reformed, [stage.messages for stage in result.stages]) == ((), [8, 4, 2])
