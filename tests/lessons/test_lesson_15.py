@@ -59,6 +59,12 @@ def largest(measure):
     return lambda samples: max(samples, key=lambda link: measure(samples[link]))
 
 
+def test_the_figure_draws_every_choice_that_wins_up_to_10_gb():
+    times = LESSON.nccl_times(np.geomspace(1e4, 1e10, 49), H=128)
+    winners = [list(times)[i] for i in np.argmin(list(times.values()), axis=0)]
+    assert list(dict.fromkeys(winners)) == ["tree LL", "tree LL128", "ring LL", "ring LL128"]
+
+
 def test_the_slow_link_is_found():
     outcome = slow_link.check(right)
     assert outcome.passed, outcome
