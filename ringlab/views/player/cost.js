@@ -11,6 +11,8 @@ import { clamp, mix } from "./layout.js";
 
 const [WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM] = [420, 310, 62, 404, 28, 266];
 const CURVES = { total: "total", latency: "latency term", bandwidth: "bandwidth term" };
+const GAP = 13; // from a curve to the middle of its name
+const CROSSOVER = 95; // the width of its label
 
 const digits = (x) => x.toLocaleString("en-US", { maximumSignificantDigits: 3 });
 const count = (x) => x.toLocaleString("en-US");
@@ -54,7 +56,7 @@ function regimes({ crossover, symbol, format, order }, x) {
     to - from > 104 ? label("", (from + to) / 2, TOP + 15, `${order[i]}-bound`) : null,
   ]);
   if (edge === LEFT || edge === RIGHT) return parts;
-  const flip = edge > RIGHT - 95;
+  const flip = edge > RIGHT - CROSSOVER;
   const text = `${symbol} = ${format(crossover)}`;
   return [
     ...parts,
@@ -72,26 +74,45 @@ function sampled(corners) {
   });
 }
 
-// Each curve is named beside the stretch that is farthest from the other curves, where the name covers nothing.
+// The distance from the nearest of `points` to the segment between two ends.
+function distance(points, ends) {
+  const [[x0, y0], [x1, y1]] = ends;
+  const [dx, dy] = [x1 - x0, y1 - y0];
+  const squares = points.map(([x, y]) => {
+    const along = clamp(((x - x0) * dx + (y - y0) * dy) / (dx * dx + dy * dy), 0, 1);
+    return (x - x0 - along * dx) ** 2 + (y - y0 - along * dy) ** 2;
+  });
+  return Math.sqrt(Math.min(...squares));
+}
+
+// Each name runs along its own curve, on the stretch that is farthest from the others. Level text beside a sloping
+// curve would read as the name of the level curve next to it.
 function curveLabels(curves, marks) {
   const lines = Object.values(curves).map(sampled);
-  const taken = [...lines.flat(), ...marks];
+  const taken = [...marks];
+  const inside = ([x, y]) => x > LEFT + 6 && x < RIGHT - 6 && y > TOP + 28 && y < BOTTOM - 8;
   return Object.keys(curves).map((key, own) => {
+    const [line, others] = [lines[own], lines.filter((_, other) => other !== own).flat()];
     const width = 7.6 * CURVES[key].length;
     let best = null;
-    lines[own].forEach(([x, y], i) => {
-      const clearance = Math.min(...lines.map((line, other) => (other === own ? 60 : Math.abs(line[i][1] - y))));
-      for (const [left, top] of [[x - width, y - 20], [x, y + 6]].slice(0, key === "total" ? 1 : 2)) {
-        if (left < LEFT + 3 || left + width > RIGHT - 3 || top < TOP + 20 || top > BOTTOM - 34) continue;
-        const covered = taken.filter(([a, b]) => a > left - 4 && a < left + width + 4 && b > top - 4 && b < top + 18);
-        const score = clearance - 100 * covered.length;
-        if (!best || score > best.score) best = { score, left, top };
+    for (const [i, [x, y]] of line.entries()) {
+      const end = line.find(([a, b], k) => k > i && Math.hypot(a - x, b - y) >= width);
+      if (!end) continue;
+      const angle = Math.atan2(end[1] - y, end[0] - x);
+      for (const side of key === "total" ? [-GAP] : [GAP, -GAP]) {
+        const ends = [[x, y], end].map(([a, b]) => [a - side * Math.sin(angle), b + side * Math.cos(angle)]);
+        if (!ends.every(inside)) continue;
+        const clearance = distance(others, ends);
+        const overlap = Math.max(0, GAP - 1 - Math.min(clearance, distance(line, ends), distance(taken, ends) - 4));
+        const score = Math.min(clearance, 60) - 100 * overlap;
+        if (!best || score > best.score) best = { score, ends, angle };
       }
-    });
+    }
     if (!best) return null; // the curve is outside the chart
-    const { left, top } = best;
-    for (const y of [top, top + 14]) taken.push(...sampled([[left, y], [left + width, y]]));
-    return label(`name ${key}`, left + width / 2, top + 11, CURVES[key]);
+    taken.push(...sampled(best.ends));
+    const [x, y] = [0, 1].map((axis) => mix(best.ends[0][axis], best.ends[1][axis], 0.5));
+    const transform = `translate(${x} ${y}) rotate(${(best.angle * 180) / Math.PI})`;
+    return label(`name ${key}`, 0, 4, CURVES[key], { transform });
   });
 }
 
@@ -104,15 +125,22 @@ function chart(view, range) {
   const box = { x: LEFT, y: TOP, width: RIGHT - LEFT, height: BOTTOM - TOP };
   const point = ([at, seconds]) =>
     svg("path", { class: "measured", d: `M${x(at)} ${y(seconds) - 5}l5 5-5 5-5-5z` }, svg("title", {}, time(seconds)));
+  const selected = [view.selected, view.cost(view.selected).total];
+  const marks = [...view.points, selected].map(([at, seconds]) => [x(at), y(seconds)]);
+  if (view.crossover) {
+    const edge = x(view.crossover);
+    const from = edge > RIGHT - CROSSOVER ? edge - CROSSOVER : edge;
+    marks.push(...sampled([[from, BOTTOM - 11], [from + CROSSOVER, BOTTOM - 11]]));
+  }
   return svg(
     "svg",
     { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "img", "aria-label": view.heading },
     ...grid(view, span, range, x, y),
     ...regimes(view, x),
     svg("svg", { ...box, viewBox: Object.values(box).join(" ") }, ...lines), // clips them
-    ...curveLabels(curves, view.points.map(([at, seconds]) => [x(at), y(seconds)])),
+    ...curveLabels(curves, marks),
     ...view.points.map(point),
-    svg("circle", { class: "selected", cx: x(view.selected), cy: y(view.cost(view.selected).total), r: 7 }),
+    svg("circle", { class: "selected", cx: x(selected[0]), cy: y(selected[1]), r: 7 }),
   );
 }
 
@@ -190,7 +218,7 @@ export function mountCost(host, data) {
     const totals = views.flatMap((view) => view.stops.map((at) => view.cost(at).total));
     totals.push(...points.map((point) => point[2]));
     const [low, high] = [Math.min(...totals), Math.max(...totals)];
-    range = range ? [Math.min(range[0], low / 3), Math.max(range[1], high * 1.5)] : [low / 100, high * 5];
+    range = range ? [Math.min(range[0], low / 10), Math.max(range[1], high * 1.5)] : [low / 100, high * 5];
     charts.replaceChildren(...views.map((view) => chart(view, range)));
     const ratios = points.map(([atRanks, atSize, seconds]) => seconds / cost(atRanks, atSize).total);
     status.replaceChildren(...summary(now, gamma, ratios));

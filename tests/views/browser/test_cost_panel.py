@@ -32,3 +32,17 @@ def test_measurements_are_compared_with_the_closed_form(show, algorithm, gamma):
     page = show(html=figure._repr_html_()).page
     assert "2 to 3 times the model" in page.get_by_role("status").inner_text()
     assert page.locator(".charts > svg").first.locator(".measured").count() == 2
+
+
+@pytest.mark.parametrize("term", ["latency", "bandwidth"])
+def test_the_name_of_a_term_runs_along_its_curve(show, term):
+    page = show(html=rl.curves(rl.Network(1e-6, 1 / 50e9), nbytes=1e8, ranks=64)._repr_html_()).page
+    farthest = """(chart, term) => {
+        const [name, curve] = ["text.name", "polyline"].map((tag) => chart.querySelector(`${tag}.${term}`));
+        const points = Array.from({ length: curve.getTotalLength() }, (_, at) => curve.getPointAtLength(at));
+        const { matrix } = name.transform.baseVal.consolidate();
+        const ends = [-40, 40].map((x) => new DOMPoint(x, 0).matrixTransform(matrix));
+        return Math.max(...ends.map((end) => Math.min(...points.map(({ x, y }) => Math.hypot(x - end.x, y - end.y)))));
+    }"""
+    page.get_by_role("status").wait_for()
+    assert [chart.evaluate(farthest, term) < 18 for chart in page.locator(".charts > svg").all()] == [True, True]
