@@ -5,7 +5,7 @@
     except rl.verdicts.Deadlock as stuck:
         display(rl.wait_graph(stuck))
 
-The arrows that bite their tail are thick, red and numbered; those that only hang on to them are thin and dashed. One
+The arrows that bite their tail are thick and red; those that only hang on to them are thin and dashed. One
 SVG text without script, whose bytes depend on the waits only.
 """
 
@@ -21,7 +21,6 @@ STYLE = (
     ".k{font-weight:700}.d{font-size:12px;fill:#5b5b63}"
     ".c{stroke:#b00020;stroke-width:4;fill:none}.w{stroke:#5b5b63;stroke-width:2;stroke-dasharray:6 4;fill:none}"
     ".r{stroke:#1b1b1f;stroke-width:2}.f{stroke:#5b5b63;stroke-width:2;stroke-dasharray:3 3;fill:#f1f1f4}"
-    ".n{fill:#fff;stroke:#b00020;stroke-width:1.5}.m{fill:#b00020;font-size:11px;font-weight:700}"
 )
 HEADS = (
     '<defs><marker id="hc" viewBox="0 0 10 10" refX="8" refY="5" markerWidth="4" markerHeight="4" orient="auto">'
@@ -86,7 +85,6 @@ class WaitGraph:
         side = round(2 * (radius + self.node + LABEL))
         width = max(side, 8 * len(self.summary()))
         place = [self._place(rank, radius, width / 2, side / 2) for rank in range(self.ranks)]
-        number = {pair: k + 1 for k, pair in enumerate(self.cycle)}
         head = (
             f'<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{side + 28}" '
             f'viewBox="0 0 {width} {side + 28}" role="img"><title>{escape(self.summary())}</title>'
@@ -94,7 +92,7 @@ class WaitGraph:
         )
         parts = [head]
         for wait in self.waits:
-            parts.append(self._arrow(wait, place, number.get((wait.rank, wait.peer))))
+            parts.append(self._arrow(wait, place, (wait.rank, wait.peer) in self.cycle))
         for rank, (x, y) in enumerate(place):
             kind = "f" if rank in self.done else "r"
             fill = "" if rank in self.done else f' fill="{COLOURS[rank % len(COLOURS)]}"'
@@ -102,20 +100,20 @@ class WaitGraph:
             parts.append(f'<text class="k" x="{x}" y="{y + 5:g}">{rank}</text>')
             if rank in self.done:
                 parts.append(f'<text class="d" x="{x}" y="{y + self.node + 15:g}">finished</text>')
-        parts.append(f'<text class="k" x="{width / 2:g}" y="{side + 12}">{escape(self.summary())}</text></svg>')
+        caption = escape(self.summary().replace(">", "→"))
+        parts.append(f'<text class="k" x="{width / 2:g}" y="{side + 12}">{caption}</text></svg>')
         return "".join(parts)
 
     def _place(self, rank, radius, x, y):
         angle = 2 * math.pi * rank / self.ranks
         return round(x + radius * math.sin(angle), 1), round(y - radius * math.cos(angle), 1)
 
-    def _arrow(self, wait, place, number):
+    def _arrow(self, wait, place, in_cycle):
         """The arrow of one wait, bent to its left so that two ranks that wait for each other have two arrows."""
         (x0, y0), (x1, y1) = place[wait.rank], place[wait.peer]
-        kind, head = ("c", "hc") if number else ("w", "hw")
+        kind, head = ("c", "hc") if in_cycle else ("w", "hw")
         if wait.rank == wait.peer:
             path = f"M{x0 - 12} {y0 - self.node + 3:g}c-34 -44 58 -44 27 -5"
-            mark = (x0, round(y0 - self.node - 30, 1))
         else:
             along = math.atan2(y1 - y0, x1 - x0)
             bend = min(30, math.hypot(x1 - x0, y1 - y0) / 4)
@@ -124,14 +122,7 @@ class WaitGraph:
             ends = [x0 + (self.node + 2) * math.cos(leave), y0 + (self.node + 2) * math.sin(leave), mx, my]
             ends += [x1 + (self.node + 5) * math.cos(land), y1 + (self.node + 5) * math.sin(land)]
             path = "M{:.1f} {:.1f}Q{:.1f} {:.1f} {:.1f} {:.1f}".format(*ends)
-            mark = (round((ends[0] + 2 * mx + ends[4]) / 4, 1), round((ends[1] + 2 * my + ends[5]) / 4, 1))
-        arrow = f'<path class="{kind}" d="{path}" marker-end="url(#{head})"/>'
-        if not number or len(self.cycle) == 1:
-            return arrow
-        return (
-            f'{arrow}<circle class="n" cx="{mark[0]}" cy="{mark[1]}" r="9"/>'
-            f'<text class="m" x="{mark[0]}" y="{mark[1] + 4:g}">{number}</text>'
-        )
+        return f'<path class="{kind}" d="{path}" marker-end="url(#{head})"/>'
 
     def _repr_html_(self):
         picture = base64.b64encode(self.svg().encode()).decode()
