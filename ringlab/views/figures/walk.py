@@ -167,7 +167,7 @@ class RunningSum:
 
     def _places(self):
         """Names over the places, 1 and every eighth from there, and the point behind the ones."""
-        parts = []
+        parts = [f'<text class="e" x="{LEFT - 6}" y="{TOP - 22}">place</text>']
         for at in range(self.low, self.top + 1):
             if at % 8 == 0:
                 name = "1" if at == 0 else f'2<tspan dy="-5" font-size="9">{at}</tspan>'
@@ -204,7 +204,7 @@ class RunningSum:
         for p, rms in self.usual.items():
             x, tall = self._x(p - 1), REACH * rms / most
             parts.append(f'<path class="axis" d="M{x - 4:.1f} {MIDDLE - tall:.1f}h8m-4 0v{2 * tall:.1f}m-4 0h8"/>')
-        ticks, under = [2**k for k in range(10) if self.ranks / 16 <= 2**k <= self.ranks], MIDDLE + REACH + 18
+        ticks, under = [2**k for k in range(10) if self.ranks / 8 <= 2**k <= self.ranks], MIDDLE + REACH + 18
         parts += [f'<text class="m" x="{self._x(p - 1):.1f}" y="{under}">{p}</text>' for p in ticks]
         parts.append(f'<text class="e" x="{X0 - 6}" y="{under}">ranks</text>')
         shown = f'x="{X0 - 2}" y="{MIDDLE - REACH - 8}" width="{X1 - X0 + 4}" height="{2 * REACH + 16}"'
