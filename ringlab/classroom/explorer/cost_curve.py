@@ -33,6 +33,7 @@ def cost_curve(setup: Setup, nbytes: int, seconds: float | None) -> Plot:
         logx=True,
         logy=True,
     )
+    figure.layout["height"] = 350  # so that the x axis is on a screen 768 pixels high
     if seconds and comparable:  # the point lies on the total: enlarge it and lift its label clear
         figure.data[3]["marker"] |= {"symbol": "circle", "size": 12}
         figure.layout["annotations"][-1]["ay"] = -55

@@ -33,7 +33,7 @@ HERE = Path(__file__).parent
 SIZES = tuple(2**k for k in range(6, 23))  # 64 bytes to 4 MiB: questions say "double"
 MOST_RANKS = 16  # by the knob: a change is answered at once, and the timeline of more takes seconds to draw
 VIEWS = ("Animation", "Timeline", "Cost curve", "Details")
-TALLEST = 420  # pixels of a figure: the panel fits a screen 768 pixels high
+TALLEST = 370  # pixels of a figure: the panel fits a screen 768 pixels high
 NONE = "none"  # the choice of nothing: a dropdown shows None as an empty place
 FAULT_NAMES = {"crash": "is killed", "stop": "freezes", "delay": "is late", "drop": "loses a message"}
 

@@ -28,7 +28,7 @@ STARTS = (
     ),
     Start(
         "A rank fails",
-        "Rank 2 is killed during the run. Which rank is blocked first? Then make rank 2 late instead (More settings).",
+        "Rank 2 is killed. Replay the run: why does every rank stop? Then make rank 2 late (More settings).",
         Setup(nbytes=64, wire="pipe", network=None, fault=("crash", 2, 1)),
     ),
     Start(
