@@ -155,6 +155,9 @@ def lesson_pictures(browser, server, folder, names, width):
 def main(argv):
     widths = [int(word.partition("=")[2]) for word in argv if word.startswith("--width=")]
     words = [word for word in argv if not word.startswith("--width=")]
+    if words != ["--readme"] and any(word.startswith("-") for word in words):
+        print(__doc__)
+        return 0 if {"-h", "--help"} & set(words) else 2
     with tempfile.TemporaryDirectory() as home, harness.chromium() as browser:
         if words == ["--readme"]:
             return record(opened(browser, home, rl.show(rl.run(rl.ring_allreduce))._repr_html_(), width=860))
