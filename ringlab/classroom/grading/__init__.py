@@ -7,7 +7,7 @@
                                 versions ------ statements -------> replay
                                          <-- serialized answers ---
                                 checks ----- the same bytes ------> answer
-    gradebook <---- marks ----- judge  <------ plain data ---------
+    gradebook <---- marks ----- judge  <------ plain data --------- transfer
     decisions, tables
 
 `asked` finds the exercises in the masters, and `assignment` says which of them count. Students' code runs only in the

@@ -233,6 +233,9 @@ class _Master:
             if tested := self._tested_by(test):
                 groups.setdefault(tested, []).append(test)
         for tested, group in groups.items():
+            optional = any("optional" in self._tags(one.cell) for one in tested)
+            required = [] if optional else [test for test in group if "optional" not in self._tags(test.cell)]
+            group = required or group
             cell = self._notebook.cells[tested[-1].cell - 1]
             names = tuple(name for one in tested for name in one.binds)
             checks = [name for test in group for name in self._checks.get(test, ())]
@@ -246,8 +249,7 @@ class _Master:
                 lesson=self._notebook.name,
                 answers=names,
                 program="\n".join(ast.unparse(step.node) for step in steps),
-                optional=any("optional" in self._tags(one.cell) for one in tested)
-                or all("optional" in self._tags(one.cell) for one in group),
+                optional=not required,
                 id=cell.id,
                 stub=cell.source,
             )
@@ -266,6 +268,8 @@ class _Master:
                 reason = "" if one.binds <= names else "has no test"
             elif one.fingerprint in run:
                 reason = ""
+            elif one in self._tests and self._tested_by(one):
+                reason = "is an optional test of a required exercise, or its exercise's name is used twice"
             elif one in self._tests:
                 reason = "tests no exercise (a function that is a stub, or in a cell tagged `exercise`)"
             else:

@@ -144,10 +144,11 @@ def test_every_check_of_a_stub_counts_and_what_does_not_is_named(tmp_path):
         "print(f([], 0, 0, 0) == [])",
         "def g(x):\n    total = 0\n    return total\nassert g(1) == 1",
         "def h(x): pass",
+        code("rl.check(f, ranks=7)", tags=["optional"]),
     )
     lesson = asked.lesson(master)
     assert [one.program for one in lesson.exercises] == ["rl.check(f, ranks=4)\nrl.check(f, ranks=5)"]
-    assert [text.partition(":")[0] for text in lesson.unused] == ["cell 4", "cell 5", "cell 6"]
+    assert [text.partition(":")[0] for text in lesson.unused] == ["cell 4", "cell 5", "cell 6", "cell 7"]
 
 
 def test_a_lesson_is_recognized_without_its_name_or_metadata():
