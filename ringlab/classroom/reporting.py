@@ -24,6 +24,8 @@ from .grading.statements import Statement
 from .lab import copies
 
 FILE = "ringlab-report.json"
+# A line's code and its comment, for cells that cannot be tokenized.
+COMMENT = re.compile(r"""(?m)^((?:[^#'"\n]|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*')*+)#.*$""")
 Note = Callable[[str, str], None]
 
 
@@ -139,7 +141,7 @@ def _code(notebook: submission.Notebook, lesson: frozenset[str]) -> list[str]:
     sources = []
     for number, cell in enumerate(notebook.cells, 1):
         if number in broken:  # the teacher's Python may be able to parse it
-            sources.append(_home().sub("~", re.sub(r"(?m)^([^#'\"\n]*)#.*$", r"\1", cell.source)))
+            sources.append(_home().sub("~", COMMENT.sub(r"\1", cell.source)))
         else:
             rows = enumerate(_anonymous(cells.plain(cell.source)), 1)
             kept = ("" if (number, row) in remarks else line for row, line in rows)

@@ -23,7 +23,7 @@ def mine(monkeypatch, tmp_path):
     folder.mkdir()
     monkeypatch.setenv("RINGLAB_LESSONS", str(folder))
     monkeypatch.delenv("JPY_SESSION_NAME", raising=False)
-    text = submissions.RING.replace("    return chunks", f'    "{Path.home()}/x"  # by Ada\n    return chunks')
+    text = submissions.RING.replace("    return chunks", f"    {str(Path.home() / 'x')!r}  # by Ada\n    return chunks")
     made = submissions.notebook("03", f"# Ada Lovelace\n{text}", "mark = 3  # Ada's\nNAME = 'Ada'")
     (folder / f"{NAME}.ipynb").write_text(json.dumps(made), encoding="utf-8")
     (folder / "04_how_many_bytes_exactly.ipynb").write_text(json.dumps(submissions.notebook("04")), encoding="utf-8")
@@ -47,6 +47,12 @@ def test_a_report_holds_answers_and_guesses_and_no_names_or_paths(mine, tmp_path
     assert "Ada" not in text and str(Path.home()) not in text and str(tmp_path) not in text
     assert json.loads(text).items() >= ledger.read(mine / ledger.FILE).items()
     assert list(json.loads(text)["lessons"]) == [NAME]
+
+
+def test_a_cell_with_a_syntax_error_loses_its_comments_only(mine):
+    handed_in.save(mine / "extra.ipynb", "import ringlab", 'x = f(\'#\', "a\\"#" +  # by Ada')
+    cells = [cell for notebook in reporting.report(mine)["lessons"].values() for cell in notebook]
+    assert 'x = f(\'#\', "a\\"#" +  ' in cells
 
 
 def test_a_report_has_imported_files_and_names_unsaved_answers(mine):
