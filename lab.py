@@ -104,7 +104,8 @@ def main(argv):
     except EnvironmentError as error:
         if error.errno in (errno.ENOSPC, getattr(errno, "EDQUOT", None)):
             return refuse(full_disk())
-        if error.errno == errno.EPIPE:  # whoever reads our output has seen enough
+        closed_pipe = errno.EINVAL if os.name == "nt" and not error.filename else errno.EPIPE
+        if error.errno in (errno.EPIPE, closed_pipe):  # whoever reads our output has seen enough
             os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # else Python complains when it ends
             return 1
         raise

@@ -175,7 +175,9 @@ def places_to_write(**paths):
             raise BadInput(f"{names[file]} and {name} are the same file, {path}", "give each its own")
         names[file] = name
         new = not os.path.exists(file)
-        if new or os.path.isfile(file) or os.path.isdir(file):  # and no pipe, whose reader would see an end
+        if os.path.isdir(file):  # Windows would say "Permission denied"
+            raise BadInput(f"{path} cannot be written: Is a directory")
+        if new or os.path.isfile(file):  # and no pipe, whose reader would see an end
             try:
                 open(file, "ab").close()
             except OSError as error:

@@ -505,7 +505,7 @@ def test_copies_that_cannot_be_made(spoken, monkeypatch, tmp_path, number, said)
     assert start.command(types.SimpleNamespace(jupyterlab=[])) == 1
     what, todo = spoken()
     assert what == f"Your copies of the lessons cannot be made in {tmp_path}: {said}."
-    assert "choose another folder with the variable RINGLAB_LESSONS" in todo
+    assert "set RINGLAB_LESSONS to another folder" in todo
 
 
 @pytest.mark.parametrize(

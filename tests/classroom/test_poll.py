@@ -246,8 +246,8 @@ def test_a_guess_knows_its_code(monkeypatch, capsys):
 @pytest.mark.parametrize(
     ("code", "said"),
     [
-        ("2B", "no code"),
-        ("３-1B", "no code"),
+        ("2B", "not a prediction code"),
+        ("３-1B", "not a prediction code"),
         ("04-1A", "no lesson 04"),
         ("03-2A", "lesson 03 asks 03-1"),
         ("03-0A", "lesson 03 asks 03-1"),
@@ -393,6 +393,7 @@ def test_codes_need_no_folder_and_a_comma_in_a_number_parts_nothing(capsys, monk
     assert "name the class's folder, or give codes" in capsys.readouterr().err
 
 
+@pytest.mark.posix
 def test_many_odd_files_leave_the_bars_on_the_screen(tmp_path):
     for number in range(30):
         (tmp_path / f"seat-{number}\n.json").write_text("[]")

@@ -89,7 +89,7 @@ def test_numpy_choices_are_shown_as_plain_numbers():
 
 def test_a_truth_value_is_not_a_number():
     g = predict("Does it hang?", [True, False])
-    with pytest.raises(BadInput, match="none of the choices"):
+    with pytest.raises(BadInput, match="not one of the choices"):
         g.guess = 1
     g.guess = np.True_
     assert g.guess is True

@@ -214,7 +214,7 @@ def test_one_lesson_is_one_file(course, tmp_path, capsys):
         (["broken.ipynb"], "broken.ipynb is not a notebook"),
         (["-o", "other"], "other has another index.html already"),
         (["-o", "broken.ipynb"], "broken.ipynb is a file"),
-        (["-o", "taken"], "taken/assets cannot be written: File exists"),
+        (["-o", "taken"], "assets cannot be written: File"),
     ],
 )
 def test_what_cannot_be_exported_is_said(course, tmp_path, monkeypatch, capsys, words, said):

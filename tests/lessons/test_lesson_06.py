@@ -182,7 +182,7 @@ def test_ringlab_fit_prints_saves_and_draws(tmp_path, capsys):
     saved, drawn = tmp_path / "fit.json", tmp_path / "fit.html"
     assert main(["fit", "--seconds", "0", "--json", str(saved), "--plot", str(drawn)]) == 0
     said = capsys.readouterr().out
-    assert said.startswith("measured here: wire pipe, 2 ranks on ")
+    assert "measured here: wire pipe, 2 ranks on " in said  # a slow machine shows progress first
     assert "fit/measured" in said
     content = json.loads(saved.read_text())
     assert content["alpha"] > 0 and len(content["points"]) == 16 and len(content["residuals"]["message"]) == 8

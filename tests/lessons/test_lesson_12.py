@@ -1,6 +1,5 @@
 """What lesson 12 says, computed; its exercise, with right answers and wrong ones; and pairs that `rl.check` judges."""
 
-import itertools
 import os
 import re
 
@@ -110,7 +109,7 @@ def right(grad, memory, compress):
     return sent, grad + memory - sent
 
 
-CALLS = itertools.count(-len(GRADIENTS))  # the three ranks begin at 0, after the six gradients
+CALLS = iter(range(-len(GRADIENTS), 10**6))  # the three ranks begin at 0, after the six gradients
 
 
 def in_place(grad, memory, compress):

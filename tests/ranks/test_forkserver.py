@@ -384,7 +384,8 @@ print(rl.run("ring", [np.full(3, 1.0 + r) for r in range(4)]).outputs[2][0], flu
 
 
 def test_a_forked_process_has_ranks_of_its_own_and_leaves_ours_alone():
-    done = subprocess.run([sys.executable, "-c", FORKS], capture_output=True, text=True, timeout=60, check=True)
+    command = [sys.executable, "-W", "ignore:This process:DeprecationWarning", "-c", FORKS]  # NumPy has threads
+    done = subprocess.run(command, capture_output=True, text=True, timeout=60, check=True)
     assert done.stdout.split("\n")[:-1] == ["1111.0", "60.0", "0 True", "10.0"], done.stderr
     assert done.stderr == ""
 

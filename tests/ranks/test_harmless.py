@@ -228,6 +228,7 @@ def test_numpy_warns_in_each_call(capsys):
         assert "RuntimeWarning: overflow encountered" in capsys.readouterr().out
 
 
+@pytest.mark.linux
 def test_functions_of_installed_packages_may_remember_something(tmp_path, monkeypatch):
     package = tmp_path / "site-packages"
     package.mkdir()

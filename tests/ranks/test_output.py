@@ -122,7 +122,7 @@ def says(comm):
 
 
 def test_an_output_that_knows_few_characters_gets_the_others_spelt_out(monkeypatch):
-    ascii_only = io.TextIOWrapper(io.BytesIO(), encoding="ascii", write_through=True)
+    ascii_only = io.TextIOWrapper(io.BytesIO(), encoding="ascii", newline="\n", write_through=True)
     monkeypatch.setattr(sys, "stdout", ascii_only)
     assert list(rl.launch(says, ranks=1)) == [0]
     assert ascii_only.buffer.getvalue() == b"[rank 0] caf\\xe9\n"

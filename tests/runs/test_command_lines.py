@@ -58,7 +58,7 @@ def here(tmp_path, monkeypatch):
 def test_a_slip_is_told_at_once(here, capsys, line, says):
     assert main(line.split()) == 1
     printed = capsys.readouterr()
-    assert printed.err.startswith(says.format(here=here))
+    assert printed.err.startswith(says.replace("{here}/", f"{here}{os.sep}").format(here=here))
     assert printed.out == ""
     assert {path.name for path in here.iterdir()} <= {"mine.py", "lessons"}, "nothing is left of the check"
 

@@ -133,6 +133,7 @@ def test_shared_memory_where_there_is_no_such_folder(tmp_path):
     assert machine.free_shm(tmp_path) is None
 
 
+@pytest.mark.posix
 def test_shared_memory_is_the_free_space_of_its_folder(tmp_path):
     (tmp_path / "dev" / "shm").mkdir(parents=True)
     space = os.statvfs(tmp_path)

@@ -1,6 +1,7 @@
 """What counts as the same data and the same code."""
 
 import functools
+import os
 import subprocess
 import sys
 from dataclasses import replace
@@ -145,7 +146,7 @@ def test_arrays_are_told_apart_by_shape_kind_and_place():
 
 
 def test_another_process_finds_the_same():
-    code = f"import sys; sys.path.insert(0, {__file__.rpartition('/')[0]!r}); import test_fingerprint as t"
+    code = f"import sys; sys.path.insert(0, {os.path.dirname(__file__)!r}); import test_fingerprint as t"
     things = "t.outer(), *(make(2) for make in t.HOLDERS.values())"
     told = subprocess.run(
         [sys.executable, "-c", f"{code}; print(t.fingerprint({things}))"], capture_output=True, text=True, check=True

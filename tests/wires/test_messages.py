@@ -55,7 +55,7 @@ SAME = [  # they arrive as they are
     {(1, (2, "x")): {"a": (b"odd", np.arange(3.0), np.float32(0.1))}},
     np.float32(0.1),
     np.uint8(250),
-    np.longdouble(1) / 3,
+    *([np.longdouble(1) / 3] if np.dtype(np.longdouble).itemsize > 8 else []),  # else it is a float64
     np.datetime64("2020-01-02T03:04:05.000000006", "ns"),
     np.timedelta64(25, "m"),
     ml_dtypes.bfloat16(1.5),
@@ -120,6 +120,8 @@ def identical(found, expected):
         return len(found) == len(expected) and all(map(identical, found, expected))
     if isinstance(expected, dict):
         return identical(list(found.items()), list(expected.items()))
+    if isinstance(expected, np.longdouble):  # its padding bytes are undefined
+        return found == expected
     if isinstance(expected, np.generic):
         return (found.dtype, found.tobytes()) == (expected.dtype, expected.tobytes())
     return found == expected and (not isinstance(expected, float) or repr(found) == repr(expected))  # -0.0 == 0.0

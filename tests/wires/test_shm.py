@@ -601,6 +601,7 @@ def test_a_container_with_64_megabytes_of_shared_memory():
     assert out[9] == "[]"
 
 
+@pytest.mark.skipif(not hasattr(os, "memfd_create"), reason="this Python keeps the event record in /dev/shm")
 def test_where_there_is_next_to_no_shared_memory_pipes_still_work():
     out = in_a_small_container(
         """
