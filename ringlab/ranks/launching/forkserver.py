@@ -35,8 +35,8 @@ SET_DEATH_SIGNAL, SET_SUBREAPER = 1, 36  # for prctl
 ALSO = (
     *("cloudpickle", "greenlet", "multiprocess.popen_fork", "numpy.random", "resource"),
     *(f"ringlab.runs.{name}" for name in ("sandbox", "probe", "simulate", "tracer")),
-    *("ringlab.classroom.exercises", "ringlab.training.loop"),
 )
+WHEN_IDLE = ("ringlab.classroom.exercises", "ringlab.training.loop")  # likewise, but the first call need not wait
 
 
 def main():
@@ -45,12 +45,18 @@ def main():
     from ..worker import pristine, rank  # noqa: F401
 
     pristine.remember()
-    for name in ALSO:
-        with contextlib.suppress(Exception):  # who needs it will hear
-            importlib.import_module(name)
+    _import(ALSO)
     os.dup2(errors, 2)
     serve(socket.socket(fileno=line), kernel)
     os._exit(0)  # nothing here is worth a tidy end
+
+
+@functools.cache
+def _import(names: tuple[str, ...]) -> None:
+    for name in names:
+        with contextlib.suppress(Exception):  # who needs it will hear
+            importlib.import_module(name)
+    gc.freeze()
 
 
 def serve(line, kernel):
@@ -70,6 +76,8 @@ def serve(line, kernel):
         waiter.register(end, select.POLLIN)
     while os.getppid() == kernel:
         found = dict(waiter.poll(LOOK * 1000))
+        if not found:
+            _import(WHEN_IDLE)
         for fd in found:
             if fd == woken.fileno():
                 with contextlib.suppress(BlockingIOError):
