@@ -29,8 +29,8 @@ class Part(NamedTuple):
     linux_only: bool = False
 
 
-LESSONS = Part("lessons", 100, [*PYTEST, *TWO, "--nbval", "--nbval-cell-timeout=60", "notebooks"])
-QUICK = [Part("quick", 200, [*PYTEST, *TWO]), LESSONS]
+LESSONS = Part("lessons", 70, [*PYTEST, *TWO, "--nbval", "--nbval-cell-timeout=60", "notebooks"])
+QUICK = [Part("quick", 120, [*PYTEST, *TWO]), LESSONS]
 FULL = [
     Part("ruff", 5, ["-m", "ruff", "check", "."]),
     Part("format", 5, ["-m", "ruff", "format", "--check", "."]),

@@ -27,6 +27,7 @@ def test_every_rank_holds_the_sum(name, ranks):
             np.testing.assert_array_equal(output, sum(inputs))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", rl.ALGORITHMS)
 @pytest.mark.parametrize(("ranks", "size", "wire"), [(3, 10, "pipe"), (4, 10, "pipe"), (4, 50_000, "shm")])
 def test_real_processes_do_the_same(name, ranks, size, wire):
@@ -41,6 +42,7 @@ def test_real_processes_do_the_same(name, ranks, size, wire):
     assert [event[:8] for event in real.trace.events] == [event[:8] for event in virtual.trace.events]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", rl.ALGORITHMS)
 def test_the_player_shows_it_and_the_judge_passes_it(name):
     run = rl.run(name, ranks=4, size=16, wire="virtual")

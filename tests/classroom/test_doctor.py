@@ -10,6 +10,7 @@ from ringlab.classroom.lab import doctor
 from ringlab.verdicts import machine
 
 
+@pytest.mark.slow
 def test_this_machine_is_ready(capsys):
     assert main(["doctor"]) == 0
     said = capsys.readouterr().out
@@ -100,6 +101,7 @@ def test_the_default_soft_limit_of_macos_is_enough(monkeypatch):
 # ---- the self-test must be able to fail ------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_a_wrong_sum_is_seen():
     code = doctor.SELF_TEST.replace("ringlab.ring_allreduce", "ringlab.algorithms.bugs.mixed_numbering")
     assert code != doctor.SELF_TEST
@@ -115,6 +117,7 @@ def test_ranks_that_cannot_start_give_their_own_reason():
     )
 
 
+@pytest.mark.slow
 def test_a_clone_called_ringlab_in_this_folder_is_not_taken_for_the_package(tmp_path, monkeypatch):
     (tmp_path / "ringlab").mkdir()
     monkeypatch.chdir(tmp_path)

@@ -154,6 +154,7 @@ def at_work(exploration):
     return crew is not None and crew.busy and any(block.state[EVENTS] for block in crew.blocks)
 
 
+@pytest.mark.slow
 def test_a_run_is_stopped_and_the_next_one_works():
     exploration = Watched(Setup(nbytes=2**20, wire="pipe", network="home upload"))
     exploration.run()

@@ -205,6 +205,7 @@ def test_grades_count_messages_bytes_rounds_and_ports():
     assert not star.best
 
 
+@pytest.mark.slow
 def test_the_bound_can_be_made_part_of_passing():
     verdict = rl.check("star", at_most="ring")
     assert (verdict.verdict, verdict.credit) == ("OVER_BOUND", 0.75)
@@ -394,6 +395,7 @@ def test_whatever_it_does_the_next_call_works(function, verdict):
     assert rl.run("ring").verdict is None
 
 
+@pytest.mark.slow
 def test_an_endless_loop_is_told_with_its_line():
     verdict = rl.check(wrong.never_ends, ranks=4, timeout=1.0)
     assert (verdict.verdict, verdict.rank) == ("STALL", 1)

@@ -39,6 +39,7 @@ def judged(function, ranks):
         assert named & {chunk for _, chunk in wrong}, (ranks, found, wrong)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "function"), MUTANTS, ids=[name for name, _ in MUTANTS])
 def test_the_marks_tell_what_a_mutant_does(name, function):
     for ranks in QUICK:

@@ -84,6 +84,7 @@ def test_what_is_no_claim_is_refused_with_what_to_write(text, said):
     assert said in str(refused.value)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "claim",
     [
@@ -130,6 +131,7 @@ def test_the_smallest_run_is_played_in_a_notebook():
     assert "ringlab-player" not in rl.audit("rounds < 99", tries=0)._repr_html_()
 
 
+@pytest.mark.slow
 def test_a_claim_can_be_about_any_algorithm_or_ones_own():
     assert rl.audit("bytes >= 2*(P-1)*S", "any", tries=0)
     assert "star, 2 ranks" in repr(rl.audit("messages == 2*P*(P-1)", "star"))
@@ -141,6 +143,7 @@ def test_a_claim_can_be_about_any_algorithm_or_ones_own():
     assert audit and audit.tried == 50
 
 
+@pytest.mark.slow
 def test_what_is_no_all_reduce_says_nothing_about_all_reduces():
     """Half a ring sends less than lesson 04 allows; that does not refute lesson 04."""
 
@@ -197,6 +200,7 @@ def test_what_a_condition_rules_out_by_its_first_part_is_not_worked_out():
     assert rl.audit("messages > 4 if messages > 4 and 4 % (P - 2) == 0", tries=20)
 
 
+@pytest.mark.slow
 def test_what_costs_nothing_is_tried_where_a_condition_asks_for_it():
     assert rl.audit("seconds == rounds*alpha if beta == 0")
     assert not rl.audit("seconds == rounds if beta == 0")

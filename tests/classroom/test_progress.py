@@ -53,6 +53,7 @@ def test_the_cells_are_read_and_not_run(tmp_path):
     ]
 
 
+@pytest.mark.slow
 def test_progress_lists_the_exercises_that_are_graded():
     asked = progress.register(ROOT / "notebooks")
     names = [name for one in asked for name in one.exercises]
@@ -62,6 +63,7 @@ def test_progress_lists_the_exercises_that_are_graded():
     assert len(questions) == len(set(questions)) > 40
 
 
+@pytest.mark.slow
 def test_what_is_solved_is_written_down_and_what_is_borrowed_is_not(kept_here):
     def door(p, k):
         return 2 * (p + k - 2) / k

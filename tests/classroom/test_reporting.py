@@ -37,6 +37,7 @@ def text_of(path):
     return "\n".join("".join(cell["source"]) for cell in json.loads(path.read_text(encoding="utf-8"))["cells"])
 
 
+@pytest.mark.slow
 def test_a_report_holds_answers_and_guesses_and_no_names_or_paths(mine, tmp_path, capsys):
     path = tmp_path / "report.json"
     assert __main__.main(["report", "-o", str(path)]) == 0
@@ -55,6 +56,7 @@ def test_a_cell_with_a_syntax_error_loses_its_comments_only(mine):
     assert 'x = f(\'#\', "a\\"#" +  ' in cells
 
 
+@pytest.mark.slow
 def test_a_report_has_imported_files_and_names_unsaved_answers(mine):
     handed_in.save(mine / "extra.ipynb", "import ringlab, helper")
     (mine / "helper.py").write_text("from deeper import two")
@@ -66,6 +68,7 @@ def test_a_report_has_imported_files_and_names_unsaved_answers(mine):
     assert [note.split(",")[0] for note in notes if "solved" in note] == ["has no saved answer to star"]
 
 
+@pytest.mark.slow
 def test_a_report_loses_no_answer(tmp_path, capsys):
     work = [
         handed_in.code("def next(p): return p", "passed", count=4),
@@ -81,12 +84,14 @@ def test_a_report_loses_no_answer(tmp_path, capsys):
     assert "syntax error in cell" in said and "your predictions are missing" in said
 
 
+@pytest.mark.slow
 def test_a_newer_report_is_not_overwritten(tmp_path, capsys):
     (tmp_path / "r.json").write_text('{"version": 99}')
     assert __main__.main(["report", str(tmp_path), "-o", str(tmp_path / "r.json")]) == 1
     assert "newer ringlab" in capsys.readouterr().err and (tmp_path / "r.json").read_text() == '{"version": 99}'
 
 
+@pytest.mark.slow
 def test_a_home_at_the_root_leaves_divisions_as_they_are(mine, monkeypatch):
     text = "def door(p, k): return 2 * (p + k - 2) / k"
     (mine / "02_x.ipynb").write_text(json.dumps(submissions.notebook("02", text)), encoding="utf-8")
@@ -95,6 +100,7 @@ def test_a_home_at_the_root_leaves_divisions_as_they_are(mine, monkeypatch):
     assert text in "\n".join(lesson)
 
 
+@pytest.mark.slow
 def test_a_home_called_root_leaves_divisions_as_they_are(mine, monkeypatch):
     text = "%%time\ndef door(p, root):\n    '/root/x'  # mine?\n    return 2 * (p + root - 2)/root"
     (mine / "02_x.ipynb").write_text(json.dumps(submissions.notebook("02", text)), encoding="utf-8")
@@ -126,6 +132,7 @@ def test_an_exercise_is_put_back_and_the_rest_of_the_notebook_stays(mine, monkey
     assert ledger.read(mine / ledger.FILE)["exercises"] == {"star": True}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("how", ["here", "by name"])
 def test_a_lesson_is_put_back(mine, monkeypatch, how):
     path = mine / f"{NAME}.ipynb"

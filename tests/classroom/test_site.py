@@ -104,6 +104,7 @@ def soup(path):
     return BeautifulSoup(path.read_text(encoding="utf-8"), "html.parser")
 
 
+@pytest.mark.slow
 def test_a_site_has_a_page_per_lesson_and_guide_and_plotly_once(course):
     _, site = course
     names = sorted(path.relative_to(site).as_posix() for path in site.rglob("*") if path.is_file())

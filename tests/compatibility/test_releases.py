@@ -141,6 +141,7 @@ def test_benchmarks_and_claims(release):
     assert claims.load(Path("lessons", claims.FILE)) == read(Path("lessons", claims.FILE))
 
 
+@pytest.mark.slow
 def test_a_lesson_copy_is_reported(release):
     assert main(["report", "lessons", "-o", "again.json"]) == 0
     assert "chunks[(rank - k - 1) % p] += recv" in "".join(read("again.json")["lessons"]["03_the_ring_step_by_step"])
@@ -174,6 +175,7 @@ def key_paths(data, prefix=()):
             yield from key_paths(value, prefix)
 
 
+@pytest.mark.slow
 def test_files_for_other_programs_keep_their_keys(release):
     rl.load("trace-virtual.json").to_perfetto("new-perfetto.json")
     assert main(["fit", str(rl.A100), "--json", "new-fit-nccl.json"]) == 0

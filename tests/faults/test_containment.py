@@ -80,6 +80,7 @@ def test_several_deaths(faults):
     run(4, 2, *(crash(*fault) for fault in faults))
 
 
+@pytest.mark.slow
 def test_frozen_leader_is_replaced():
     assert run(4, 2, rl.faults.stop(2, 2), timeout=1).reformed == ((3,), (0, 3))
 

@@ -52,6 +52,7 @@ def test_a_large_list_is_a_memory_error_too():
         rl.run(greedy)
 
 
+@pytest.mark.slow
 def test_two_ranks_that_die_before_they_read_what_the_other_sent():
     big = [[float(rank)] * 1_000_000 for rank in range(2)]
     with pytest.raises(verdicts.RankKilled):
@@ -89,6 +90,7 @@ def test_a_message_whose_description_is_cut_short_is_a_bad_frame():
         rl.run("ring", [[float(rank)] for rank in range(4)], wraps=[orders.truncate(1, 0)])  # its chunk is empty
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["drop", "truncate"])
 def test_a_last_frame_that_is_lost_does_not_hang(name):
     with pytest.raises(verdicts.BadFrame, match="a message from rank 1 to rank 2 never came, or not all of it"):

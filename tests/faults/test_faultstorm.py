@@ -190,6 +190,7 @@ def test_what_a_worker_leaves_is_seen(monkeypatch):
             os.unlink(f"/dev/shm/{name}")
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="looks into /proc")
 def test_an_interrupt_keeps_what_was_seen_and_leaves_nothing(tmp_path):
     saved = tmp_path / "history.jsonl"

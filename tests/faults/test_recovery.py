@@ -76,6 +76,7 @@ def test_a_fixed_limit_is_too_short_or_too_long_and_one_that_learns_is_neither()
     assert learning.waited < long.waited / 5
 
 
+@pytest.mark.slow
 def test_death_is_heard_at_once_silence_at_the_limit_and_a_straggler_by_nobody():
     faults = rl.faults
     seen = faults.witness(faults.crash(2, 1), faults.stop(2, 1), faults.delay(1, 2, 0.2), timeout=0.8)

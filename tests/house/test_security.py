@@ -51,6 +51,7 @@ def offences(path):
     return found
 
 
+@pytest.mark.slow
 def test_nothing_is_unpickled_or_evaluated():
     assert len(FILES) > 100
     assert {path.name: found for path in FILES if (found := offences(path))} == {}

@@ -80,6 +80,7 @@ def test_the_operator_follows_the_run(mpi):
     assert np.array_equal(rl.run(mpi(), inputs, op="max").outputs[0], inputs.max(axis=0))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "exchange",
     [
@@ -100,6 +101,7 @@ def test_right_exchanges_pass(mpi, exchange):
     assert verdict and not verdict.notes, verdict.full()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("exchange", "code", "says"),
     [
@@ -172,6 +174,7 @@ def two_phases(send, recv, comm):
         comm.Send(recv, 2)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("function", "ranks"), [(take_turns, (1, 4)), (two_phases, 3)])
 def test_receives_from_any_source(function, ranks):
     assert rl.check(rl.interop.from_mpi4py(function), ranks)
@@ -182,6 +185,7 @@ def test_receives_from_any_source(function, ranks):
 ONE_EACH = "got = np.empty(1); " + SENDRECV
 
 
+@pytest.mark.slow
 def test_a_function_for_one_element_per_rank_has_the_trace_of_the_ring(mpi):
     assert "use scalar_chunks=True" in repr(rl.check(mpi(ONE_EACH), ranks=3))
     ring, ours = mpi(ONE_EACH, scalar_chunks=True), rl.run("ring", size=4, wire="virtual")
@@ -194,6 +198,7 @@ def test_a_function_for_one_element_per_rank_has_the_trace_of_the_ring(mpi):
     assert __main__.main(words) == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("exchange", "old", "new"),
     [
@@ -217,6 +222,7 @@ def test_a_result_that_is_not_stored_and_a_stub(mpi):
     assert rl.check(rl.interop.from_mpi4py(lambda send, recv, comm: None)).verdict == "NOT_WRITTEN"
 
 
+@pytest.mark.slow
 def test_a_lost_remainder_is_wrong_unless_the_assignment_allows_it(mpi):
     change = {"old": "split(work,", "new": "split(work[: len(work) // size * size],"}
     verdict = rl.check(mpi(**change), ranks=3)

@@ -75,6 +75,7 @@ def test_averaging_the_losses_leaves_every_rank_with_its_own_gradient():
     assert "4 different replicas" in repr(run)
 
 
+@pytest.mark.slow
 def test_more_devices_take_fewer_steps_and_get_less_far_in_as_many_epochs():
     teams = [rl.training.train(ranks=p, epochs=6, wire="virtual", progress=False) for p in (1, 2, 4, 8)]
     assert [team.steps for team in teams] == [270, 138, 72, 36]
@@ -126,6 +127,7 @@ def two_messages(comm, grad, count):
     return total / comm.allreduce(np.array([float(count)]))[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("solution", [one_message, two_messages])
 def test_the_exercise_takes_its_solutions(solution):
     outcome = exercise.check(solution)
@@ -189,6 +191,7 @@ def hangs(comm, grad, count):
     return comm.recv((comm.rank + 1) % comm.size)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wrong", "says"),
     [

@@ -68,6 +68,7 @@ def test_with_as_many_servers_as_ranks_each_moves_the_bytes_of_the_ring():
     assert [len(pairs) for pairs in roads] == [56, 8]
 
 
+@pytest.mark.slow
 def test_a_pipelined_root_halves_the_star_and_a_root_with_many_doors_ends_it():
     names = ["star", "pipelined_star", "ring"]
     star, pipelined, ring = (row.seconds for row in rl.compare(names, 10**8, BYTES, 64).rows)
@@ -137,6 +138,7 @@ def test_a_wrong_answer_is_told_what_to_look_at(name):
     assert hint in repr(outcome), outcome
 
 
+@pytest.mark.slow
 def test_an_endless_answer_does_not_hang_the_notebook(monkeypatch):
     def door(p, k):
         while True:

@@ -23,6 +23,7 @@ def edited(function, old, new, lesson=None):
     return lesson
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("package", ["multiprocess", pytest.param("multiprocessing", marks=pytest.mark.slow)])
 def test_the_script_runs_without_ringlab(tmp_path, package):
     (tmp_path / "ringlab.py").write_text("raise ImportError")

@@ -236,6 +236,7 @@ WRONG = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", WRONG)
 def test_a_wrong_answer_is_told_what_to_look_at(name):
     answer, words = WRONG[name]
@@ -244,6 +245,7 @@ def test_a_wrong_answer_is_told_what_to_look_at(name):
     assert words in repr(outcome), outcome
 
 
+@pytest.mark.slow
 def test_an_endless_answer_does_not_hang_the_notebook(monkeypatch):
     def sent(n, p, rank):
         while True:

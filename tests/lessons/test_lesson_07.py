@@ -127,6 +127,7 @@ def test_a_wrong_sum_is_no_par():
     assert verdict.verdict == "WRONG_RESULT"
 
 
+@pytest.mark.slow
 def test_64_ranks_want_doubling_for_a_kilobyte_and_halving_for_a_gigabyte():
     network = rl.Network(1e-6, 1 / 12.5e9)
     few, many = (rl.compare(["ring", "doubling", "halving"], size, network, 64) for size in (10**3, 10**9))
@@ -135,6 +136,7 @@ def test_64_ranks_want_doubling_for_a_kilobyte_and_halving_for_a_gigabyte():
     assert 1.0007 < many["ring"].seconds / many["halving"].seconds < 1.0008
 
 
+@pytest.mark.slow
 def test_the_map_in_words_has_the_switch_points():
     lines = repr(rl.winners(rl.Network(1e-6, 1 / 12.5e9))).splitlines()
     assert "P = 64   doubling, halving from 18.6 kB" in lines
@@ -181,6 +183,7 @@ def test_runs_agree_with_the_map(ranks, nbytes, fastest):
     assert table.fastest == fastest
 
 
+@pytest.mark.slow
 def test_in_a_circle_of_cables_halving_takes_14_times_as_long_as_the_ring():
     halving = rl.in_a_circle(rl.run("halving", ranks=64, size=64, wire="virtual"))
     assert round(halving / float(rl.cost.bytes_per_rank("ring", 64, 1))) == 14

@@ -236,6 +236,7 @@ ANSWERS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ANSWERS)
 def test_the_exercise(name):
     answer, said = ANSWERS[name]

@@ -207,6 +207,7 @@ def test_the_plan_takes_its_solution(solution):
     assert "13 buckets" in repr(outcome)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wrong", "says"),
     [

@@ -82,6 +82,7 @@ def all_in_place(comm, params, grad, state):
     return params, state
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "solution", [sharded_step, from_send_and_recv, gives_lists, with_a_dict, in_place, all_in_place]
 )
@@ -157,6 +158,7 @@ def part_of_a_number(comm, params, grad, state):
     return comm.all_gather(comm.own(params) - 0.1 * state), state
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wrong", "says"),
     [

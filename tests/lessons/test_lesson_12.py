@@ -144,6 +144,7 @@ ANSWERS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ANSWERS)
 def test_the_exercise(name):
     answer, said = ANSWERS[name]
@@ -245,12 +246,14 @@ def test_check_judges_a_pair(name):
         assert [len(found.hint.split("\n")) for _ in range(3)] == [1, 2, 3]
 
 
+@pytest.mark.slow
 def test_a_pair_may_have_to_be_shorter():
     found = rl.check((largest, spread), at_most={"bytes": 0.1})
     assert (found.verdict, found.credit) == ("OVER_BOUND", 0)
     assert "a message has 0.21 of the original bytes, 0.1 are allowed" in repr(found)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("more", [(), (0.0,)])
 def test_a_quarter_of_the_bytes_may_have_a_scale_and_an_offset_beside_it(more):
     pair = (lambda x: [*eighths(x), *more], lambda message: message[0] * (message[1] / 127))
@@ -263,6 +266,7 @@ def fifths(x):
     return [places, x[places], np.int16(len(x))]
 
 
+@pytest.mark.slow
 def test_a_place_that_does_not_fit_its_type_is_never_sent():
     found = rl.check((fifths, spread))
     assert found.family == "pair_never"

@@ -52,6 +52,7 @@ def test_in_a_ring_of_leaders_a_rank_has_one_link_and_everybody_waits_for_it():
 # ---- exercises -----------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("retry", "says"),
     [

@@ -27,6 +27,7 @@ def test_twice_the_links_by_lot_take_nearly_50_times_fewer_rounds():
     assert 48 < rl.gossip.rounds_to(ring) / rl.gossip.rounds_to(by_lot) < 50
 
 
+@pytest.mark.slow
 def test_the_ring_all_reduce_needs_126_steps_of_a_64th():
     run = rl.run("ring", ranks=64, size=64, wire="virtual")
     assert run.rounds == 126
@@ -38,6 +39,7 @@ def test_2149_rounds_of_gossip_are_2000_times_the_bytes_of_a_ring():
     assert round(2 * 2149 / (2 * 63 / 64), -1) == 2180
 
 
+@pytest.mark.slow
 def test_the_ring_does_not_care_who_has_which_digits_and_the_others_do():
     names = ["ring", "one_peer", "gossip", "federated"]
     mixed, apart = (rl.routes(names, steps=32, data=data) for data in ("shuffled", "by class"))
@@ -112,6 +114,7 @@ def test_push_sum_takes_its_solutions(solution):
     assert outcome.passed, outcome
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wrong", "says"),
     [

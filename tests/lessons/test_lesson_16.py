@@ -121,6 +121,7 @@ def test_an_experiment_may_run_a_ring_of_ones_own_and_need_not_round(function, w
     assert said in str(rl.check(function, what=what))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("function", "what", "said"),
     [

@@ -35,6 +35,7 @@ def answer(variant=""):
     return gated_block
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("variant", "feedback"),
     [

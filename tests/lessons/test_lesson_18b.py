@@ -37,11 +37,13 @@ def largest_error(shape, gradients, wire="virtual", order=AXES):
     return max(rl.launch(LESSON.gradient_error, math.prod(shape), wire, args=args))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("shape", LAYOUTS, ids=str)
 def test_every_layout_matches_a_single_process(shape):
     assert largest_error(shape, model.gradients) < 1e-12
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("shape", [(2, 2, 2), (1, 4, 2), (1, 8, 1)], ids=str)
 @pytest.mark.parametrize("m", [1, 2, 8])
 def test_the_gradient_depends_on_neither_the_schedule_nor_the_microbatches(shape, m):

@@ -37,6 +37,7 @@ def function_in(source):
     return function
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", sorted({name for name, *_ in VARIANTS}))
 def test_the_solution_passes_the_lessons_cases_and_fresh_ones(name):
     exercise = getattr(rl.exercises, name)
@@ -47,6 +48,7 @@ def test_the_solution_passes_the_lessons_cases_and_fresh_ones(name):
     assert outcome.passed, outcome
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "old", "new", "feedback"), VARIANTS)
 def test_a_variant_of_the_solution_gets_its_feedback(name, old, new, feedback):
     assert old in SOLVED[name]

@@ -281,6 +281,7 @@ def test_unknown_ways_are_refused():
         numerics.in_precision("fp16", "rong")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("wire", ["pipe", "virtual"])
 def test_an_algorithm_in_another_precision(wire):
     inputs = [np.ones(300)] * 8

@@ -109,6 +109,7 @@ def again(algorithms, ranks):
         assert old.largest == row.largest
 
 
+@pytest.mark.slow
 def test_overflow_is_an_infinite_error_and_a_gap_in_the_figure(monkeypatch):
     import ringlab as rl
 
@@ -122,6 +123,7 @@ def test_overflow_is_an_infinite_error_and_a_gap_in_the_figure(monkeypatch):
     assert json.loads(json.dumps(drift.to_dict(), allow_nan=False))["rows"][1][3:] == [None, None]
 
 
+@pytest.mark.slow
 def test_the_saved_drift_is_measured_again_up_to_64_ranks():
     again(("ring", "tree"), (2, 4, 8, 16, 32, 64))
     again(("star", "doubling", "halving", "direct"), (8, 32))

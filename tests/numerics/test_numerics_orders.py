@@ -206,6 +206,7 @@ def test_pass_around_replicas_hold_0_1_0():
 # ---- determinism -----------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_the_same_ring_gives_the_same_bits_a_hundred_times():
     inputs = random_inputs(4, 1000)
     seen = {numerics.fingerprint(output) for _ in range(100) for output in rl.run("ring", inputs).outputs}

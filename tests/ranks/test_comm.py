@@ -144,6 +144,7 @@ def test_a_part_is_one_of_a_list_as_well_but_not_of_a_number():
 NAMES = sorted(rl.ALGORITHMS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_ranks_that_name_different_algorithms_are_found(name):
     def program(comm, other):
@@ -398,6 +399,7 @@ def integer_programs(draw):
     return calls
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None, suppress_health_check=list(HealthCheck), derandomize=True)
 @given(integer_programs())
 def test_integers_are_exact_or_somebody_says_so(calls):

@@ -38,6 +38,7 @@ def test_results_equal_those_of_mpi4py(ranks, seeds, tmp_path):
             assert rl.launch(generated_programs.program, ranks, wire, seeds).outputs == expected, wire
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", [{"wire": "shm"}, {"network": rl.Network(1e-6, 1e-11)}], ids=["shm", "emulated"])
 def test_real_and_virtual_ranks_agree(options):
     real = rl.launch(generated_programs.program, 3, args=(0, 3), **options)

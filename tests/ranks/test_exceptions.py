@@ -190,6 +190,7 @@ def test_a_keyboard_interrupt_that_a_program_raises_is_its_own(wire):
         rl.launch(interrupts, ranks=2, wire=wire)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("wire", ["pipe", "shm", "virtual"])
 @pytest.mark.parametrize(
     ("peer", "words"),

@@ -127,6 +127,7 @@ def test_waiting_for_oneself_is_a_deadlock():
         rl.run(selfish, timeout=60)
 
 
+@pytest.mark.slow
 def test_raw_pipes_deadlock_above_their_capacity_only():
     assert rl.run("ring", wire="pipe-blocking").outputs[0].tolist() == [1111] * 8
     big = [np.full(2**22, float(rank)) for rank in range(4)]
@@ -134,6 +135,7 @@ def test_raw_pipes_deadlock_above_their_capacity_only():
         rl.run("ring", big, wire="pipe-blocking", timeout=60)
 
 
+@pytest.mark.slow
 def test_a_loop_is_a_stall_with_its_line():
     def loops(chunks, rank, send, recv):
         while rank == 2:
@@ -147,6 +149,7 @@ def test_a_loop_is_a_stall_with_its_line():
     assert caught.value.lines[2] == "rank 3 waited for rank 2, rank 0 for rank 3, rank 1 for rank 0"
 
 
+@pytest.mark.slow
 def test_a_stopped_rank_is_a_stall_without_an_answer():
     def stops(chunks, rank, send, recv):
         if rank == 3:

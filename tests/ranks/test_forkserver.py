@@ -70,6 +70,7 @@ def world():
         yield world
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("what", LEAVINGS)
 def test_the_next_call_does_not_meet(what, world):
     leaves, asks, expected = LEAVINGS[what]
@@ -97,6 +98,7 @@ PATCHES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("what", PATCHES)
 def test_what_a_learner_patched_costs_no_result(what, world):
     def program(comm):
@@ -106,6 +108,7 @@ def test_what_a_learner_patched_costs_no_result(what, world):
     assert world.launch(program) == [{"squares": [5, 25], "text": "ä"}, {"squares": [6, 26], "text": "ä"}]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("wire", ["pipe", "shm"])
 def test_a_process_that_a_rank_forked_harms_no_sum(wire):
     def forks(chunks, rank, send, recv):
@@ -128,6 +131,7 @@ def test_all_ranks_order_their_sets_alike_and_draw_different_numbers(world):
     assert drawn != other_drawn
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("start", ["forkserver", "spawn"])
 def test_ranks_are_where_the_notebook_is_now(start, tmp_path, monkeypatch):
     def program(comm):
@@ -143,6 +147,7 @@ def test_ranks_are_where_the_notebook_is_now(start, tmp_path, monkeypatch):
             assert world.launch(program)[1] == (str(tmp_path), "häuser", "/nowhere", "1")
 
 
+@pytest.mark.slow
 def test_a_default_timeout_for_sockets_is_for_the_learners_own():
     rl.close()
     before = socket.getdefaulttimeout()
@@ -186,6 +191,7 @@ def test_files_that_took_the_numbers_of_our_closed_lines_are_left_alone():
     assert done.stdout == "[1111.0, 1111.0, 1111.0]\nTrue 1111.0\n", done.stderr
 
 
+@pytest.mark.slow
 def test_no_folder_for_temporary_files_is_needed():
     code = """
 import tempfile
@@ -328,6 +334,7 @@ def test_a_rank_cannot_start_ranks(world):
         world.launch(program)
 
 
+@pytest.mark.slow
 def test_a_rank_that_closed_its_line_is_told_so(world):
     def program(comm):
         comm.barrier()
@@ -383,6 +390,7 @@ print(rl.run("ring", [np.full(3, 1.0 + r) for r in range(4)]).outputs[2][0], flu
 """
 
 
+@pytest.mark.slow
 def test_a_forked_process_has_ranks_of_its_own_and_leaves_ours_alone():
     command = [sys.executable, "-W", "ignore:This process:DeprecationWarning", "-c", FORKS]  # NumPy has threads
     done = subprocess.run(command, capture_output=True, text=True, timeout=60, check=True)
@@ -400,6 +408,7 @@ with multiprocessing.get_context("fork").Pool(2) as pool:
 """
 
 
+@pytest.mark.slow
 def test_a_pool_of_forked_workers_may_run_rings():
     done = subprocess.run([sys.executable, "-c", POOL], capture_output=True, text=True, timeout=60, check=True)
     assert done.stdout == "[0.0, 1111.0, 2222.0, 3333.0]\n", done.stderr

@@ -26,6 +26,7 @@ def test_spellings_of_two_hosts(tmp_path, text, encoding):
     assert hosts_of(tmp_path / "hosts", 8) == (("n09", 4), ("n10", 4))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "reason"),
     [

@@ -53,6 +53,7 @@ def test_the_end_shows_however_much_was_printed_before(capsys, wire):
     assert lines[-2:] == ["[rank 0] ... and 377 more lines", "[rank 0] THE ANSWER IS 42"]
 
 
+@pytest.mark.slow
 def test_a_thousand_virtual_ranks_are_all_counted(capsys):
     def talks(comm):
         for _ in range(30):
@@ -154,6 +155,7 @@ def test_prints_are_read_again_when_they_were_just_changing(capsys):
     assert capsys.readouterr().out == ""
 
 
+@pytest.mark.slow
 def test_a_rank_that_only_prints_is_stalled(capsys):
     def chatters(comm):
         while comm.rank:

@@ -246,6 +246,7 @@ def test_messages_of_any_plain_data_between_ranks():
     assert rl.launch(program, ranks=3) == [(2, [0, 1, 2]), (0, [0]), (1, [0, 1])]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("op", ["sum", "mean", "max", "min"])
 def test_allreduce_in_a_program(op):
     def program(comm):

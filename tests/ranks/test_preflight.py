@@ -37,6 +37,7 @@ def test_a_machine_without_limits_has_enough(monkeypatch):
     preflight.check(64)
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform == "win32", reason="no descriptor limit on Windows")
 def test_a_hard_limit_on_open_files_names_the_largest_ring_that_fits():
     code = """

@@ -49,6 +49,7 @@ def test_ranks_are_multiprocess_processes_and_start_after_a_reset(start, monkeyp
     assert kinds == ["SpawnProcess" if start == "spawn" else "ForkProcess"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("wire", WIRES)
 @pytest.mark.parametrize("start", STARTS)
 def test_the_last_survivor_continues(start, wire):
@@ -60,6 +61,7 @@ def test_the_last_survivor_continues(start, wire):
         assert rl.launch(total, world=team) == [1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("wire", WIRES)
 def test_training_continues_with_one_of_two_ranks(wire):
     faults = {1: [rl.faults.delay(1, 0, 0.2), rl.faults.crash(1, 1)]}  # the survivor is asleep by then
@@ -134,6 +136,7 @@ os.kill(os.getpid(), 9)
 """
 
 
+@pytest.mark.slow
 def test_a_frozen_rank_does_not_outlive_its_caller():
     with subprocess.Popen([sys.executable, "-c", FROZEN], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as caller:
         rank = psutil.Process(int(caller.stdout.readline()))

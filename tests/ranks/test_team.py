@@ -80,6 +80,7 @@ def test_a_spare_takes_the_dead_ranks_place_and_a_fresh_one_becomes_the_spare(wi
         assert (team.newcomers, team.spares) == ((), (1,))
 
 
+@pytest.mark.slow
 def test_a_stopped_rank_is_found_by_the_time_limit_and_never_comes_back(wire):
     with Team(3, wire=wire) as team:
         with pytest.raises(verdicts.Stall) as caught:
@@ -89,6 +90,7 @@ def test_a_stopped_rank_is_found_by_the_time_limit_and_never_comes_back(wire):
         assert sums(rl.launch(total, world=team)) == [11.0] * 2
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform == "win32", reason="synchronizes through a FIFO")
 def test_who_was_stopped_before_it_read_is_blamed_and_not_the_message(wire, tmp_path):
     """Rank 1 waits, is stopped, and only then rank 0 sends: the message lies before one that does not wake up."""
@@ -117,6 +119,7 @@ def test_who_was_stopped_before_it_read_is_blamed_and_not_the_message(wire, tmp_
         stopping.join()
 
 
+@pytest.mark.slow
 def test_who_was_stopped_at_rest_costs_a_time_limit_and_no_more(wire):
     """A spare is found out by the next repair, a member by the next call, which has nothing to load."""
     recipe = configure()
@@ -132,6 +135,7 @@ def test_who_was_stopped_at_rest_costs_a_time_limit_and_no_more(wire):
         assert team.spares == ()
 
 
+@pytest.mark.slow
 def test_who_was_stopped_before_its_first_call_had_time_to_load(monkeypatch):
     monkeypatch.setattr(supervisor, "START_UP", 0.5)
     with Team(2) as team:
@@ -205,6 +209,7 @@ def test_a_late_message_of_the_old_ring_never_reaches_the_new_one(wire):
             assert sums(rl.launch(total, world=team)) == [111.0] * 3
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="looks into /proc")
 def test_rings_leave_no_files_behind(wire):
     def files(comm):

@@ -60,6 +60,7 @@ def test_an_edited_module_is_read_again(tmp_path, monkeypatch):
         assert world.launch(scaled) == [30, 30]
 
 
+@pytest.mark.slow
 def test_numpy_error_state_of_one_call_does_not_reach_the_next():
     def strict(chunks, rank, send, recv):
         np.seterr(over="raise")

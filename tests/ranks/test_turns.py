@@ -93,6 +93,7 @@ def test_closing_everything_during_a_call_costs_only_that_call():
     assert rl.run("ring").outputs[3].tolist() == [1111] * 8
 
 
+@pytest.mark.slow
 def test_somebody_who_closes_again_and_again_ends_calls_with_closed_and_nothing_else():
     ended, stop = [], threading.Event()
 
@@ -158,6 +159,7 @@ def test_what_goes_round_for_ever_ends(program, wire):
     assert caught.value.seconds < 30
 
 
+@pytest.mark.slow
 def test_an_algorithm_that_goes_round_for_ever_ends_with_its_probe():
     def token(chunks, rank, send, recv):
         send(chunks[0], (rank + 1) % len(chunks))
@@ -168,6 +170,7 @@ def test_an_algorithm_that_goes_round_for_ever_ends_with_its_probe():
         rl.run(token, timeout=0.5)
 
 
+@pytest.mark.slow
 def test_a_slow_network_is_no_endless_run_unless_somebody_says_so():
     slow = rl.Network(alpha=0.7)
     assert rl.run("ring", ranks=2, network=slow, timeout=0.4).seconds >= 1.4
@@ -243,6 +246,7 @@ def test_a_rank_that_dies_as_a_call_comes_costs_nothing(monkeypatch):
         assert len(struck) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(os.name == "nt", reason="no SIGCHLD on Windows")
 @pytest.mark.parametrize("start", ["spawn", *(["forkserver"] if sys.platform == "linux" else [])])
 def test_an_exit_status_that_went_to_somebody_else_hangs_nothing(start):

@@ -83,6 +83,7 @@ def world(request):
         yield world
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("body", PROGRAMS)
 def test_same_result_as_in_a_script(script, world, body):
     exec(f"def program(comm):\n    {body}", script)

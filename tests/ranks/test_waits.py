@@ -199,6 +199,7 @@ def small_programs(draw):
     return [[(what, (rank + by) % ranks) for what, by in draw(st.lists(step, max_size=4))] for rank in range(ranks)]
 
 
+@pytest.mark.slow
 @settings(max_examples=200)
 @given(small_programs(), st.sampled_from([None, 0]))
 def test_a_program_ends_or_has_a_verdict_that_is_true(programs, eager):
@@ -393,6 +394,7 @@ def calls_on_a_loaded_machine(count):
             hog.wait()
 
 
+@pytest.mark.slow
 def test_no_false_deadlock_on_a_loaded_machine():
     calls_on_a_loaded_machine(42)
 
@@ -435,6 +437,7 @@ def test_who_is_done_is_read_before_who_waits(monkeypatch):
     assert looks and looks == "ds" * (len(looks) // 2)
 
 
+@pytest.mark.slow
 def test_on_a_busy_machine_the_others_get_the_time_to_come_to_rest(monkeypatch):
     """Who waited for a dead rank is told alike in every run, even when a rank had no core for a while."""
 

@@ -78,6 +78,7 @@ def test_what_is_saved_as_a_dash_has_standard_output_for_itself(here, capsys):
     assert {path.name for path in here.iterdir()} == {"mine.py"}
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="a full device")
 @pytest.mark.parametrize(
     ("target", "code", "says"),

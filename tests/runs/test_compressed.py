@@ -31,6 +31,7 @@ def different(run):
     return len({out.tobytes() for out in run.outputs})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("method", METHODS)
 @pytest.mark.parametrize("algorithm", [name for name in rl.ALGORITHMS if name != "pass_around"])
 def test_every_algorithm_leaves_equal_replicas_whatever_was_lost(algorithm, method):
@@ -89,6 +90,7 @@ def test_real_ranks_and_virtual_ones_send_the_same(wire):
         np.testing.assert_array_equal(real.outputs, virtual.outputs)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("p", "percent", "times"),
     [
@@ -109,6 +111,7 @@ def test_sparse_saves_one_over_d_p(p, percent, times):
     assert sum(dense.sent) / sum(sparse.sent) == pytest.approx(times) == compression.saving(percent / 100, p)
 
 
+@pytest.mark.slow
 def test_a_sum_of_levels_needs_more_bits_than_its_terms():
     for p, int8, sign in ((2, 9, 2), (8, 11, 4), (64, 14, 7), (256, 16, 9)):
         for largest, step, bits in ((127, 1, int8), (1, 2, sign)):

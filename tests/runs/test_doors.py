@@ -434,6 +434,7 @@ def bare_errors(door, good):
     return "\n".join(found)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_a_wrong_argument_gives_a_result_or_a_verdict(name, monkeypatch, tmp_path):
     monkeypatch.chdir(tmp_path)

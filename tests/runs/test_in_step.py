@@ -18,6 +18,7 @@ NETWORKS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ranks", [1, 2, 3, 4, 7, 16])
 @pytest.mark.parametrize("network", NETWORKS)
 def test_numbers_events_and_times_are_those_of_ranks_that_take_turns(ranks, network):

@@ -124,6 +124,7 @@ def test_integers_are_exact(wires, most, examples):
     try_all(exact, wires, most, examples // 4, **of, algorithm=st.just("ring"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("wires", "most", "examples"), TIERS)
 def test_floats_stay_within_the_bound_and_replicas_agree_bit_by_bit(wires, most, examples):
     of = {"dtype": st.sampled_from(FLOATS), "op": st.sampled_from(["sum", "mean"])}

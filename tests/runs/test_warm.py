@@ -14,6 +14,7 @@ def shared(monkeypatch):
     kept.get(1).close()
 
 
+@pytest.mark.slow
 def test_ranks_rest_each_time_that_nobody_called_for_a_while(shared):
     for _ in range(3):
         world = shared.get(2)

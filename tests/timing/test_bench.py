@@ -190,6 +190,7 @@ def test_more_ranks_than_cores_are_called_oversubscribed(monkeypatch):
     assert str(found).splitlines()[0] == "2 ranks on 1.5 cores, float32, sum, in place: oversubscribed"
 
 
+@pytest.mark.slow
 def test_your_own_ring_in_the_table():
     def my_ring(chunks, rank, send, recv):
         p = len(chunks)
@@ -344,6 +345,7 @@ def test_mpis_own_all_reduce_is_measured_in_the_job_of_the_mpi_wire():
 # ---- the command -----------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_the_command_prints_saves_and_draws(tmp_path, capsys):
     rows, drawing = tmp_path / "rows.json", tmp_path / "plot.html"
     arguments = "bench --ranks 2 --sizes 256,4KB --wires shm,pipe --against none --turns 1".split()

@@ -26,6 +26,7 @@ def test_the_pass_around_wins_with_two_ranks_and_with_three_and_few_bytes():
     assert "pass_around" not in lowest(times(BYTES, 3)) | lowest(times(MESSAGES, 4))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ranks", [2, 3, 4, 5, 8, 16])
 def test_the_star_wins_with_a_port_per_rank_only(ranks):
     assert "star" not in lowest(times(MESSAGES, ranks)) | lowest(times(BYTES, ranks))
@@ -40,6 +41,7 @@ def test_a_pipelined_star_is_up_to_twice_as_fast_as_the_star_and_slower_than_the
     assert found["pipelined_star"] / found["ring"] == Fraction(ranks + 1, 2)
 
 
+@pytest.mark.slow
 def test_a_tree_has_few_messages_and_doubling_fewer_rounds():
     for ranks in range(2, 17):
         found = times(MESSAGES, ranks)
@@ -47,6 +49,7 @@ def test_a_tree_has_few_messages_and_doubling_fewer_rounds():
         assert found["tree"] == 2 * (ranks - 1).bit_length() > found["doubling"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ranks", [2, 4, 8, 16, 64])
 def test_doubling_meets_the_bound_on_rounds_which_many_ports_undercut(ranks):
     assert times(MESSAGES, ranks, ["doubling"])["doubling"] == cost.lower_bounds(ranks, 1, 1, 0).latency

@@ -141,6 +141,7 @@ def every_figure():
     }
 
 
+@pytest.mark.slow
 def test_a_figure_is_small_plain_data_with_a_text_and_always_the_same():
     first, second = every_figure(), every_figure()
     for name, figure in first.items():
@@ -152,12 +153,14 @@ def test_a_figure_is_small_plain_data_with_a_text_and_always_the_same():
         assert "rgba(0,0,0,0)" in json.dumps(bundle)
 
 
+@pytest.mark.slow
 def test_plotly_takes_our_figures():
     graphs = pytest.importorskip("plotly.graph_objects")
     for figure in every_figure().values():
         graphs.Figure(figure._repr_mimebundle_()[figures.MIME])
 
 
+@pytest.mark.slow
 def test_making_figures_loads_no_plotly():
     import subprocess
     import sys

@@ -32,6 +32,7 @@ def workers(run, name):
     return run.sent[:-1] if name in closed_forms.WITH_SWITCH and run.ranks > 1 else run.sent
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", rl.ALGORITHMS)
 @pytest.mark.parametrize("ranks", [2, 3, 4, 8, pytest.param(16, marks=pytest.mark.slow)])
 def test_closed_form_virtual_wire_and_real_processes_agree(name, ranks):
@@ -52,10 +53,11 @@ def test_closed_form_virtual_wire_and_real_processes_agree(name, ranks):
         assert max(port_bytes(run.trace, network).values()) == claim.port
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", rl.ALGORITHMS)
 @pytest.mark.parametrize("ports", [1, "per-neighbour"])
 @pytest.mark.parametrize(
-    "counts", [(*range(2, 10), 12), pytest.param((*range(13, 18), 21, 32, 33, 48), marks=pytest.mark.slow)]
+    "counts", [(*range(2, 10), 12), pytest.param((*range(13, 18), 21, 32, 33, 48), marks=pytest.mark.night)]
 )
 def test_the_bytes_of_every_form_are_those_that_a_run_counts(name, ports, counts):
     for ranks in counts:
@@ -78,6 +80,7 @@ def test_a_double_tree_takes_more_rounds_than_its_depth():
     assert [cost.rounds("double_tree", p) for p in runs] == [4, 12, 124]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", rl.ALGORITHMS)
 @pytest.mark.parametrize("ports", [1, "per-neighbour"])
 @pytest.mark.parametrize("gamma", [0, Fraction(1, 10**9), Fraction(20, 10**9)])
@@ -96,6 +99,7 @@ def test_times_are_exact_or_within_their_bound(name, ports, gamma):
     assert exact >= (1 if estimated and name != "switch" else 3)  # with one rank all are exact
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ranks", [2, 3, 4, 5, 8])
 @pytest.mark.parametrize("servers", [1, 2, 3, 8])
 @pytest.mark.parametrize("ports", [1, "per-neighbour"])
@@ -119,6 +123,7 @@ def test_a_parameter_server_is_a_star_or_direct_or_between(ranks, servers, ports
         assert (direct.sent, direct.received, direct.seconds) == (ring.sent, ring.received, ring.seconds)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("group", "nodes"), [(4, 2), (2, 4), (8, 1), (1, 8), (4, 4), (3, 2)])
 @pytest.mark.parametrize("name", ["hierarchical", "leader"])
 def test_two_tiers_cost_what_the_form_says(name, group, nodes):
@@ -428,6 +433,7 @@ def test_what_adding_in_the_network_gains(ranks, gain, nvls):
     assert Fraction(2 * (ranks - 1), ranks) * 8 * elements / one.sent[0] == Fraction(nvls)
 
 
+@pytest.mark.slow
 def test_many_small_pieces_bring_the_gain_in_time():
     workers, elements = 8, 8 * 9 * 16
     network = rl.Network(0, Fraction(1), multiport=(workers,))

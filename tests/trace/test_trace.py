@@ -177,6 +177,7 @@ def chatter(chunks, rank, send, recv):
     return rl.ring_allreduce(chunks, rank, send, recv)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("wire", ["pipe", "shm", "virtual"])
 def test_counts_are_exact_however_many_messages_there_were(wire):
     run = rl.run(chatter, ranks=2, wire=wire)
@@ -203,6 +204,7 @@ def test_a_trace_of_a_very_long_run_says_that_it_is_the_beginning(tmp_path):
             ask()
 
 
+@pytest.mark.slow
 def test_a_beginning_holds_no_message_that_nobody_sent():
     def lopsided(comm):
         for step in range(3000):

@@ -175,6 +175,7 @@ def test_on_a_slow_link_there_is_a_best_number_of_buckets():
 numbers = st.fractions(min_value=Fraction(1, 1000), max_value=1000, max_denominator=1000)
 
 
+@pytest.mark.slow
 @given(
     n=st.integers(1, 60), nbytes=st.integers(1, 10**6), backward=numbers, alpha=numbers, beta=numbers,
     ranks=st.integers(1, 9),

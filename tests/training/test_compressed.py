@@ -116,6 +116,7 @@ def program(comm, plan):
     return sums, np.concatenate([exchange.state["owed"][i].ravel() for i in range(2)]), mine
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "method",
     [None, compression.top_k(0.1), compression.sign(), compression.qsgd(3), compression.low_rank(1)],

@@ -31,6 +31,7 @@ def check(run, epochs=2):
     np.testing.assert_array_equal(run.replay(), run.weights)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("accumulate", [1, 2])
 def test_without_a_fault_the_bits_are_those_of_a_plain_training(accumulate):
     run = train(accumulate=accumulate)
@@ -41,6 +42,7 @@ def test_without_a_fault_the_bits_are_those_of_a_plain_training(accumulate):
     check(run)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("wire", ["pipe", "shm"])
 def test_the_ring_closes_and_the_mean_is_over_who_is_left(wire):
     run = train(wire=wire, faults={1: rl.faults.crash(2, 1), 6: [rl.faults.crash(0, 0), rl.faults.leave(1, 2)]})
@@ -141,6 +143,7 @@ def test_faults_of_steps_that_never_come_are_told(tmp_path):
     assert train(4, **job()).log[-1].text == "what was ordered for step 999 never struck: no step was left"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", [rl.faults.stop, rl.faults.hang])
 def test_a_silent_rank_is_lost_at_the_time_limit(fault):
     run = train(3, timeout=1, epochs=1, faults={1: fault(1, 1)})
@@ -173,6 +176,7 @@ def test_an_exception_is_no_fault_of_the_machine():
         train(2, model=(model.scores, gradients), params=model.start())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("grow", [False, True])
 def test_code_that_always_leaves_ends_the_training_and_not_the_evening(grow):
     def gradients(params, images, labels):
@@ -198,6 +202,7 @@ def fading(params, images, labels):
     return model.gradients(params, 1 - images, labels)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", [{"wire": "pipe"}, {"wire": "virtual"}, {"on_failure": "reform"}])
 def test_scores_that_work_in_place_change_no_training(way):
     job = {**SMALL, "params": model.start()}
@@ -227,6 +232,7 @@ def test_what_a_learners_gradients_patch_ends_with_them():
     check(run, epochs=1)
 
 
+@pytest.mark.slow
 def test_kills_at_any_moment_also_during_a_repair_and_a_save(tmp_path):
     """Whenever there is news a thread kills somebody: the next call, whatever it is, meets a dead rank."""
     kills = iter([0, 3, 1, 2, 0, 1, 2, 3, 0, 2])
@@ -243,6 +249,7 @@ def test_kills_at_any_moment_also_during_a_repair_and_a_save(tmp_path):
     check(run)
 
 
+@pytest.mark.slow
 def test_a_training_goes_on_where_the_notebook_died(tmp_path):
     whole = train()
 
@@ -452,6 +459,7 @@ def test_ranks_that_are_killed_from_outside():
 FEW = rl.compression.plan(rl.compression.top_k(0.05), correct=True)
 
 
+@pytest.mark.slow
 def test_what_is_still_to_be_sent_is_a_part_of_the_state(tmp_path):
     """All ranks begin anew from a checkpoint: the bits are those of a training that nothing disturbed."""
     plain = loop.train(3, compress=FEW, **SMALL)

@@ -26,6 +26,7 @@ def test_who_can_talk_with_whom():
     ]
 
 
+@pytest.mark.slow
 def test_behind_nat_only_stars_run():
     trials = rl.federated.who_can_run(rl.federated.sites(4, 2), 8)
     assert [trial.algorithm for trial in trials if trial.seconds is not None] == ["star", "sites"]
@@ -40,6 +41,7 @@ def test_ranks_of_one_site_reach_each_other_behind_its_nat():
     assert network.shelters(4, 0) and not network.shelters(4, 3) and alone.shelters(4, 3)
 
 
+@pytest.mark.slow
 def test_real_sites_go_on_when_one_is_killed_in_the_middle_of_a_round():
     trained = rl.federated.train(sites=3, ranks=2, rounds=3, killed=(1, 2))
     assert trained.answered == ((0, 1, 2), (0, 1), (0, 1, 2))

@@ -145,6 +145,7 @@ def test_arrays_are_told_apart_by_shape_kind_and_place():
     assert fingerprint(np.arange(12)[::2]) == fingerprint(2 * x)
 
 
+@pytest.mark.slow
 def test_another_process_finds_the_same():
     code = f"import sys; sys.path.insert(0, {os.path.dirname(__file__)!r}); import test_fingerprint as t"
     things = "t.outer(), *(make(2) for make in t.HOLDERS.values())"

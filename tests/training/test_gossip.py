@@ -89,6 +89,7 @@ def test_nodes_that_are_numbers_keep_their_order(first):
 # ---- the other ways --------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ranks", [8, 64, 1024])
 def test_one_peer_a_round_is_exact(ranks):
     run = rl.gossip.run("one_peer", rl.gossip.ring(ranks))
@@ -106,6 +107,7 @@ def test_one_pair_shrinks_the_square_by_a_63rd():
     assert np.mean([np.log(run.apart[-1]) for run in runs]) == pytest.approx(math.log(1e-3), rel=0.1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("how", ["pairs", "push_sum", "one_peer", "neighbours"])
 @pytest.mark.parametrize("awake", [1, 0.6])
 def test_the_mean_stays_when_ranks_sleep(how, awake):
@@ -118,6 +120,7 @@ def test_the_mean_stays_when_ranks_sleep(how, awake):
     assert (awake_messages < rl.gossip.run(how, rl.gossip.torus(4), 150, seed=3).messages) == (awake < 1)
 
 
+@pytest.mark.slow
 def test_pushing_without_weights_is_biased():
     fair, biased = (rl.gossip.run("push_sum", rl.gossip.complete(64), 200, weights=w) for w in (True, False))
     assert fair.words == "every rank holds the mean"
@@ -125,6 +128,7 @@ def test_pushing_without_weights_is_biased():
     assert biased.verdict is not None
 
 
+@pytest.mark.slow
 def test_lost_messages_give_a_wrong_mean_and_running_sums_repair_it():
     graph = rl.gossip.random(64)
     lost, repaired = (rl.gossip.run("push_sum", graph, 200, loss=0.05, repair=r) for r in (False, np.True_))
@@ -135,6 +139,7 @@ def test_lost_messages_give_a_wrong_mean_and_running_sums_repair_it():
     assert sum(not came for calls in lost.calls for *_, came in calls) == pytest.approx(0.05 * lost.messages, rel=0.1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("how", ["push_sum", "neighbours"])
 def test_near_is_not_enough_when_something_is_lost_for_good(how):
     """They agree among themselves and stay where they are, a little beside the mean."""

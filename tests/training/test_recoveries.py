@@ -10,6 +10,7 @@ from ringlab.training import storm
 pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="links are handed over by Unix sockets")
 
 
+@pytest.mark.slow
 def test_only_a_restart_does_older_steps_again():
     found = rl.training.recoveries(ranks=3, step=8, every=5, epochs=1)
     assert repr(found).splitlines() == [

@@ -133,6 +133,7 @@ def test_flatten_and_unflatten_are_inverse_and_check_shapes():
 # -- one step, in one process ----------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ranks", [2, 3, 4, 8])
 def test_many_ranks_do_what_one_does_with_a_batch_of_all(ranks):
     together, steps = alone(ranks, batch=24 // ranks)
@@ -362,6 +363,7 @@ def softmax_regression(scores=model.scores, gradients=model.gradients):
     return {"model": (scores, gradients), "params": [np.zeros((64, 10)), np.zeros(10)], "epochs": 1, "progress": False}
 
 
+@pytest.mark.slow
 def test_scores_that_never_end_do_not_hold_the_notebook():
     def scores(params, images):
         while True:

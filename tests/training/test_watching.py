@@ -52,6 +52,7 @@ def test_the_roster_keeps_the_dead_and_the_original_ranks():
     assert roster.cards()[2] == {"process": 2, "rank": 3, "original": None, "alive": True}
 
 
+@pytest.mark.slow
 def test_ranks_that_are_killed_by_a_call():
     seen = threading.Event()
     live = rl.training.live(3, **{**SMALL, "pause": 0.02})
@@ -105,6 +106,7 @@ def test_a_training_that_is_stopped():
         live.wait()
 
 
+@pytest.mark.slow
 def test_the_picture_holds_the_ring_the_loss_and_the_deaths(monkeypatch):
     monkeypatch.setattr(watching, "in_jupyter", lambda: True)
     monkeypatch.setattr(watching, "SHOW", 0)
@@ -125,6 +127,7 @@ def test_the_picture_holds_the_ring_the_loss_and_the_deaths(monkeypatch):
     assert widget.lines[-1] == watching.OVER
 
 
+@pytest.mark.slow
 def test_the_player_shows_the_next_ring_when_this_one_closes(monkeypatch):
     monkeypatch.setattr(watching, "SHOW", 0)
     live = rl.training.live(3, **{**SMALL, "pause": 0.02})

@@ -147,6 +147,7 @@ def every_figure():
     }
 
 
+@pytest.mark.slow
 def test_every_picture_is_small_the_same_again_and_needs_nothing_from_outside():
     again = every_figure()
     for name, figure in every_figure().items():

@@ -54,6 +54,7 @@ def replayed(data):
     return held
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ranks", [1, 2, 3, 4, 5, 8, 9])
 @pytest.mark.parametrize(("name", "algorithm"), ALGORITHMS)
 def test_the_data_lead_to_everybody_complete(name, algorithm, ranks):

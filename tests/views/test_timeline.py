@@ -98,6 +98,7 @@ def test_sends_at_the_same_time_do_not_hide_each_other():
     assert len({box[1] for box in drawn}) == 12  # 4 ranks, 3 heights
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["ring", "nvls", "two_way_ring"])
 def test_it_is_few_traces_whatever_the_size_and_plotly_takes_it(name):
     figure = rl.timeline(virtual(name, ranks=16, size=64))

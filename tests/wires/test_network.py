@@ -290,6 +290,7 @@ def test_messages_of_every_kind_are_delayed_and_arrive_as_they_are():
     assert repr(first) == repr(slow)
 
 
+@pytest.mark.slow
 def test_a_long_emulated_delay_is_no_stall():
     run = rl.run("ring", ranks=2, network=rl.Network(0.6), timeout=0.4)
     assert run.seconds >= 1.2
@@ -309,6 +310,7 @@ def test_an_eager_limit_of_64_bytes_works_small_and_hangs_big(wire):
         rl.run("ring", size=36, wire=wire, eager=64)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("wire", ["virtual", "pipe", "shm"])
 def test_eager_0_is_a_synchronous_send_also_of_nothing(wire):
     def both_send_first(comm, x):

@@ -116,6 +116,7 @@ class OneProcess:
             os.close(end)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("resident", [True, False], ids=["resident", "private"])
 @pytest.mark.parametrize("elements", [9, 45_000])  # chunks with room in a slot, and without
 @pytest.mark.parametrize("name", REPLAYED)
@@ -164,6 +165,7 @@ class Shaken(OneProcess):
         return self.chance.choice(able)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(60))
 def test_it_does_not_matter_who_goes_on_when(seed):
     """Arrays of all sizes, some shared, some private, some new each time, replayed by some ranks and not by others."""
@@ -261,6 +263,7 @@ def reduced(comm, shape, dtype, op, algorithm, again):
     return results, len(replays) == 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ranks", [1, 2, 3, 4])
 def test_the_same_array_again_gives_what_the_algorithm_gives(ranks):
     cases = [
@@ -285,6 +288,7 @@ def test_the_same_array_again_gives_what_the_algorithm_gives(ranks):
             assert replayed == (ranks > 1), case
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ranks", [2, 3])
 def test_other_arrays_of_one_shape_give_what_they_give_at_first(ranks):
     cases = [
@@ -433,6 +437,7 @@ def test_names_count_in_a_replay():
         rl.launch(program, 2, wire="shm")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("elements", [60, 120_000, 700_000])
 @pytest.mark.parametrize("resident", [True, False], ids=["resident", "private"])
 def test_an_array_may_move_between_calls_and_none_is_kept(resident, elements):
@@ -483,6 +488,7 @@ def test_more_arrays_than_are_remembered_are_right_too():
     assert rl.launch(program, 2, wire="shm") == [(True, True)] * 2
 
 
+@pytest.mark.slow
 def test_little_shared_memory_is_left_to_others():
     out = in_a_small_container(
         """
@@ -530,6 +536,7 @@ def test_integers_that_wrap_around_are_told_in_a_replay_too(elements):
 # ---- in segments ------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rest", [0, 1, 100_001])
 @pytest.mark.parametrize("late", range(3))
 def test_segments_are_one_collective_whoever_is_late_and_wherever_arrays_lie(late, rest):
@@ -581,6 +588,7 @@ def test_an_overflow_is_raised_after_the_last_segment():
 # ---- out of the ordinary ----------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", REPLAYED)
 @pytest.mark.parametrize("ranks", [2, 3, 4, 5])
 def test_one_rank_may_replay_while_the_others_do_not(ranks, name):
@@ -668,6 +676,7 @@ def test_a_replay_that_breaks_off_has_used_up_its_number():
         rl.launch(program, 2, wire="shm")
 
 
+@pytest.mark.slow
 def test_a_slot_without_memory_is_not_looked_into():
     """It would end the rank: a page that cannot be had is no zero."""
     out = in_a_small_container(
@@ -718,6 +727,7 @@ def test_what_was_lent_before_is_told_to_be_read(size):
     assert rl.launch(program, 3, args=(size,), wire="shm", timeout=10) == [3.0] * 3
 
 
+@pytest.mark.slow
 def test_memory_does_not_grow_with_the_calls():
     def program(comm, count):
         x, y = np.ones(2), np.ones(3)

@@ -209,6 +209,7 @@ def test_more_messages_than_there_are_slots_arrive_in_order(world, size):
     assert world.launch(program)[1] == [(size, k, k, True) for k in range(50)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("unordered", [False, True])
 def test_nobody_sleeps_through_a_message(world, unordered):
     """Ranks that go to sleep at once, on processors of either kind, are woken each time."""
@@ -451,6 +452,7 @@ def test_killed_while_lending(world):
     next_call_is_right(world)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("what", "verdict", "says"),
     [
@@ -466,6 +468,7 @@ def test_every_end_while_lending(world, what, verdict, says):
     next_call_is_right(world)
 
 
+@pytest.mark.slow
 def test_stopped_while_lending(world):
     with pytest.raises(verdicts.Stall, match="rank 2 made no progress") as caught:
         world.launch(in_the_middle(f"os.kill(os.getpid(), {int(signal.SIGSTOP)})"), timeout=0.5)
@@ -473,6 +476,7 @@ def test_stopped_while_lending(world):
     next_call_is_right(world)
 
 
+@pytest.mark.slow
 def test_a_reader_that_stops_is_blamed_and_not_its_lender(world):
     def program(comm, stop):
         wire = comm._endpoint._wire
@@ -504,6 +508,7 @@ def test_a_loan_that_nobody_will_read_is_a_deadlock(world):
     next_call_is_right(world)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("round", [0, 2, 5])
 @pytest.mark.parametrize("size", [8, 60_000])
 def test_a_crash_in_a_run(world, round, size):
@@ -513,6 +518,7 @@ def test_a_crash_in_a_run(world, round, size):
     next_call_is_right(world)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["drop", "truncate", "duplicate"])
 def test_doorbells_that_do_not_arrive_as_they_were_rung(world, name):
     says = {"drop": "was lost", "truncate": "was cut short", "duplicate": "came twice"}[name]
@@ -522,6 +528,7 @@ def test_doorbells_that_do_not_arrive_as_they_were_rung(world, name):
     next_call_is_right(world)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["drop", "truncate"])
 def test_a_last_doorbell_that_is_lost_does_not_hang(world, name):
     with pytest.raises(verdicts.BadFrame, match="a message from rank 1 to rank 2 never came, or not all of it"):
@@ -586,6 +593,7 @@ SMALL = """
 """
 
 
+@pytest.mark.slow
 def test_a_container_with_64_megabytes_of_shared_memory():
     out = in_a_small_container(SMALL.replace("'", '"'), 64)
     good = "ring_allreduce, 4 ranks over shm: 24 messages, 25165824 bytes, every rank holds the sum"
@@ -601,6 +609,7 @@ def test_a_container_with_64_megabytes_of_shared_memory():
     assert out[9] == "[]"
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not hasattr(os, "memfd_create"), reason="this Python keeps the event record in /dev/shm")
 def test_where_there_is_next_to_no_shared_memory_pipes_still_work():
     out = in_a_small_container(
@@ -687,6 +696,7 @@ def test_places_are_not_where_copies_to_private_arrays_are_slow(memory):
         assert not 0 < (16 - offset) % mmap.PAGESIZE < 32
 
 
+@pytest.mark.slow
 def test_a_rank_that_has_used_up_its_share_is_not_told_that_much_is_free():
     out = in_a_small_container(
         """

@@ -37,6 +37,7 @@ def coming_to(world, body):
     return world.launch(program, ranks=2)[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("dtype", [np.float64, np.float32, np.int64, np.int16, np.complex128])
 def test_arrays_of_any_length_and_type(world, dtype):
     full = PIECE // np.dtype(dtype).itemsize
@@ -50,6 +51,7 @@ def test_arrays_of_any_length_and_type(world, dtype):
             assert (out == np.arange(2 * chunk + 1) % 50 * 3).all()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("algorithm", ["ring", "halving", "doubling", "tree", "star", "direct", "hierarchical"])
 @pytest.mark.parametrize("op", ["sum", "max"])
 def test_every_algorithm_gets_the_same_from_private_arrays_as_from_shared_ones(world, algorithm, op):
@@ -147,6 +149,7 @@ def in_mid_stream(do):
     return program
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("do", "verdict", "says"),
     [
@@ -163,6 +166,7 @@ def test_every_end_in_mid_stream(world, do, verdict, says):
     assert (run.outputs[3] == 1111).all()
 
 
+@pytest.mark.slow
 def test_who_waits_in_vain_for_a_reader_does_not_look_busy(world):
     """The reader stops in the middle of a wait for more; the sender looks again and again, which is no progress."""
 

@@ -466,6 +466,7 @@ def test_leaving_is_told_of_the_virtual_rank(leave, code):
         rl.run(leaves, wire="virtual")
 
 
+@pytest.mark.slow
 def test_an_endless_loop_does_not_touch_the_kernel():
     def loops(chunks, rank, send, recv):
         while rank == 2:
@@ -545,6 +546,7 @@ def test_frames_are_lost_on_real_wires_only():
 # ---- programs ----------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_any_program_runs_on_the_virtual_wire():
     def program(comm, start):
         comm.barrier()

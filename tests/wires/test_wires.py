@@ -44,6 +44,7 @@ def test_big_messages_cross_each_other(world, size):
     assert world.launch(program, args=(size,)) == [[0.0, 1.0 * size, 2.0 * size, 3.0 * size]] * 4
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", SIZES)
 def test_changing_an_array_after_send_does_not_change_the_message(world, size):
     def program(comm, size):
@@ -102,6 +103,7 @@ def test_plain_data_of_all_kinds(world):
     assert world.launch(program) == [expected] * 4
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("nbytes", [8, 5000])
 def test_a_sender_can_be_far_ahead(world, nbytes):
     def program(comm, nbytes, count):
@@ -157,6 +159,7 @@ def test_collectives_in_a_program(world, op, algorithm):
     assert [row[0] for row in values[0]] == [integers, "<f8", "<f8", "<f4", "<f2"]
 
 
+@pytest.mark.slow
 def test_the_result_can_go_where_it_is_wanted(world):
     def program(comm):
         found = []
@@ -192,6 +195,7 @@ def test_waiting_for_what_was_never_sent_is_a_deadlock(world):
     assert len(caught.value.cycle) == 4
 
 
+@pytest.mark.slow
 def test_different_collectives_are_a_mismatch_and_move_no_data(world):
     def program(comm):
         x = comm.empty(100_000, float)
@@ -270,6 +274,7 @@ def timeless(trace):
     return [event[:7] for event in trace.events], trace.changes, trace.rounds
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ranks", EDGES)
 def test_any_length_over_shared_memory(ranks):
     for size in (0, 1, ranks - 1, ranks, ranks + 1, 1000, 2048 * ranks - 1, 2048 * ranks + 1):

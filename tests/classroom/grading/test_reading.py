@@ -102,6 +102,7 @@ JSON = st.recursive(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=60, derandomize=True, deadline=None, database=None)
 @given(odd=JSON, as_report=st.booleans())
 def test_odd_fields_do_not_lose_the_code(tmp_path_factory, odd, as_report):
@@ -151,6 +152,7 @@ def test_every_check_of_a_stub_counts_and_what_does_not_is_named(tmp_path):
     assert [text.partition(":")[0] for text in lesson.unused] == ["cell 4", "cell 5", "cell 6", "cell 7"]
 
 
+@pytest.mark.slow
 def test_a_lesson_is_recognized_without_its_name_or_metadata():
     for lesson in (one for one in lessons() if one.exercises):
         (master,) = submission.read(ROOT / "notebooks" / f"{lesson.name}.ipynb")
