@@ -30,7 +30,8 @@ class Part(NamedTuple):
 
 
 LESSONS = Part("lessons", 70, [*PYTEST, *TWO, "--nbval", "--nbval-cell-timeout=60", "notebooks"])
-QUICK = [Part("quick", 120, [*PYTEST, *TWO]), LESSONS]
+COVERED_BY_LESSONS = [f"--ignore=tests/{name}" for name in ("lessons", "numerics", "timing", "training")]
+QUICK = [Part("quick", 110, [*PYTEST, *TWO, *COVERED_BY_LESSONS]), LESSONS]
 FULL = [
     Part("ruff", 5, ["-m", "ruff", "check", "."]),
     Part("format", 5, ["-m", "ruff", "format", "--check", "."]),
