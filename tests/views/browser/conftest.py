@@ -2,6 +2,9 @@
 
 import harness
 import pytest
+from playwright.sync_api import expect
+
+expect.set_options(timeout=60_000)  # as for the page's own waits: what a kernel sends may arrive at any time
 
 
 @pytest.fixture(scope="session")

@@ -2,6 +2,7 @@
 
 import harness
 import pytest
+from playwright.sync_api import expect
 
 pytestmark = pytest.mark.browser
 
@@ -22,4 +23,4 @@ def test_an_experiment_of_the_ledger_comes_in_a_new_cell_and_the_page_of_claims_
 
     page.get_by_role("link", name="The list of common misconceptions").click()
     page.locator(".jp-MarkdownViewer").get_by_role("heading", name="Common misconceptions").wait_for()
-    assert page.locator(".jp-MarkdownViewer details").first.is_visible()
+    expect(page.locator(".jp-MarkdownViewer details").first).to_be_visible()

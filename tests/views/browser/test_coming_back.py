@@ -2,6 +2,7 @@
 
 import harness
 import pytest
+from playwright.sync_api import expect
 from test_player_lab import code, open_notebook
 
 pytestmark = pytest.mark.browser
@@ -60,8 +61,8 @@ def test_a_guess_is_changed_by_keyboard_and_is_there_the_next_day(page, server):
     asked.run(0)
     asked.button("one").click()
     asked.output("You said one. Now run on and see; until then you may change it.")
-    page.wait_for_timeout(500)
-    assert asked.button("one").evaluate("button => document.activeElement === button"), "the focus stays"
+    page.locator(".ringlab-status").filter(has_text="You said one.").wait_for()
+    expect(asked.button("one")).to_be_focused()
     page.keyboard.press("ArrowRight")
     page.keyboard.press("Enter")
     asked.output("You said two.")
@@ -119,7 +120,7 @@ def test_hints_come_by_a_button(page, server):
     page.locator(".ringlab-hints li").nth(1).wait_for()
     asked.button("Hint: how to fix it").press("Enter")
     asked.button("No more hints").wait_for()
-    assert page.locator(".ringlab-hints li").count() == 3
+    expect(page.locator(".ringlab-hints li")).to_have_count(3)
     asked.save()
     server.end_kernels()
     asked.open_again()
@@ -135,7 +136,7 @@ def test_a_restarted_kernel_leaves_no_button_that_nobody_hears(page, server):
     page.locator('[data-command="kernelmenu:restart"]').click()
     page.locator(".jp-Dialog").get_by_role("button", name="Confirm").click()
     asked.output("You said one. Run this cell (Shift+Enter) to change it.")
-    assert asked.button("one").count() == 0
+    expect(asked.button("one")).to_have_count(0)
     asked.ready()  # a kernel that is still starting would keep the lab from ending
 
 
@@ -176,10 +177,10 @@ def test_a_number_is_typed_and_an_order_is_pressed_and_both_are_there_the_next_d
     for place in (1, 2, 0):
         page.locator(".ringlab-choices [aria-pressed]").nth(place).click()
     asked.output("You said b, c, a. Now run on and see")
-    assert asked.button("1. b").get_attribute("aria-pressed") == "true"
+    expect(asked.button("1. b")).to_have_attribute("aria-pressed", "true")
     asked.save("You said b, c, a.")
     server.end_kernels()
     asked.open_again()
     asked.run_all()
     asked.output("You said 1200. The answer: 600. Yours was 2 times too high.")
-    assert page.locator(".ringlab-number").input_value() == "1200"
+    expect(page.locator(".ringlab-number")).to_have_value("1200")

@@ -2,6 +2,7 @@
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import expect
 
 pytestmark = pytest.mark.browser
 
@@ -62,7 +63,7 @@ def test_a_knob_is_answered_a_run_is_stopped_a_rank_is_killed_and_the_line_is_co
     panel.press("Timeline")
     panel["svg.main-svg"].filter(has_text="112 messages, 16.29 µs").first.wait_for()
     panel["summary"].filter(has_text="The timeline in words").click()
-    assert "critical path: 14 messages" in panel["pre[aria-label]"].inner_text()
+    expect(panel["pre[aria-label]"]).to_contain_text("critical path: 14 messages")
     assert panel.findings() == []
     # Behind More: real processes, over a network so slow that there is time to stop them.
     panel.press("More settings")

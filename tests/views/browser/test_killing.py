@@ -1,6 +1,7 @@
 """The living ring in the real JupyterLab: a press, and a key, kill a real rank of a training that goes on."""
 
 import pytest
+from playwright.sync_api import expect
 
 pytestmark = pytest.mark.browser
 CODE = "import ringlab as rl; live = rl.training.live(epochs=200, autostart=False); live"
@@ -18,12 +19,14 @@ def test_ranks_are_killed_by_mouse_and_by_keyboard(lesson):
     page.get_by_text("Training on 4 ranks").wait_for()
     ring.get_by_role("button", name="Kill rank 2").click()
     ring.get_by_role("button", name="Kill rank 2 (was 3)").wait_for()
-    assert ring.get_by_role("button", name="rank 2, dead").is_disabled()
+    expect(ring.get_by_role("button", name="rank 2, dead")).to_be_disabled()
     page.get_by_text("the ring closes: 3 ranks go on").first.wait_for()
     ring.get_by_role("button", name="Kill rank 0").focus()
     page.keyboard.press("Tab")
     page.keyboard.press("Enter")
     page.get_by_text("Training on 2 ranks").wait_for()
-    assert [ring.get_by_role("button", name=name).count() for name in ("Kill", "dead")] == [2, 2]
+    for name in ("Kill", "dead"):
+        expect(ring.get_by_role("button", name=name)).to_have_count(2)
+    # The loss is evaluated every fifth step, so both kills can come before the first point.
+    expect(page.get_by_role("img", name="The loss after")).to_have_count(1)
     assert page.locator(".ringlab-team").bounding_box()["height"] < 500
-    assert page.get_by_role("img", name="The loss after").count() == 1
