@@ -13,6 +13,11 @@ from pathlib import Path
 ROOT = Path("/")
 
 
+def lab_command() -> str:
+    """What a user types to run lab.py on this system."""
+    return "py lab.py" if sys.platform == "win32" else "python3 lab.py"
+
+
 def cores():
     """Cores that this process may run on, at least 1 (affinity counts: taskset, Docker's cpuset)."""
     if hasattr(os, "sched_getaffinity"):

@@ -147,3 +147,16 @@ def test_pytorch_advice_names_lab_py_only_where_it_exists(tmp_path, monkeypatch)
     assert doctor.pytorch().says.endswith("pip install torch")
     (tmp_path / "lab.py").touch()
     assert doctor.pytorch().says.endswith("lab.py install torch")
+
+
+@pytest.mark.parametrize(("platform", "typed"), [("win32", "py lab.py"), ("linux", "python3 lab.py")])
+def test_advice_uses_the_python_command_of_the_platform(platform, typed, tmp_path, monkeypatch):
+    def missing(name):
+        raise doctor.importlib.metadata.PackageNotFoundError(name)
+
+    (tmp_path / "lab.py").touch()
+    monkeypatch.setattr(doctor.importlib.metadata, "version", missing)
+    monkeypatch.setattr(sys, "prefix", str(tmp_path / ".venv"))
+    monkeypatch.setattr(machine, "sys", argparse.Namespace(platform=platform))
+    assert doctor.pytorch().says.endswith(f": {typed} install torch")
+    assert f"`{typed}`" in doctor.packages(["numpy"]).todo

@@ -490,7 +490,7 @@ def test_a_busy_port(taken, spoken, monkeypatch, tmp_path):
 def test_who_has_no_lab_py_is_not_sent_to_it(monkeypatch, tmp_path):
     monkeypatch.setattr(start.copies, "ROOT", tmp_path)
     monkeypatch.setattr(sys, "prefix", str(tmp_path / ".venv"))
-    assert start.typed() == "python3 lab.py"
+    assert start.typed() == ("py lab.py" if os.name == "nt" else "python3 lab.py")
     monkeypatch.setattr(sys, "prefix", str(tmp_path / "conda"))
     assert start.typed() == "ringlab lab"
 

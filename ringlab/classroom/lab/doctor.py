@@ -69,7 +69,7 @@ def python(version=None):
 
 def packages(wanted=None):
     """Whether what pyproject.toml asks for is installed, in the ranges it gives."""
-    todo = "run `python3 lab.py` again, or: pip install -c constraints.txt -e ."
+    todo = f"run `{machine.lab_command()}` again, or: pip install -c constraints.txt -e ."
     try:
         from packaging.requirements import Requirement  # JupyterLab brings it
     except ImportError:
@@ -98,7 +98,7 @@ def pytorch():
         return Finding("ok", "PyTorch", importlib.metadata.version("torch"))
     except importlib.metadata.PackageNotFoundError:
         from_lab_py = os.path.isfile(os.path.join(os.path.dirname(sys.prefix), "lab.py"))
-        install = "python3 lab.py install torch" if from_lab_py else "pip install torch"
+        install = f"{machine.lab_command()} install torch" if from_lab_py else "pip install torch"
         return Finding("note", "PyTorch", f"not installed; lesson 17 and `ringlab torchrun` need it: {install}")
 
 

@@ -17,6 +17,7 @@ import nbval.kernel
 import pytest
 
 from ...faults.storm import leftovers
+from ...verdicts import machine
 
 NOT_COMPARED = (
     "text/html",
@@ -41,7 +42,7 @@ def pytest_collection_modifyitems(items):
     if needs_torch and not os.environ.get("CI") and importlib.util.find_spec("torch") is None:
         for item in cells:
             if item.parent in needs_torch:
-                item.add_marker(pytest.mark.skip(reason="needs PyTorch: python3 lab.py install torch"))
+                item.add_marker(pytest.mark.skip(reason=f"needs PyTorch: {machine.lab_command()} install torch"))
 
 
 def _start_kernel(start=nbval.kernel.start_new_kernel, **options):

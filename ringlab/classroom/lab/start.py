@@ -17,6 +17,7 @@ import threading
 from pathlib import Path
 
 from ringlab.classroom.lab import copies
+from ringlab.verdicts import machine
 from ringlab.verdicts.atomic_write import atomic_write
 
 PORT = 8888
@@ -24,7 +25,7 @@ PORT = 8888
 
 def add_arguments(parser):
     parser.prefix_chars = "\0"  # so that options are taken as words too: they are JupyterLab's
-    parser.add_argument("jupyterlab", nargs="*", help="what JupyterLab is to be told, such as --port 9000")
+    parser.add_argument("jupyterlab", nargs="*", help="options passed on to JupyterLab, such as --port 9000")
 
 
 def command(options):
@@ -194,7 +195,7 @@ def free_port():
 def typed():
     """What starts this lab: lab.py where its .venv is ours, else the command that was installed."""
     ours = Path(sys.prefix).resolve() == (copies.ROOT / ".venv").resolve()
-    return "python3 lab.py" if ours else "ringlab lab"
+    return machine.lab_command() if ours else "ringlab lab"
 
 
 def refuse(what, todo):

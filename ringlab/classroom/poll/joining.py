@@ -5,7 +5,7 @@ import secrets
 from functools import partial
 from pathlib import Path
 
-from ...verdicts import BadInput, given
+from ...verdicts import BadInput, given, machine
 from .. import ledger
 from . import sending
 
@@ -25,7 +25,7 @@ def join_class(folder, seat=None):
     """
     own = ledger.file()
     if own is None:
-        raise BadInput("a class is joined from a notebook of yours", "open the lab: python3 lab.py")
+        raise BadInput("a class is joined from a notebook of yours", f"open the lab: {machine.lab_command()}")
     before = sending.membership(own.parent, left=True)
     if folder is None:
         if before is not None:

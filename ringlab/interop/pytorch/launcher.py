@@ -15,7 +15,7 @@ from ...runs.arguments import check_call, check_function
 from ...runs.launch import Returned
 from ...runs.world import World
 from ...trace.source import name_of
-from ...verdicts import BadInput, NoResource, given
+from ...verdicts import BadInput, NoResource, given, machine
 from ...verdicts.door import door
 from ...verdicts.wording import plural
 from ...wires.choice import AUTO
@@ -125,7 +125,8 @@ def start(
 def require_torch() -> None:
     """Raise NoResource, with the command that installs PyTorch, if it is missing."""
     if importlib.util.find_spec("torch") is None:
-        advice = "run `python3 lab.py install torch` in the ringlab folder, or `pip install torch` in your environment"
+        install = f"{machine.lab_command()} install torch"
+        advice = f"run `{install}` in the ringlab folder, or `pip install torch` in your environment"
         raise NoResource("PyTorch is not installed", advice)
 
 
