@@ -27,6 +27,7 @@ from .shares import shares_of
 
 LAYERS = (64, 32, 10)
 LOOKS = 10  # points of a curve
+MAX_BATCH = MAX_STEPS = 10**6  # a batch of this size takes about 1 GB
 ROUTES = {  # name -> what it is, in a few words
     "star": "all-reduce through one root",
     "ring": "reduce-scatter and all-gather",
@@ -131,7 +132,8 @@ def routes(
     names = [given.choice("route", name, ROUTES) for name in names]
     given.choice("wire", wire, WIRES)
     ranks = given.whole("ranks", ranks, 2, 64, "2 to 64 workers share the images")
-    steps, local = given.whole("steps", steps), given.whole("local", local)
+    steps, local = given.whole("steps", steps, most=MAX_STEPS), given.whole("local", local)
+    batch = given.whole("batch", batch, most=MAX_BATCH)
     network = Network.preset("10 GbE") if network is None else need(network)
     sites = _sites(sites, network.check(ranks), ranks)
     share, compute = given.number("share", share, most=1), given.number("compute", compute, "seconds")
@@ -140,7 +142,7 @@ def routes(
     common = {
         "shares": shares,
         "layers": LAYERS,
-        "batch": given.whole("batch", batch),
+        "batch": batch,
         "rate": given.number("rate", rate),
         "group": ranks // sites,
         "compute": compute,
