@@ -1,7 +1,7 @@
 """Which of a model's arrays have gradients to all-reduce, counted as DistributedDataParallel counts them."""
 
 import math
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from numbers import Integral
 from typing import Any
@@ -32,6 +32,7 @@ def trainable_parameters(model: Any) -> list[Parameter]:
     elif hasattr(model, "named_parameters") and not isinstance(model, type):
         model = model.named_parameters()
     entries = list(model.items()) if isinstance(model, Mapping) else given.several("shapes", model, "arrays", 0)
+    _require_initialized(entry[-1] if isinstance(entry, (tuple, list)) and entry else entry for entry in entries)
     shapes = named_shapes(entries)
     values = [entry[1] if isinstance(entry, (tuple, list)) and entry and entry[0] is name else entry
               for entry, (name, _) in zip(entries, shapes)]  # fmt: skip
@@ -49,6 +50,15 @@ def trainable_parameters(model: Any) -> list[Parameter]:
     if not found:
         raise BadInput("the model has no trainable parameters", "unfreeze at least one: p.requires_grad_(True)")
     return list(found.values())
+
+
+def _require_initialized(values: Iterable[Any]) -> None:
+    """Refuse the tensors of a lazy PyTorch module that has not run yet: reading their shape raises."""
+    if any(type(value).__name__ in ("UninitializedParameter", "UninitializedBuffer") for value in values):
+        raise BadInput(
+            "the model has uninitialized lazy parameters, whose shapes are not known yet",
+            "run one forward pass first: model(example_batch)",
+        )
 
 
 def _is_buffer(name: str, value: Any) -> bool:

@@ -72,3 +72,14 @@ def test_a_model_gets_the_buckets_that_pytorch_assigns(torch, device):
         assert {bucket.names: bucket.nbytes for bucket in rl.buckets.plan(form, 2000, 500)} == expected
     with pytest.raises(BadInput, match="no trainable parameters"):
         rl.buckets.plan(model.requires_grad_(False))
+
+
+@pytest.mark.slow
+@pytest.mark.filterwarnings("ignore:Lazy modules")
+def test_a_lazy_module_needs_a_forward_pass_first(torch):
+    model = torch.nn.Sequential(torch.nn.LazyLinear(4), torch.nn.LazyBatchNorm1d())
+    for form in (model, model.state_dict(), list(model.parameters())):
+        with pytest.raises(BadInput, match=r"uninitialized lazy parameters.*\nrun one forward pass"):
+            rl.buckets.plan(form)
+    model(torch.ones(2, 3))
+    assert rl.buckets.plan(model).nbytes == 4 * sum(parameter.numel() for parameter in model.parameters())
