@@ -1,5 +1,6 @@
 """Diagnosis of ranks that disagree on a collective, a root, a group or a tag, from their call logs."""
 
+import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
@@ -9,6 +10,7 @@ from .call_log import CallLog, Doing
 from .matching import COLLECTIVE, NO_TAG, context_of, is_notice, user_tag
 
 SAME_CALLS = "every rank must call the same collectives in the same order"
+SAME_ARRAYS = f"{SAME_CALLS}, with arrays of the same shape and dtype"
 SAME_TAGS = "a send and its receive need the same tag and the same group"
 
 
@@ -50,7 +52,14 @@ def difference(rank: int, mine: Doing | None, peer: int, theirs: Doing | None) -
             same, cause = True, ": functions of one name with different code" * (mine.way == theirs.way)
     text = f"rank {rank} is in {_named(mine, same)}, rank {peer} in {_named(theirs, same, again=mine is not None)}"
     lines = {rank: mine.line if mine else 0, peer: theirs.line if theirs else 0}
-    return f"{text}{cause}\n{SAME_CALLS}{places(lines)}"
+    advice = SAME_ARRAYS if mine and theirs and _only_arrays_differ(mine.what, theirs.what) else SAME_CALLS
+    return f"{text}{cause}\n{advice}{places(lines)}"
+
+
+def _only_arrays_differ(one: str, other: str) -> bool:
+    """Whether two calls, described as "sum of float64 (2,)", differ in nothing but dtype or shape."""
+    array = re.compile(r" of \w+ \([\d, ]*\)")
+    return one != other and array.sub("", one) == array.sub("", other)
 
 
 def unexpected(rank: int, mine: Doing | None, peer: int, tag: int, theirs: Doing | None) -> str:

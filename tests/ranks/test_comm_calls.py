@@ -202,3 +202,16 @@ def test_a_trace_opens_without_its_calls_but_not_with_damaged_ones():
         for damage in (None, [[None]], [7] * len(calls[field])):
             with pytest.raises(BadInput):
                 Trace.from_dict(data | {"calls": calls | {field: damage}})
+
+
+@pytest.mark.parametrize(
+    ("program", "advice"),
+    [
+        (lambda c: c.allreduce(np.ones(c.rank + 1)), "same order, with arrays of the same shape and dtype\n"),
+        (lambda c: c.allreduce(np.ones((2, 3), "fd"[c.rank])), "same order, with arrays of the same shape and dtype\n"),
+        (lambda c: c.allreduce(X, op=["sum", "max"][c.rank]), "same order\n"),
+    ],
+)
+def test_the_advice_mentions_shape_and_dtype_if_only_they_differ(program, advice):
+    with pytest.raises(Mismatch, match=advice):
+        rl.launch(program, 2, wire="virtual")
