@@ -2,13 +2,13 @@
 """Open the lab: python3 lab.py
 
     python3 lab.py                    make .venv (once), make your copies of the lessons, start JupyterLab
-    python3 lab.py explore            the same, at the explorer: knobs to turn, and what they do
+    python3 lab.py explore            the same, but open the explorer: an all-reduce with interactive controls
     python3 lab.py --wheels DIR       the same without network, from a folder of wheels
     python3 lab.py wheels DIR         make such a folder, on a machine with network, same system, same Python
     python3 lab.py test               run the quick tests (--full: all that CI runs; --night: long ones too)
     python3 lab.py install EXTRA      add optional packages: torch (for the PyTorch lesson) or mpi
     python3 lab.py doctor             say whether this machine is ready, and if not, exactly why
-    python3 lab.py refresh [LESSON]   run the masters in notebooks/ again and save their outputs
+    python3 lab.py refresh [LESSON]   run the lessons in notebooks/ again and save their outputs
     python3 lab.py screenshots [DIR]  pictures of each lesson, in light and dark
 
 Anything else goes to JupyterLab: python3 lab.py --port 9000 --no-browser

@@ -117,7 +117,7 @@ def leave(rank, round, code=1):
     return Fault("leave", rank, round, _leave, code=code)
 
 
-def fail(rank, round, text="a fault to order"):
+def fail(rank, round, text="injected fault"):
     """Rank `rank` raises RuntimeError."""
     return Fault("fail", rank, round, _raise, text=text)
 

@@ -19,9 +19,9 @@ def add_arguments(parser):
     parser.add_argument("--against", nargs="+", default=[], metavar="LOG", help="test the fit on these other logs")
     parser.add_argument("--per-host", type=int, metavar="N", help="ranks per host, if the logs do not show it")
     parser.add_argument("--nics", type=int, metavar="N", help="NICs per host in the logs (default: one per rank)")
-    parser.add_argument("--wire", default="pipe", choices=WIRES, help="what carries the messages (default: pipe)")
-    parser.add_argument("--hosts", metavar="FILE", help="for --wire mpi: a machine in each line, as in: node1 slots=4")
-    parser.add_argument("--ranks", type=int, metavar="P", help="how many at once (default: 2; of a log: what it says)")
+    parser.add_argument("--wire", default="pipe", choices=WIRES, help="the transport to measure (default: pipe)")
+    parser.add_argument("--hosts", metavar="FILE", help="for --wire mpi: a hostfile with lines such as: node1 slots=4")
+    parser.add_argument("--ranks", type=int, metavar="P", help="number of ranks (default: 2, or as in the log)")
     parser.add_argument("--seconds", type=float, default=1.0, help="how long to measure (default: 1)")
     parser.add_argument(
         "--json", nargs="?", const="-", metavar="FILE", help="the fit and its points as JSON, printed or saved"

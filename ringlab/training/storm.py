@@ -116,13 +116,13 @@ def sentences(done):
     lines = [
         f"{len(struck)} faults in {len(done)} training runs, {len(repairs)} repairs, {len(wrong)} wrong runs",
         "faults: " + _counted(how for how, _ in struck),
-        "they came during: " + _counted(doing or "start" for _, doing in struck),
-        "trainings: " + _counted(f"{one['policy']} over {one['wire']}" for one in done),
+        "injected during: " + _counted(doing or "start" for _, doing in struck),
+        "training runs: " + _counted(f"{one['policy']} over {one['wire']}" for one in done),
     ]
     if repairs:
         times = spread(repair.ready - repair.seen for repair in repairs)
         words = "median {median:.3f} s, 99 % within {p99:.3f} s, longest {max:.3f} s".format(**times)
-        lines.append(f"from the verdict to a new ring: {words}")
+        lines.append(f"from detection to a new ring: {words}")
     return [*lines, *wrong[:20]]
 
 

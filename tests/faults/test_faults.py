@@ -20,7 +20,7 @@ def test_signals(name, round):
 def test_leaving_and_failing():
     with pytest.raises(verdicts.RankExited, match="rank 1 exited with code 7 in round 2 of 6"):
         rl.run("ring", wraps=[orders.leave(1, 2, code=7)])
-    with pytest.raises(verdicts.RankException, match="rank 1 raised RuntimeError: a fault to order in round 2 of 6"):
+    with pytest.raises(verdicts.RankException, match="rank 1 raised RuntimeError: injected fault in round 2 of 6"):
         rl.run("ring", wraps=[orders.fail(1, 2)])
 
 

@@ -41,6 +41,16 @@ def test_a_thousand_random_faults(capsys):
     played(1000, 1, capsys)
 
 
+def test_the_summary_counts_the_runs_by_policy_and_wire():
+    run = {"struck": [("SIGKILL", "")], "repairs": [], "wrong": "", "policy": "spare", "wire": "pipe"}
+    assert storm.sentences([run, run]) == [
+        "2 faults in 2 training runs, 0 repairs, 0 wrong runs",
+        "faults: SIGKILL 2",
+        "injected during: start 2",
+        "training runs: spare over pipe 2",
+    ]
+
+
 def test_the_storm_sees_what_is_wrong():
     run = rl.training.train(2, on_failure="reform", epochs=1, progress=False)
     assert "images counted (1, 1) times in 5 epochs" in storm.judged(run)

@@ -121,6 +121,7 @@ def test_a_warm_up_sends_less_and_less():
 @pytest.mark.parametrize(
     ("make", "said"),
     [
+        (lambda: compression.plan(0.01), "0.01 is not a compression method\nmake one"),
         (lambda: compression.plan("top_k"), "'top_k' is not a compression method\nmake one"),
         (lambda: compression.plan([(0, compression.sign())]), "is not a rule"),
         (lambda: compression.plan([(0, None, "sign")]), "is not a rule"),

@@ -20,12 +20,12 @@ def add_arguments(parser):
     parser.epilog = (
         "KB and MB are 1000 and 1,000,000 bytes, KiB and MiB 1024 and 1,048,576. 'resident' buffers lie in shared\n"
         "memory from the start, 'private' ones are copied in and out, with the copies timed (a pipe needs neither).\n"
-        "Other benchmarks: `ringlab bench interaction` (what a learner waits for), `ringlab bench virtual`."
+        "Other benchmarks: `ringlab bench interaction`, `ringlab bench virtual` and `ringlab bench ddp`."
     )
     subjects = parser.add_subparsers(dest="subject", metavar="interaction | virtual | ddp")
     for name, text in (
-        ("interaction", "how long a learner waits: import, first and warm call, player, trace, notebook"),
-        ("virtual", "the virtual wire: events per second"),
+        ("interaction", "response times of the import, the first and later calls, the player, a trace and a notebook"),
+        ("virtual", "the speed of the simulator, in events per second"),
         ("ddp", "a PyTorch DDP training step, compared with Gloo: time and peak memory"),
     ):
         subject = subjects.add_parser(name, help=text, description=text[0].upper() + text[1:] + ".")
@@ -34,21 +34,21 @@ def add_arguments(parser):
             module.add_arguments(subject)
             subject.set_defaults(play=module.command)
     words = {"metavar": "LIST", "type": _words}
-    parser.add_argument("--ranks", **words, help="number of ranks (default: 2,4,8)")
-    parser.add_argument("--sizes", **words, help=f"default: {','.join(SIZES)}")
-    parser.add_argument("--wires", **words, help="ours: shm,pipe,mpi (default: shm,pipe)")
+    parser.add_argument("--ranks", **words, help="numbers of ranks (default: 2,4,8)")
+    parser.add_argument("--sizes", **words, help=f"buffer sizes (default: {','.join(SIZES)})")
+    parser.add_argument("--wires", **words, help="ringlab's transports: shm,pipe,mpi (default: shm,pipe)")
     parser.add_argument("--hosts", metavar="FILE", help="for mpi: a hostfile with lines such as: node1 slots=4")
     parser.add_argument(
         "--against",
         default=["mpich", "openmpi", "gloo"],
         **words,
-        help="peers: mpich,openmpi,gloo (default: all); none",
+        help="libraries to compare with: mpich,openmpi,gloo, or none (default: all)",
     )
     parser.add_argument(
         "--algorithm",
         default=["ring"],
         **words,
-        help=f"ours (default: ring); {AUTO}, or some of {', '.join(ALGORITHMS)}",
+        help=f"ringlab's algorithms (default: ring): {AUTO}, or some of {', '.join(ALGORITHMS)}",
     )
     parser.add_argument("--turns", type=int, metavar="N", help="repetitions (default: 15 to 5, by size)")
     parser.add_argument("--quick", action="store_true", help="half a minute: 2 ranks, three sizes, shared memory")

@@ -66,7 +66,7 @@ def add_arguments(parser):
     numbers = {"metavar": "LIST", "type": lambda text: [int(word) for word in text.split(",")]}
     parser.add_argument("--ranks", default=list(RANKS), **numbers, help=f"default: {','.join(map(str, RANKS))}")
     parser.add_argument("--algorithm", default="ring", metavar="NAME", help="default: ring")
-    parser.add_argument("--turns", type=int, default=3, metavar="N", help="how often each is run (default: 3)")
+    parser.add_argument("--turns", type=int, default=3, metavar="N", help="repetitions (default: 3)")
     parser.add_argument("--json", metavar="FILE", help="save the results")
 
 

@@ -66,7 +66,7 @@ def plan(how, feedback=None, correct=False, mask=False, clip=None):
     mask: where something was just sent, that momentum starts again from 0.  clip: the largest norm that a gradient may
     have; each of P ranks shortens its own part to clip / sqrt(P), before anything is added to it.
     """
-    if isinstance(how, str) or callable(how):
+    if isinstance(how, (str, int, float)) or callable(how):
         raise BadInput(f"{given.shown(how)} is not a compression method", "make one, as in rl.compression.top_k(0.01)")
     rules = [(0, None, how)] if _is_method(how) else given.several("how", how, "rules (step, layers, method)")
     feedback = None if feedback is None else given.truth("feedback", feedback)
