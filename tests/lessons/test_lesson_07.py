@@ -160,7 +160,7 @@ def test_the_map_handles_a_million_ranks_but_refuses_a_million_columns():
 def test_the_lessons_code_and_cost_table_match_runs(p):
     lesson = definitions("07")
     for name, seconds in lesson.model_times(p, 512, 1e-6, 1e-9).items():
-        algorithm = lesson.recursive_doubling if name == "doubling" else name
+        algorithm = {"doubling": lesson.recursive_doubling, "tree": lesson.binomial_tree}.get(name, name)
         run = rl.run(algorithm, ranks=p, size=64, wire="virtual", network=rl.Network(1e-6, 1e-9))
         assert run.verdict is None and run.seconds == pytest.approx(seconds)
 
