@@ -156,6 +156,9 @@ def test_less_usual_configs_are_within_a_percent_of_the_published_count(config, 
         ("NVIDIA H100 80GB HBM3", 989e12, 80e9, 450e9),
         ("H200-SXM-141GB", 989e12, 141e9, 450e9),
         ("Tesla V100-SXM2-16GB", 125e12, 16e9, 150e9),
+        ("362 TFLOPS, 48 GB", 362e12, 48e9, 450e9),
+        ("1.3 PFLOP/s 192GB", 1.3e15, 192e9, 450e9),
+        ("165tflops", 165e12, None, 450e9),
     ],
 )
 def test_spellings_of_a_chip(chip, flops, memory, nvlink):
@@ -218,6 +221,7 @@ def test_the_figure_goes_on_to_131072_ranks():
         ({"ranks": 8, "chip": "H100 PCIe"}, "chip='H100 PCIe' is not known"),
         ({"ranks": 8, "network": "25GB"}, "network='25GB' is not a link speed"),
         ({"ranks": 8, "chip": "Z80"}, "chip='Z80' is not known"),
+        ({"ranks": 8, "chip": "0 TFLOPS"}, "chip.flops"),
         ({"ranks": 8, "network": rl.Network(1, 0, slow={0: 2})}, "network= has links that are not all alike"),
     ],
 )

@@ -8,7 +8,7 @@ from ...wires.network import PRESETS
 from ..scaling import CHIPS
 from .interconnect import LinkSource, read_logs
 from .plan import plan
-from .spellings import bytes_per_second
+from .spellings import OTHER_GPU, bytes_per_second
 
 FORMAT_VERSION = 1
 
@@ -26,7 +26,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     add("--log-ranks", type=int, metavar="P", help="ranks in the logs of --network, if they do not show it")
     add("--inside", metavar="LINK", help="speed or log of the link within a host (default: the chip's NVLink)")
     add("--alpha", type=float, metavar="US", help="latency between hosts in microseconds (default: from --network)")
-    add("--chip", default="H100", help=f"{', '.join(CHIPS)} (default: H100)")
+    add("--chip", default="H100", help=f"{', '.join(CHIPS)}, {OTHER_GPU} (default: H100)")
     add("--tokens", metavar="N", help="tokens per GPU and step (default: 8192, or --context if larger)")
     add("--mfu", type=float, default=0.4, help="model FLOPs utilization of a single GPU (default: 0.4)")
     add("--itemsize", type=int, default=2, help="bytes per gradient element (default: 2)")

@@ -96,7 +96,7 @@ def plan(
         The link within a host, in the same forms. The default is the chip's NVLink.
     chip
         "V100", "A100", "A100-40GB", "H100", "H200", "B200", "TPU v5p", the name that nvidia-smi prints for one of
-        these, or an ``rl.scaling.Chip``.
+        these, a rate and memory such as "362 TFLOPS, 48 GB", or an ``rl.scaling.Chip``.
     tokens
         Tokens per GPU and step. The default is 8192, or `context` if that is larger.
     mfu

@@ -9,11 +9,13 @@ from ..scaling import CHIPS, Chip, chip_of
 NVLINK = {"V100": "150 GB/s", "A100": "300 GB/s", "A100-40GB": "300 GB/s", "B200": "900 GB/s"}  # in each direction
 # As printed by nvidia-smi. PCIe and NVL cards are left out, because their rates and links differ.
 GPU = re.compile(r"(?:NVIDIA|TESLA|HGX|DGX)*([VAHB][12]00)(?:SXM[2-6]??)?(?:([1-9]\d|1\d\d)GB?)?(?:HBM\dE?|SXM\d?)?")
+DATA_SHEET = re.compile(r"(\d{1,6}(?:\.\d{1,6})?) ?([TP])FLOP(?:/?S)?(?:[, ] ?(\d{1,4}(?:\.\d)?) ?GB)?", re.IGNORECASE)
+OTHER_GPU = 'or its bf16 rate and memory, as in "362 TFLOPS, 48 GB"'
 RATE = re.compile(
     r"(\d{1,6}(?:\.\d{1,6})?) ?(?:(?P<bytes>[MGT]i?)B(?:/s|ps)"
     r"|(?i:(?P<bits>[MGT])(?:E|bE|bps|b/s|bit|bit/s)?)|([MGT])b)"
 )
-PREFIXES = {"M": 1e6, "G": 1e9, "T": 1e12, "Mi": 2**20, "Gi": 2**30, "Ti": 2**40}
+PREFIXES = {"M": 1e6, "G": 1e9, "T": 1e12, "P": 1e15, "Mi": 2**20, "Gi": 2**30, "Ti": 2**40}
 INFINIBAND = {"FDR": "56G", "EDR": "100G", "HDR": "200G", "NDR": "400G", "XDR": "800G"}
 INFINIBAND |= {"HDR100": "100G", "HDR200": "200G", "NDR200": "200G", "NDR400": "400G"}
 
@@ -23,10 +25,15 @@ def chip_and_nvlink(chip: str | Chip) -> tuple[Chip, str]:
     memory = None
     if isinstance(chip, str):
         name = re.sub(r"[ _-]", "", chip[:99].upper())
-        if found := GPU.fullmatch(name):
+        if found := DATA_SHEET.fullmatch(chip.strip()):
+            flops = float(found[1]) * PREFIXES[found[2].upper()]
+            chip = Chip(flops, CHIPS["H100"].bandwidth, "as given", 1e9 * float(found[3]) if found[3] else None)
+        elif found := GPU.fullmatch(name):
             chip, memory = found[1] if found[1] in CHIPS else chip, found[2]
         elif name in ("TPUV5P", "V5P"):
             chip = "TPU v5p"
+    if isinstance(chip, str):
+        given.choice("chip", chip, CHIPS, f"use one of {', '.join(CHIPS)}, {OTHER_GPU}")
     device = chip_of(chip)
     nvlink = next((speed for name, speed in NVLINK.items() if CHIPS[name] is device), "NVLink")
     return device._replace(memory=1e9 * int(memory)) if memory else device, nvlink
