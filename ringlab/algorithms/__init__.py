@@ -1,4 +1,4 @@
-"""All-reduces as plain functions: `name(chunks, rank, send, recv)`, each in a file of its own that imports nothing.
+"""Collectives as plain functions, `name(chunks, rank, send, recv)`, in files that import nothing.
 
 They use `len(chunks)`, `+`, assignment to `chunks[i]`, and the pair, and know nothing of processes or clocks. A
 message is a chunk, or a list of chunks that travels as one. `name.lends` says whether a wire may lend its chunks

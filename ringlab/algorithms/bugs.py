@@ -1,11 +1,11 @@
-"""Named wrong all-reduces, to be run, watched and found out. As the algorithms, they import nothing."""
+"""All-reduces with known bugs, to run, watch and diagnose. Like the algorithms, this file imports nothing."""
 
 
 def mixed_numbering(chunks, rank, send, recv):
-    """Replicas that agree and are wrong: adding counts its steps from 0, copying from 1.
+    """A ring whose replicas agree but are wrong: the reduce-scatter counts its steps from 0, the all-gather from 1.
 
-    The all-gather starts from chunk r, but the reduce-scatter has completed chunk r + 1, so every rank spreads its
-    own, untouched part. All ranks end with the same numbers, and no gradient was averaged.
+    The all-gather starts from chunk r, but the reduce-scatter has completed chunk r + 1, so every rank distributes its
+    own unreduced chunk. All ranks end with the same numbers, and no gradient has been averaged.
     """
     p = len(chunks)
     for k in range(p - 1):

@@ -1,4 +1,4 @@
-"""Direct all-reduce: every rank looks after one chunk, and everybody sends to everybody.
+"""Direct all-reduce: each rank reduces one chunk, and every rank sends to every other.
 
 This file imports nothing. With 4 ranks, reduce-scatter moves (chunk: from > to; the receiver adds)
 
@@ -19,7 +19,7 @@ split over all its clients does exactly this.
 
 
 def direct_reduce_scatter(chunks, rank, send, recv):
-    """Chunks of which rank r's number r is complete; the others are as they came."""
+    """Return the chunks with chunk r fully summed on rank r. The others are unchanged."""
     p = len(chunks)
     for k in range(1, p):  # each to another rank first, so that nobody's door is crowded
         send(chunks[(rank + k) % p], (rank + k) % p)
@@ -29,7 +29,7 @@ def direct_reduce_scatter(chunks, rank, send, recv):
 
 
 def direct_all_gather(chunks, rank, send, recv):
-    """Chunks that are all complete, given that rank r comes with the complete number r."""
+    """Return all chunks complete, given that rank r starts with the complete chunk r."""
     p = len(chunks)
     for k in range(1, p):
         send(chunks[rank], (rank + k) % p)
@@ -39,7 +39,7 @@ def direct_all_gather(chunks, rank, send, recv):
 
 
 def direct_allreduce(chunks, rank, send, recv):
-    """Chunks that hold the sum over all ranks, on every rank."""
+    """Return the chunks summed over all ranks, on every rank."""
     direct_reduce_scatter(chunks, rank, send, recv)
     direct_all_gather(chunks, rank, send, recv)
     return chunks

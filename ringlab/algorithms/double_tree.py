@@ -1,4 +1,4 @@
-r"""Double binary tree: two trees, half of the chunks each; whoever is a leaf in one works in the other.
+r"""Double binary tree: two trees carry half of the chunks each, and a leaf of one is an inner node of the other.
 
 This file imports nothing. With 8 ranks (parent above child)
 
@@ -35,7 +35,7 @@ def trees(p):
 
 
 def double_tree_allreduce(chunks, rank, send, recv):
-    """Chunks that hold the sum over all ranks, on every rank."""
+    """Return the chunks summed over all ranks, on every rank."""
     p = len(chunks)
     todo = []  # (step, place in the step, kind, chunk, peer); kind 0 sends, 1 adds, 2 replaces
     for tree, parents in enumerate(trees(p)):

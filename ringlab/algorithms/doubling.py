@@ -1,4 +1,4 @@
-"""Recursive doubling: swap whole buffers with a partner, each time twice as far away.
+"""Recursive doubling: exchange whole buffers with a partner, at twice the distance in each round.
 
 This file imports nothing. With 8 ranks (both send, both add)
 
@@ -23,7 +23,7 @@ Both partners add the same two numbers, and a + b is b + a to the last bit: all 
 
 
 def doubling_allreduce(chunks, rank, send, recv):
-    """Chunks that hold the sum over all ranks, on every rank."""
+    """Return the chunks summed over all ranks, on every rank."""
     p = len(chunks)
     players = 1
     while players * 2 <= p:

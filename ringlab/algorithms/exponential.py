@@ -15,7 +15,7 @@ bytes where the ring costs 2(p - 1)/p * S; but a round needs one partner and not
 
 
 def exponential_gossip(chunks, rank, send, recv):
-    """Chunks that hold the mean over all ranks, on every rank; about the mean when p is no power of two."""
+    """Gossip on the one-peer exponential graph. Return the mean, which is approximate unless p is a power of two."""
     p = len(chunks)
     distances = [2**k for k in range((p - 1).bit_length())]
     for distance in distances * (1 if p & (p - 1) == 0 else 5):

@@ -19,7 +19,7 @@ MPICH's all-reduce starts with the nearest partner instead, which suits real net
 
 
 def halving_allreduce(chunks, rank, send, recv):
-    """Chunks that hold the sum over all ranks, on every rank."""
+    """Return the chunks summed over all ranks, on every rank."""
     p = len(chunks)
     players = 1
     while players * 2 <= p:

@@ -1,4 +1,4 @@
-"""Hierarchical all-reduce: inside each node, across the nodes, inside again.
+"""Hierarchical all-reduce: within each node, across the nodes, then within each node again.
 
 This file imports nothing. Ranks 0 to g - 1 sit in node 0, the next g in node 1, and so on; inside a node links are
 fast, across they are slow. With 4 ranks in 2 nodes (chunks: from > to)
@@ -19,7 +19,7 @@ make a ring over the whole buffer, and hand the sum back. The leader moves g tim
 
 
 def hierarchical_allreduce(chunks, rank, send, recv, group=None):
-    """Chunks that hold the sum over all ranks, on every rank."""
+    """Return the chunks summed over all ranks, on every rank. `group` is the number of ranks per node."""
     p = len(chunks)
     if group is None:
         group = p // max(nodes for nodes in range(1, p + 1) if p % nodes == 0 and nodes * nodes <= p)
@@ -52,7 +52,7 @@ def hierarchical_allreduce(chunks, rank, send, recv, group=None):
 
 
 def leader_allreduce(chunks, rank, send, recv, group=None):
-    """Chunks that hold the sum over all ranks, on every rank; one rank per node does all the talking."""
+    """Return the chunks summed over all ranks, on every rank. Only one rank per node communicates across nodes."""
     p = len(chunks)
     if group is None:
         group = p // max(nodes for nodes in range(1, p + 1) if p % nodes == 0 and nodes * nodes <= p)

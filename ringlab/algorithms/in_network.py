@@ -21,7 +21,7 @@ chunk, the last; with as many elements as workers that chunk is empty.
 
 
 def switch_allreduce(chunks, rank, send, recv, pieces=1):
-    """Chunks that hold the sum over all ranks, on every rank; rank p - 1 is the switch that adds."""
+    """Return the chunks summed over all ranks, on every rank. Rank p - 1 is the switch, which does the additions."""
     p = len(chunks)
     switch = p - 1
     parts = []  # (chunk, from, to)
@@ -43,7 +43,7 @@ def switch_allreduce(chunks, rank, send, recv, pieces=1):
 
 
 def nvls_allreduce(chunks, rank, send, recv):
-    """Chunks that hold the sum over all ranks, on every rank; the switch adds, the owner of a chunk spreads it."""
+    """Return the sum on every rank. The switch reduces each chunk, and the chunk's owner has it distributed."""
     p = len(chunks)
     switch = p - 1
     if rank == switch:

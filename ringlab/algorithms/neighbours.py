@@ -15,7 +15,7 @@ Without a plan the ranks stand in a ring.
 
 
 def neighbour_gossip(chunks, rank, send, recv, plan=None):
-    """Chunks that hold about the mean over all ranks, on every rank."""
+    """Gossip by weighted averaging with all neighbours. Return approximately the mean, on every rank."""
     if plan is None:
         p = len(chunks)
         plan = [[[(r + way) % p for way in (1, -1)[: p - 1]] for r in range(p)]] * (p * p)

@@ -14,7 +14,7 @@ Without a plan the ranks stand in a ring and meet the neighbour on either side i
 
 
 def pairwise_gossip(chunks, rank, send, recv, plan=None):
-    """Chunks that hold about the mean over all ranks, on every rank."""
+    """Gossip by averaging in pairs. Return approximately the mean, on every rank."""
     p = len(chunks)
     if plan is None:
         next_or_last = [[r + 1 if (r + k) % 2 == 0 else r - 1 for r in range(p)] for k in range(2)]

@@ -1,4 +1,4 @@
-"""Parameter server: k of the ranks are servers, each adds up its share of the chunks for everybody.
+"""Parameter server: k of the ranks are servers, and each sums its share of the chunks for all ranks.
 
 This file imports nothing. With 4 ranks and 2 servers, rank 0 serves chunks 0 and 2, rank 1 chunks 1 and 3
 (chunks: from > to; the server adds)
@@ -16,7 +16,7 @@ bottleneck is gone. More servers than ranks are as many as ranks.
 
 
 def parameter_server_allreduce(chunks, rank, send, recv, servers=2):
-    """Chunks that hold the sum over all ranks, on every rank."""
+    """Return the chunks summed over all ranks, on every rank."""
     p = len(chunks)
     servers = min(servers, p)
     for k in range(1, servers + 1):  # each client begins at another server

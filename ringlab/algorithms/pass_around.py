@@ -1,4 +1,4 @@
-"""Pass-around all-reduce: hand whole buffers round the ring and add them up on the way.
+"""Pass-around all-reduce: pass whole buffers around the ring, adding each one as it arrives.
 
 This file imports nothing. With 4 ranks (whose buffer: from > to; the receiver adds and hands it on)
 
@@ -12,7 +12,7 @@ order, so the replicas can differ in their last bits.
 
 
 def pass_around_allreduce(chunks, rank, send, recv):
-    """Chunks that hold the sum over all ranks, on every rank."""
+    """Return the chunks summed over all ranks, on every rank."""
     p = len(chunks)
     parcel = [chunks[i] for i in range(p)]
     for _ in range(p - 1):

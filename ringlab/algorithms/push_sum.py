@@ -17,7 +17,7 @@ Without a plan rank r calls r + 1, r + 2, r + 4, ... in turn.
 
 
 def push(chunks, rank, send, recv, plan):
-    """The same list after the rounds of `plan`: half of each went, and what came was added."""
+    """Return `chunks` after the rounds of `plan`, in which a rank sends half of each and adds what it receives."""
     for calls in plan:
         if calls[rank] != rank:
             for i in range(len(chunks)):
@@ -32,7 +32,7 @@ def push(chunks, rank, send, recv, plan):
 
 
 def push_sum(chunks, rank, send, recv, plan=None):
-    """Chunks that hold about the mean over all ranks, on every rank."""
+    """Gossip by push-sum, with one-way messages. Return approximately the mean, on every rank."""
     p = len(chunks)
     if plan is None:
         distances = [2**k for k in range((p - 1).bit_length())]

@@ -27,7 +27,7 @@ the shift of the reduce-scatter before it: mixing two numberings leaves equal, w
 
 
 def reduce_scatter(chunks, rank, send, recv, shift=0):
-    """Chunks of which rank r's number (r + 1 - shift) % p is complete; the others hold partial sums."""
+    """Return the chunks with chunk (r + 1 - shift) % p fully summed on rank r. The others hold partial sums."""
     p = len(chunks)
     for k in range(p - 1):
         send(chunks[(rank - k - shift) % p], (rank + 1) % p)
@@ -36,7 +36,7 @@ def reduce_scatter(chunks, rank, send, recv, shift=0):
 
 
 def all_gather(chunks, rank, send, recv, shift=0):
-    """Chunks that are all complete, given that rank r comes with the complete number (r + 1 - shift) % p."""
+    """Return all chunks complete, given that rank r starts with the complete chunk (r + 1 - shift) % p."""
     p = len(chunks)
     for k in range(p - 1):
         send(chunks[(rank - k + 1 - shift) % p], (rank + 1) % p)
@@ -45,7 +45,7 @@ def all_gather(chunks, rank, send, recv, shift=0):
 
 
 def ring_allreduce(chunks, rank, send, recv):
-    """Chunks that hold the sum over all ranks, on every rank."""
+    """Return the chunks summed over all ranks, on every rank."""
     reduce_scatter(chunks, rank, send, recv)
     all_gather(chunks, rank, send, recv)
     return chunks

@@ -19,7 +19,7 @@ sum over those who are in it.
 
 
 def call_hub(chunks, rank, send, recv, group=1):
-    """The same chunks. Every site has called the hub with an empty message, so the hub can answer from now on."""
+    """Send an empty message from every site to the hub, so that it can reply through a NAT. No chunk changes."""
     if rank == 0:
         for speaker in range(group, len(chunks), group):
             recv(speaker)
@@ -29,7 +29,7 @@ def call_hub(chunks, rank, send, recv, group=1):
 
 
 def collect(chunks, rank, send, recv, group=1, present=None):
-    """Chunks that hold on rank 0 the sum over all sites that answered, elsewhere the sum over the own site."""
+    """Return the sum over all sites that answered on rank 0, and the sum over a rank's own site elsewhere."""
     p = len(chunks)
     site, place = divmod(rank, group)
     if present is not None and site and site not in present:
@@ -54,7 +54,7 @@ def collect(chunks, rank, send, recv, group=1, present=None):
 
 
 def hand_out(chunks, rank, send, recv, group=1, present=None):
-    """Chunks that hold what rank 0 has, on every rank of the sites that take part."""
+    """Return rank 0's chunks on every rank of the participating sites."""
     p = len(chunks)
     site, place = divmod(rank, group)
     if present is not None and site and site not in present:
@@ -73,7 +73,7 @@ def hand_out(chunks, rank, send, recv, group=1, present=None):
 
 
 def sites_allreduce(chunks, rank, send, recv, group=None):
-    """Chunks that hold the sum over all ranks, on every rank."""
+    """Return the sum over all ranks, on every rank, using a ring within each site and a star across sites."""
     p = len(chunks)
     if group is None:
         group = p // max(sites for sites in range(1, p + 1) if p % sites == 0 and sites * sites <= p)

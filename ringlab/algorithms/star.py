@@ -1,4 +1,4 @@
-"""Star all-reduce: everybody sends everything to rank 0, which adds up and sends the sum back.
+"""Star all-reduce: every rank sends its buffer to rank 0, which adds them and sends the sum back.
 
 This file imports nothing. With 4 ranks (whose buffers: from > to)
 
@@ -15,7 +15,7 @@ doors of rank 0 work at once: about half the time, and still every byte through 
 
 
 def star_allreduce(chunks, rank, send, recv):
-    """Chunks that hold the sum over all ranks, on every rank."""
+    """Return the chunks summed over all ranks, on every rank."""
     p = len(chunks)
     if rank == 0:
         for src in range(1, p):
@@ -33,7 +33,7 @@ def star_allreduce(chunks, rank, send, recv):
 
 
 def pipelined_star_allreduce(chunks, rank, send, recv):
-    """Chunks that hold the sum over all ranks, on every rank; rank 0 sends a chunk as soon as it is complete."""
+    """Return the chunks summed over all ranks, on every rank. Rank 0 sends each chunk as soon as it is complete."""
     p = len(chunks)
     if rank == 0:
         for i in range(p):

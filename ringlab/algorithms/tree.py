@@ -1,4 +1,4 @@
-"""Binomial tree all-reduce: a knock-out tournament to rank 0, then the same tree back.
+"""Binomial tree all-reduce: reduce to rank 0 along a tree, then broadcast along the same tree.
 
 This file imports nothing. With 8 ranks `reduce` moves whole buffers (from > to; the receiver adds)
 
@@ -20,7 +20,7 @@ rounds, but every one carries the whole buffer of S bytes. Any p will do: a part
 
 
 def reduce(chunks, rank, send, recv, root=0):
-    """Chunks that are complete on rank `root`; the other ranks are left with partial sums."""
+    """Return the chunks fully summed on rank `root`, using a binomial tree. Other ranks hold partial sums."""
     p = len(chunks)
     place = (rank - root) % p  # as if the root were rank 0
     step = 1
@@ -37,7 +37,7 @@ def reduce(chunks, rank, send, recv, root=0):
 
 
 def broadcast(chunks, rank, send, recv, root=0):
-    """Chunks that are those of rank `root`, on every rank."""
+    """Return the chunks of rank `root` on every rank, using a binomial tree."""
     p = len(chunks)
     place = (rank - root) % p
     step = 1
@@ -55,7 +55,7 @@ def broadcast(chunks, rank, send, recv, root=0):
 
 
 def tree_allreduce(chunks, rank, send, recv):
-    """Chunks that hold the sum over all ranks, on every rank."""
+    """Return the chunks summed over all ranks, on every rank."""
     reduce(chunks, rank, send, recv)
     broadcast(chunks, rank, send, recv)
     return chunks
