@@ -78,7 +78,7 @@ class Pool:
 
     @contextlib.contextmanager
     def turn(self):
-        """The floor for one call: others wait. Closed when the caller is in the middle of another call itself."""
+        """Reserve the world for one call; other threads wait. Raises `Closed` if this thread is already in a call."""
         if self._owner == threading.get_ident():
             raise Closed(
                 "this call came in the middle of another one",
@@ -94,7 +94,7 @@ class Pool:
 
     @property
     def idle(self):
-        """Whether no call is on."""
+        """Whether no call is in progress."""
         return self._owner is None
 
     @property
@@ -103,7 +103,7 @@ class Pool:
         return self._served.clock_error if self._served is not None else 0.0
 
     def ready(self, ranks=1):
-        """The group, up and alive, for a call on `ranks` ranks: a fresh one when ranks have died or are not clean."""
+        """Return a running process group for a call on `ranks` ranks, restarted if a rank died or is not reusable."""
         while not self.closed:
             if self._group is None:
                 self._await_start()
@@ -118,7 +118,7 @@ class Pool:
 
     @contextlib.contextmanager
     def keeping(self):
-        """Within this, the calls of this thread are about one piece of learner code, and may share its ranks."""
+        """Let this thread's calls in a `with` block reuse the same processes, because they run the same user code."""
         before, self._keeper = self._keeper, threading.get_ident()
         try:
             yield
@@ -129,27 +129,27 @@ class Pool:
                     self.invalidate()
 
     def retire_used(self):
-        """After a call that ran code which could have changed the ranks: the next one meets fresh ranks."""
+        """Give the next call fresh processes, after a call whose code could have changed their state."""
         self._group.used = True
         if self._keeper != self._owner:
             self.invalidate()
 
     def kill(self, rank):
-        """Kill one rank, which is gone then: a call that is under way ends in KILLED. From any thread."""
+        """Kill one rank and wait for it to exit. A call in progress raises `RankKilled`. Safe from any thread."""
         rank = given.whole("rank", rank, 0, self.size - 1)
         group = self._group
         for one in group.ranks[rank : rank + 1] if group is not None else ():
             one.kill(CLOSE_SECONDS)
 
     def replace(self):
-        """Replace all ranks with fresh ones; a call that is under way ends in KILLED. From any thread."""
+        """Replace all ranks with fresh processes. A call in progress raises `RankKilled`. Safe from any thread."""
         if (group := self._group) is not None:
             group.kill()
         with self.turn():
             self.invalidate()
 
     def invalidate(self):
-        """Kill all ranks now and start a fresh group in the background; an MPI job is started when it is needed."""
+        """Kill all ranks and start new ones in the background. An MPI job restarts only when it is needed."""
         self._retire()
         if self.closed or self.wire == "mpi":
             self._rest()
@@ -157,7 +157,7 @@ class Pool:
             self._start_in_background()
 
     def rest(self):
-        """End the ranks; the next call starts fresh ones. Waits for a call that is under way."""
+        """Wait for any call in progress, then stop the ranks. The next call starts new ones."""
         with self.turn():
             self._rest()
 
@@ -170,7 +170,7 @@ class Pool:
         self._end_retired()
 
     def rest_when_idle(self, seconds):
-        """`rest` when no call came for so long; whether it rests now, or is closed."""
+        """Call `rest` if the world has been idle for `seconds`. Return whether it is now stopped or closed."""
         if time.monotonic() - self.used < seconds or not self._turn.acquire(blocking=False):
             return self.closed
         try:
@@ -180,7 +180,7 @@ class Pool:
         return True
 
     def close(self):
-        """End the ranks. Closing twice is fine; a call that is under way ends with Closed."""
+        """Stop the ranks for good. A call in progress raises `Closed`. Closing twice is harmless."""
         self.closed = True
         group = self._group
         if group is not None:
@@ -193,7 +193,7 @@ class Pool:
         _pools.discard(self)
 
     def forget(self):
-        """In a forked process: these ranks are our parent's. This world has none, and starts its own."""
+        """In a forked child, drop the parent's ranks without stopping them. The child then starts its own."""
         for group in (self._group, self._starter and self._starter.group, *self._retired):
             if group is not None:
                 group.forget()
@@ -296,7 +296,7 @@ def _end(starter, groups):
 
 
 def close():
-    """End all ranks of all worlds; the next call starts fresh ones."""
+    """Stop the worker processes of all worlds. The next call starts new ones."""
     for pool in list(_pools):
         pool.close()
     close_server(unless=lambda: any(_pools))  # another thread may be starting ranks by now

@@ -94,15 +94,15 @@ class Team:
 
     @property
     def size(self):
-        """How many members there are."""
+        """The number of members."""
         return len(self.members)
 
     def turn(self):
-        """The floor for one call."""
+        """Return the lock that reserves the team for one call."""
         return self._turn
 
     def ready(self, ranks=1):
-        """The ring as a Group; RankKilled when a member has died since the last call."""
+        """Return the process group. Raises `RankKilled` if a member has died since the last call."""
         self._check_open()
         if self._broken and not self.repair():
             self.form(self.members)
@@ -112,44 +112,47 @@ class Team:
         return self._group
 
     def invalidate(self):
-        """After a call that failed, or left messages behind: this ring is over."""
+        """Mark the group as broken, after a call that failed or left unread messages."""
         self._broken = True
 
     def retire_used(self):
-        """After a call with a learner's code in it: these ranks serve this code only, and live on."""
+        """Do nothing: unlike a `World`, a team serves one program and keeps its processes after running user code."""
 
     # ---- who is in it --------------------------------------------------------------------------------------------
 
     @property
     def spares(self):
-        """The places that could step in now."""
+        """The numbers of the workers that are running but are not members."""
         taken = {*self.members, *self.newcomers}
         return tuple(place for place in self._alive() if place not in taken)
 
     @property
     def newcomers(self):
-        """The places whose processes are still starting."""
+        """The numbers of the workers that are still starting."""
         self.launcher.await_startup(0)
         return tuple(sorted(self.launcher.starting))
 
     def kill(self, place):
-        """Kill the process of a place; it is gone when this returns. From any thread."""
+        """Kill worker number `place` and wait for it to exit. Safe from any thread."""
         one = self.launcher.workers.get(place)
         if one is not None:
             one.kill(self._limit)
 
     @_alone
     def dismiss(self, places=None):
-        """End the processes of these places, of all without any, and return when they are gone."""
+        """Stop the workers numbered in `places`, by default all, and wait for them to exit."""
         for place in list(self.launcher.workers) if places is None else places:
             self.launcher.dismiss(place)
 
     @_alone
     def repair(self, culprit=None):
-        """End the ring, and wait until everybody has left it; the places that are lost, which are empty now.
+        """Abort the group's call, wait until every survivor has left it, and return the numbers of the lost workers.
 
-        culprit: the rank that the verdict names. It is lost, even if it only slept: nobody can tell, and it must not
-        come back into a ring that has gone on without it.
+        Parameters
+        ----------
+        culprit
+            The rank that the error names. It is stopped even if it was only slow: a slow rank cannot be told from a
+            dead one, and it must not return to a group that has continued without it.
         """
         if culprit is not None and 0 <= culprit < self.size:
             self.dismiss([self.members[culprit]])
@@ -162,7 +165,13 @@ class Team:
 
     @_alone
     def form(self, places):
-        """Make a ring of these places, which all are up; rank r is the r-th of them. Gives their number."""
+        """Connect running workers as the new process group, and return its size.
+
+        Parameters
+        ----------
+        places
+            The numbers of the workers. Rank r is `places[r]`.
+        """
         members = tuple(given.whole("place", place, 0) for place in given.several("places", places, "workers"))
         if len(set(members)) < len(members) or not set(members) <= self.launcher.workers.keys():
             raise BadInput(f"workers {list(members)} cannot form a group", f"choose from {self._alive()}, each once")
@@ -175,9 +184,14 @@ class Team:
 
     @_alone
     def subgroup(self, places):
-        """A Team of some of these workers, with its own links: it fails and is repaired on its own.
+        """Return a `Team` of some of these workers, with its own links. It fails and is repaired independently.
 
         Subgroups with no worker in common can run calls at the same time. Closing any of them closes the whole team.
+
+        Parameters
+        ----------
+        places
+            The numbers of the workers, in rank order.
         """
         part = copy.copy(self)
         part._parent, part._turn, part.rings = self, threading.RLock(), 0
@@ -188,7 +202,7 @@ class Team:
 
     @_alone
     def invite(self):
-        """Start a fresh process for every place that is empty; they become spares when they are up."""
+        """Start a new process for every lost worker. Each becomes a spare once it is running."""
         alive = self._alive()
         self.dismiss([place for place in self.launcher.workers if place not in alive and place not in self.members])
         filled = self.launcher.fill()
@@ -196,12 +210,12 @@ class Team:
 
     @_alone
     def await_newcomers(self, seconds):
-        """Return when all that were invited are up, or after so long."""
+        """Wait at most `seconds` for the processes started by `invite`, and stop those that are not ready."""
         self.launcher.await_startup(seconds)
         self.dismiss(self.newcomers)  # who is not up by now may never be
 
     def close(self):
-        """End all processes; from any thread. A call that is under way ends with Closed."""
+        """Stop all processes. A call in progress raises `Closed`. Safe from any thread."""
         if self._parent:
             self._parent.close()
             return
@@ -217,7 +231,7 @@ class Team:
             pool._pools.discard(self)
 
     def forget(self):
-        """In a forked process: these ranks are our parent's."""
+        """In a forked child, drop the parent's ranks without stopping them."""
         self.closed, self._turn = True, threading.RLock()
         self._group.forget()
 

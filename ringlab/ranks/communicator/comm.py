@@ -69,9 +69,15 @@ class Comm(DataMovement):
         return f"Comm(rank={self.rank}, size={self.size})"
 
     def wrap(self, wraps, starts=None):
-        """Let faults to order and the like stand between this rank and its wire from now on.
+        """Pass this rank's sends and receives through injected faults or other wrappers from now on.
 
-        starts: the round of each of its events to come, where foretold; else rounds are counted by sends.
+        Parameters
+        ----------
+        wraps
+            The wrappers, as for `rl.run`.
+        starts
+            The round of each of this rank's future events, if known from a dry run. Otherwise rounds are counted by
+            sends.
         """
         clock_of = getattr(self._endpoint, "clock", None)
         if clock_of is None:
@@ -130,7 +136,7 @@ class Comm(DataMovement):
         self._endpoint.sleep(seconds if self._endpoint.virtual else float(seconds))
 
     def empty(self, shape, dtype=float):
-        """A new array, not initialised: on wire="shm" one that need not be copied before it is lent."""
+        """Return an uninitialized array. On wire="shm" it is in shared memory, so it can be sent without a copy."""
         sizes = [shape] if given.as_whole(shape) is not None else given.several("shape", shape, "sizes", 0)
         shape, dtype = tuple(given.whole("shape", size, 0) for size in sizes), dtype_of(dtype)
         if dtype.hasobject:
@@ -139,11 +145,16 @@ class Comm(DataMovement):
 
     @contextlib.contextmanager
     def lending(self, arrays, reads=False):
-        """Within this, `send` may lend what it is given, where the wire can; in the end all loans were read.
+        """Allow zero-copy sends in a `with` block, where the wire supports them. The block ends once all are read.
 
-        So nothing that is sent here may change before its receiver has read it, which is what the ring takes care of.
-        arrays: what will mostly be sent.  reads: `recv` may give views, too, which are gone with the next message from
-        the same rank.
+        An array sent in the block must not change until its receiver has read it. The ring guarantees this.
+
+        Parameters
+        ----------
+        arrays
+            The arrays from which most messages will be sent.
+        reads
+            Whether `recv` may return views too. A view is valid until the next message from the same rank.
         """
         self._stream.drain()
         endpoint = self._endpoint
