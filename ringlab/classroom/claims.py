@@ -68,12 +68,19 @@ CLAIMS = (
 
 
 def claims(when):
-    """The five sentences to answer ("before" or "after" the course), or the "compare" table of both.
+    """Ask whether five statements are true, before and after the course, or compare the two sets of answers.
 
-    Make it the last line of a cell: Jupyter then shows buttons, and each answer is saved at once in
-    `.ringlab-claims.json` in the current folder. Without buttons: `rl.claims("before").answer(1, "false")`.
-    A folder that cannot be written to is no error; the answers then last as long as the kernel.
+    Make it the last line of a cell. Jupyter then shows buttons, and each answer is saved at once in
+    `.ringlab-claims.json` in the current folder. If that folder is not writable, the answers last as long as the
+    kernel. To answer without buttons, call `rl.claims("before").answer(1, "false")`.
 
+    Parameters
+    ----------
+    when
+        "before" or "after" to answer, or "compare" for a table of both.
+
+    Examples
+    --------
     >>> claims("afterwards")
     Traceback (most recent call last):
     ringlab.verdicts.BadInput: claims are asked "before" or "after", or shown by "compare", not 'afterwards'

@@ -115,10 +115,10 @@ def _nodes(text):
 
 
 def progress():
-    """A `Progress`: per lesson how many questions were predicted and exercises solved, and what is open.
+    """Return a `Progress`: for each lesson, the predictions made, the exercises solved and what is still open.
 
-    It is kept in `.ringlab-progress.json` beside the notebooks of the learner. Without a clone of the project the
-    learner's own notebooks say what is asked.
+    It is stored in `.ringlab-progress.json` beside your notebooks. Without a clone of the project, the questions and
+    exercises are read from your own notebooks.
     """
     path = ledger.file()
     return Progress(lessons(), ledger.read(path), copies.update_notice(path.parent) if path else "")

@@ -15,10 +15,19 @@ RELOAD = "To see it: File > Reload Notebook from Disk."
 
 
 def reset(what=None):
-    """Put back this notebook, another lesson ("03"), or one exercise of this notebook ("my_ring").
+    """Restore a lesson or an exercise to its original state, and clear its predictions and results.
 
-    The version that was saved last stays beside it, in a file whose name ends in -mine. What was solved or guessed
-    there is open again. BadInput when there is no such lesson or exercise, or no notebook here.
+    The version that you last saved is kept beside it, in a file whose name ends in -mine.
+
+    Parameters
+    ----------
+    what
+        A lesson ("03") or an exercise of this notebook ("my_ring"). By default, this whole notebook.
+
+    Raises
+    ------
+    BadInput
+        If there is no such lesson or exercise, or no current notebook.
     """
     path, master, exercise = _meant(what)
     if path.resolve().parent == copies.masters_folder():

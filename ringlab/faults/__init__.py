@@ -1,4 +1,4 @@
-"""Break and mend.
+"""Fault injection and recovery.
 
     orders.py   faults to order, as `rl.run(..., wraps=[rl.faults.crash(rank=2, round=1)])`
     storm/      `ringlab faultstorm`: thousands of them at random, and the rules that every ending must obey

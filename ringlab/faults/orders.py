@@ -31,10 +31,16 @@ PLACES = ("any", "send", "sent", "recv")
 
 
 class Fault:
-    """What happens to rank `rank` as it enters round `round`: `name` for the repr, `strike(clock)` on the rank itself.
+    """A fault that is injected when a rank enters a round. Pass it to `rl.run` in `wraps`.
 
-    `at(place)` narrows where: "send" (before it sends), "sent" (as soon as send has returned, while a large message is
-    still on its way), "recv" (before it receives).
+    Parameters
+    ----------
+    name
+        The name shown in its repr.
+    rank, round
+        Where and when it occurs.
+    strike
+        The function `strike(clock, **arguments)` that is then called on that rank.
     """
 
     place = "any"
@@ -49,13 +55,20 @@ class Fault:
         return f"{self.name}({', '.join(f'{key}={value!r}' for key, value in shown.items())})"
 
     def at(self, place):
-        """The same fault at one place of the round."""
+        """Return a copy that occurs at one point of the round.
+
+        Parameters
+        ----------
+        place
+            "send" (before the rank sends), "sent" (as soon as `send` returns, while a large message is still in
+            flight), "recv" (before it receives) or "any".
+        """
         narrowed = copy.copy(self)
         narrowed.place = given.choice("place", place, PLACES)
         return narrowed
 
     def telling(self):
-        """The same fault, whose rank prints "struck" and the time in nanoseconds as it strikes."""
+        """Return a copy whose rank prints "struck" and the time in nanoseconds when the fault occurs."""
         told, strike = copy.copy(self), self.strike
 
         def tell_and_strike(clock, **arguments):
@@ -66,12 +79,12 @@ class Fault:
         return told
 
     def strikes(self, events):
-        """Whether it strikes a rank with these events, as (whether it sends, round) pairs."""
+        """Whether the fault would occur on a rank with these events, given as (is a send, round) pairs."""
         sends = {"any": (True, False), "recv": (False,)}.get(self.place, (True,))
         return any(sent in sends and round >= self.round for sent, round in events)
 
     def wrap(self, rank, send, recv, clock):
-        """The pair for one rank. `clock` gives the rank's round and hands over what it has sent so far."""
+        """Return one rank's wrapped `(send, recv)`. `clock` gives its round and flushes its pending sends."""
         if rank != self.rank:
             return send, recv
         struck = False
@@ -103,69 +116,90 @@ class _Lasting(Fault):
 
 
 def crash(rank, round):
-    """Rank `rank` is killed (SIGKILL; terminated on Windows)."""
+    """Return a fault that kills a rank with SIGKILL, or terminates it on Windows.
+
+    Parameters
+    ----------
+    rank
+        The rank to kill.
+    round
+        The round, counted from 0. The rank dies just before its first send or receive in that round or a later one.
+    """
     return Fault("crash", rank, round, _kill, number=9)
 
 
 def stop(rank, round):
-    """Rank `rank` is stopped (SIGSTOP; suspended on Windows): alive, silent, and deaf to anything but SIGKILL."""
+    """Return a fault that freezes `rank` in `round` with SIGSTOP, or suspends it on Windows.
+
+    The process stays alive but silent, and only SIGKILL ends it.
+    """
     return Fault("stop", rank, round, _kill, number=19)
 
 
 def leave(rank, round, code=1):
-    """Rank `rank` leaves with an exit code."""
+    """Return a fault that makes `rank` exit in `round` with exit code `code`."""
     return Fault("leave", rank, round, _leave, code=code)
 
 
 def fail(rank, round, text="injected fault"):
-    """Rank `rank` raises RuntimeError."""
+    """Return a fault that raises `RuntimeError(text)` on `rank` in `round`."""
     return Fault("fail", rank, round, _raise, text=text)
 
 
 def hang(rank, round):
-    """Rank `rank` loops for ever in Python."""
+    """Return a fault that sends `rank` into an infinite Python loop in `round`."""
     return Fault("hang", rank, round, _loop)
 
 
 def delay(rank, round, seconds):
-    """Rank `rank` pauses for `seconds` and then goes on: a straggler."""
+    """Return a fault that pauses a rank once, making it a straggler.
+
+    Parameters
+    ----------
+    rank
+        The rank to pause.
+    round
+        The round, counted from 0. The rank pauses just before its first send or receive in that round or a later one.
+    seconds
+        The length of the pause.
+    """
     seconds = given.number("seconds", seconds, "seconds", most=given.LONGEST)
     return Fault("delay", rank, round, _pause, seconds=seconds)
 
 
 def slow(rank, round, seconds):
-    """From round `round` on each message that rank `rank` sends takes `seconds` longer: a slow link."""
+    """Return a fault that models a slow link: from `round` on, every send of `rank` takes `seconds` longer."""
     seconds = given.number("seconds", seconds, "seconds", most=given.LONGEST)
     return _Lasting("slow", rank, round, _pause, seconds=seconds).at("send")
 
 
 def grip(rank, round):
-    """Rank `rank` is busy in C code that never gives up Python's lock: not even its own threads run."""
+    """Return a fault that keeps `rank` busy from `round` on in C code that holds the GIL, blocking all its threads."""
     return Fault("grip", rank, round, _grip)
 
 
 def segfault(rank, round):
-    """Rank `rank` touches memory that is not its own (SIGSEGV)."""
+    """Return a fault that ends `rank` in `round` with a segmentation fault (SIGSEGV)."""
     return Fault("segfault", rank, round, _kill, number=11)
 
 
 def exhaust(rank, round):
-    """Rank `rank` asks for more memory than it may have: MemoryError, and the machine stays well."""
+    """Return a fault that raises MemoryError on `rank` in `round`, by an impossible allocation that uses no memory."""
     return Fault("exhaust", rank, round, _exhaust)
 
 
 def drop(rank, round):
-    """The next message that rank `rank` sends is lost."""
+    """Return a fault that drops the first message that `rank` sends from `round` on."""
     return Fault("drop", rank, round, _tamper, how="drop").at("send")
 
 
 def duplicate(rank, round):
-    """The next message that rank `rank` sends goes out twice."""
+    """Return a fault that duplicates the first message that `rank` sends from `round` on."""
     return Fault("duplicate", rank, round, _tamper, how="duplicate").at("send")
 
 
 def truncate(rank, round):
-    """The next message that rank `rank` sends loses its last byte."""
+    """Return a fault that cuts the last byte off the first message that `rank` sends from `round` on."""
     return Fault("truncate", rank, round, _tamper, how="truncate").at("send")
 
 

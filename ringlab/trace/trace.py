@@ -63,9 +63,10 @@ class Trace:
         self.missing, self.clock_error = missing, clock_error
 
     def label(self, labels, collectives, regions, schedules):
-        """Make this the trace of a program; used while it is built or loaded.
+        """Attach the collectives and regions of a launched program. Used while a trace is built or loaded.
 
-        labels: per rank and event its (call, group, tag).  schedules: per collective a Trace of its rounds and chunks.
+        `labels` holds a (call, group, tag) for each rank and event. `schedules` holds a `Trace` of the rounds and
+        chunks of each collective.
         """
         self.collectives, self.regions, self.schedules = tuple(collectives), tuple(regions), schedules
         names = {None: ("", 0)} | {call: (one.name, one.number) for call, one in enumerate(collectives)}
@@ -130,36 +131,36 @@ class Trace:
 
     @property
     def lacks(self):
-        """What is not in this trace, in words; '' when it is whole."""
+        """A description of what is missing from this trace, or '' if it is complete."""
         return f"the beginning: {self.missing} more events were not kept" if self.missing else ""
 
     def need_whole(self):
-        """BadInput when this is the beginning of a run only."""
+        """Raise `BadInput` if the trace holds only the beginning of its run."""
         if self.missing:
             raise BadInput(f"this trace is {self.lacks}", "look at a run with fewer messages, or on wire='virtual'")
 
     @functools.cached_property
     def provenance(self):
-        """Whether the terms of every message are known."""
+        """Whether it is known, for every message, which ranks' data it carries."""
         return all(event.terms is not None for event in self.events)
 
     @property
     def initial(self):
-        """Terms at the start: per rank and chunk, the rank's own."""
+        """The terms of each rank and chunk at the start: only that rank's own data."""
         return tuple(tuple((rank,) for _ in range(self.nchunks)) for rank in range(self.ranks))
 
     def name_of(self, chunk):
-        """What a chunk is called: 'c2', or 'c2a' where the algorithm works on half chunks."""
+        """Return a chunk's name: 'c2', or 'c2a' if the algorithm works on half chunks."""
         return chunk_name(chunk, self.nchunks // max(1, self.ranks))
 
     def by_rank(self, rank):
-        """The (event, changes) pairs of one rank, in the order of its program."""
+        """Return the (event, changes) pairs of one rank, in program order."""
         return tuple(self._programs[self._check_rank(rank)])
 
     def holds(self, round):
-        """Terms per rank and chunk after all messages of `round` (-1: at the start).
+        """Return the terms of each rank and chunk after all messages of `round`, or at the start for -1.
 
-        A rank takes its messages in the order of its program: one that came early waits for those asked for before.
+        A rank receives in program order, so a message that arrives early counts only after those requested before it.
         """
         self.need_provenance()
         round = self._check("round", round, self.rounds, first=-1)
@@ -174,7 +175,7 @@ class Trace:
         return tuple(tuple(row) for row in held)
 
     def phase(self, round):
-        """What receivers do in a round: "adding", "copying", "mixed", or "moving" when their buffers stay."""
+        """Return what the receivers do in a round: "adding", "copying", "mixed", or "moving" if no buffer changes."""
         kinds, round = set(), given.whole("round", round, None)
         for event, changes in zip(self.events, self.changes, strict=True):
             if event.kind == "recv" and event.round == round and event.terms is not None:
@@ -189,7 +190,13 @@ class Trace:
         return phase_names(self)
 
     def table(self, round=None):
-        """Text: what each rank sends, gets and then holds in one round, or in all rounds."""
+        """Return a text table of what each rank sends, receives and then holds.
+
+        Parameters
+        ----------
+        round
+            The round to show, counted from 0. By default, all rounds.
+        """
         if round is None:
             tables = [self.table(r) for r in range(self.rounds)] or [f"{self!r}: nothing moved"]
             return "\n\n".join(tables + ([f"This is {self.lacks}."] if self.missing else []))
@@ -211,7 +218,13 @@ class Trace:
         return _grid(head, [f"rank {rank}" for rank in range(self.ranks)], rows)
 
     def state(self, round):
-        """Text: whose terms every chunk holds on every rank after `round` (-1: at the start)."""
+        """Return a text table of whose data each chunk holds on each rank.
+
+        Parameters
+        ----------
+        round
+            The round after which to look, counted from 0, or -1 for the start.
+        """
         held = self.holds(round)
         head = "at the start" if round < 0 else f"after round {round}"
         rows = {
@@ -221,7 +234,7 @@ class Trace:
         return _grid(head, [f"rank {rank}" for rank in range(self.ranks)], rows)
 
     def owner(self, chunk):
-        """The rank that first holds the complete chunk; None when no rank ever does, BadInput for no such chunk."""
+        """Return the rank that first holds the complete chunk, or None. Raises `BadInput` for an unknown chunk."""
         chunk = self._check_chunk(chunk)
         self.need_provenance()
         everybody = tuple(range(self.ranks))
@@ -234,10 +247,17 @@ class Trace:
         return None
 
     def order(self, chunk, rank=None):
-        """The sum that chunk `chunk` holds at the end on `rank` (default: its owner), parenthesised as it was added.
+        """Return the order in which a chunk was summed, as a parenthesized expression.
 
-        '((2 + 3) + 0) + 1' says that rank 2's part went to rank 3, which added its own, and so on. 'not known' when
-        the trace cannot tell.
+        '((2 + 3) + 0) + 1' means that rank 2 sent its data to rank 3, which added its own, and so on. The result is
+        'not known' if the trace does not determine it.
+
+        Parameters
+        ----------
+        chunk
+            The number of the chunk.
+        rank
+            The rank whose final copy to describe. By default, the chunk's `owner`.
         """
         chunk = self._check_chunk(chunk)
         self.need_provenance()
@@ -246,7 +266,7 @@ class Trace:
         return order.sums(self._programs, chunk)[0 if rank is None else rank]
 
     def to_dict(self):
-        """Plain data, as `save` writes it."""
+        """Return the trace as the plain data that `save` writes."""
         return {
             "version": saved.VERSION,
             "algorithm": self.algorithm,
@@ -269,7 +289,7 @@ class Trace:
 
     @classmethod
     def from_dict(cls, data):
-        """The trace of `to_dict`; BadInput when it is none."""
+        """Build a trace from the result of `to_dict`. Raises `BadInput` if the data is not a valid trace."""
         trace = cls(**saved.fields(data))
         if data.get("calls") is not None:
             saved_calls.attach(trace, data["calls"])
@@ -302,7 +322,7 @@ class Trace:
         return f"{name} {slots(terms[0], self.ranks)}" if len(set(terms)) == 1 else name
 
     def need_provenance(self):
-        """BadInput where it is not known whose terms the messages carry."""
+        """Raise `BadInput` unless it is known which ranks' data each message carries."""
         if not self.provenance:
             raise BadInput(
                 "this trace does not know whose terms its messages carry",

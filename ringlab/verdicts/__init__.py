@@ -1,4 +1,4 @@
-"""What can go wrong, as a closed list of exceptions with fields and one message layout.
+"""The exceptions that ringlab raises. They carry their facts as attributes and share one message layout.
 
 Every call of the lab ends in a result or in exactly one of these. The first line says who and where, at most
 four lines are shown in a notebook, and `err.full()` has the rest. The text holds no times and no call numbers,

@@ -39,7 +39,9 @@ class Format(NamedTuple):
 
 
 def dtype_of(name, what="dtype"):
-    """The np.dtype of a name ("float16", "bf16", "float8_e4m3fn", ...), a type or a dtype; BadInput names `what`.
+    """Return the NumPy dtype for a name ("float16", "bf16", "float8_e4m3fn", ...), a type or a dtype.
+
+    Anything else raises `BadInput`, whose message calls the argument `what`.
 
     >>> dtype_of("bf16").name, dtype_of(np.float32).name
     ('bfloat16', 'float32')
@@ -91,7 +93,7 @@ def is_short(dtype):
 
 
 def format_of(dtype):
-    """The Format of a float dtype (for complex numbers that of their parts), or BadInput.
+    """Return the `Format` of a floating-point dtype, or of a complex dtype's parts. Others raise `BadInput`.
 
     >>> format_of("fp16").u == 2**-11, format_of("bf16").digits
     (True, 8)

@@ -131,9 +131,14 @@ class Network:
 
     @classmethod
     def preset(cls, name):
-        """A network of PRESETS, for example "400G", blanks and capitals aside; BadInput lists the names.
+        """Return a named network, such as "400G". Case and spaces are ignored.
 
-        Its `source` says where the numbers are from.
+        Its `source` says where the numbers come from.
+
+        Parameters
+        ----------
+        name
+            "10 GbE", "100G", "400G", "NVLink", "home upload" or "hospital site".
         """
         wanted = _key(name)
         for title, network in PRESETS.items():
@@ -142,28 +147,28 @@ class Network:
         raise BadInput(f"network {given.shown(name)} is not known", f"presets: {', '.join(PRESETS)}")
 
     def but(self, **changes):
-        """The same network with other values in some fields."""
+        """Return a copy with the given fields changed, as in `network.but(alpha=5e-6)`."""
         unknown = [field for field in changes if field not in {f.name for f in fields(self)}]
         if unknown:
             raise BadInput(f"network.{unknown[0]} is not a field", f"fields: {', '.join(f.name for f in fields(self))}")
         return replace(self, **changes)
 
     def slow_link(self, src, dst, times):
-        """The same network with the one-way edge from `src` to `dst` that many times as slow."""
+        """Return a copy in which messages from `src` to `dst`, in that direction only, take `times` times as long."""
         alpha, beta = self._costs(*check_edge("links", (src, dst)))
         check_factor("links", times)
         return self.but(links={**self.links, (src, dst): (alpha * times, beta * times)})
 
     def slow_rank(self, rank, times):
-        """The same network with every message from or to `rank` taking that many times as long."""
+        """Return a copy in which every message from or to `rank` takes `times` times as long."""
         return self.but(slow={**self.slow, check_rank("slow", rank): times})
 
     def behind_nat(self, *ranks):
-        """The same network with `ranks` that peers can reach only after having heard from them."""
+        """Return a copy in which `ranks` are behind a NAT: peers can reach them only after hearing from them."""
         return self.but(nat=(*self.nat, *ranks))
 
     def check(self, ranks):
-        """The network itself, when it fits that many ranks; BadInput names the field that does not."""
+        """Return the network if it is valid for this many ranks. Otherwise raise `BadInput`, naming the field."""
         ranks = given.whole("ranks", ranks, 1, given.VIRTUAL_RANKS)
         for field in ("multiport", "nat", "slow"):
             for rank in getattr(self, field):
@@ -201,11 +206,11 @@ class Network:
 
     @property
     def plain(self):
-        """Whether every message costs `alpha + beta * n`, whoever sends it and whenever."""
+        """Whether every message takes `alpha + beta * n`, on every link and at any time."""
         return not (self.links or self.groups or self.slow or self.blocked or self.nat or self.off or self.jitter)
 
     def shelters(self, dst, src):
-        """Whether rank `dst` is behind a NAT that `src` is not behind as well: in one group all reach each other."""
+        """Whether a NAT separates rank `dst` from `src`. Ranks of the same group always reach each other."""
         return dst in self.nat and (self.groups is None or src // self.groups[0] != dst // self.groups[0])
 
     def _costs(self, src, dst):
@@ -217,7 +222,7 @@ class Network:
         return self.alpha, self.beta
 
     def seconds(self, src, dst, nbytes, nth=0):
-        """How long message number `nth` from rank `src` to rank `dst`, of `nbytes`, holds its two ports."""
+        """Return how long message number `nth` from `src` to `dst`, of `nbytes`, occupies both interfaces."""
         alpha, beta = self._costs(src, dst)
         seconds = alpha + beta * nbytes
         for rank in (src, dst):
@@ -228,7 +233,7 @@ class Network:
         return seconds
 
     def opens(self, src, dst, time):
-        """The first moment from `time` on at which a message from `src` to `dst` may start; None for never."""
+        """Return the earliest moment from `time` on at which `src` can send to `dst`, or None if there is none."""
         if (src, dst) in self.blocked:
             return None
         moved = True
@@ -242,7 +247,7 @@ class Network:
         return time
 
     def port(self, rank, peer):
-        """Which port of `rank` talks to `peer`."""
+        """Return the network interface through which `rank` communicates with `peer`."""
         return (rank, peer) if self.ports == "per-neighbour" or rank in self.multiport else rank
 
 

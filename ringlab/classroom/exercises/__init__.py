@@ -1,4 +1,4 @@
-"""What a learner is asked to write besides an all-reduce: one file per exercise, each with `check(answer)`.
+"""The lessons' exercises other than writing an all-reduce: one module each, with a `check(answer)` function.
 
     rl.exercises.star.check(door)
 

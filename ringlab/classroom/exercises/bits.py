@@ -1,4 +1,4 @@
-"""`order(chunk, p)`: in which order a ring of p ranks adds up a chunk, as a list of ranks.
+"""`order(chunk, p)`: the order in which a ring of p ranks sums a chunk, as a list of ranks.
 
 Judged against traces of the ring for P = 2 to 8. The first two may be swapped: a + b is b + a, to the last bit.
 """

@@ -1,4 +1,4 @@
-"""`blame(waiting)`: which rank is to blame when everybody waits.
+"""`blame(waiting)`: the rank that causes a stall, given which rank waits for which.
 
 waiting: pairs (rank, whom it waits for) of all ranks that can still say so. The answer is the rank that others wait for
 and that is not in the list itself: it says nothing.

@@ -1,4 +1,4 @@
-"""`cost(p, nbytes, alpha, beta)`: seconds of a ring all-reduce.
+"""`cost(p, nbytes, alpha, beta)`: the time of a ring all-reduce, in seconds.
 
 Judged against the virtual wire, which runs a real ring: with Fractions both are exact.
 """

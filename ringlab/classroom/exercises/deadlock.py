@@ -1,4 +1,4 @@
-"""`cured_ring(chunks, rank, send, recv)`: a ring that does not hang although every send waits for its receiver.
+"""`cured_ring(chunks, rank, send, recv)`: a ring that does not deadlock when every send waits for its receiver.
 
 Judged on the virtual wire with `eager=0` for 2 to 9 ranks: the sum is right, no cycle of waits, and a round of the ring
 takes at most 2 sub-rounds (3 for an odd number of ranks). A sub-round is the time of one message. In it a rank is
@@ -23,7 +23,15 @@ RENDEZVOUS = Network(alpha=1, beta=0, eager=0)
 
 
 def hang(algorithm, **options):
-    """Run an all-reduce as `rl.run` does; the Deadlock that it ends in, or None when it ends well."""
+    """Run an all-reduce and return its `Deadlock` instead of raising it, or None if the run finishes.
+
+    Parameters
+    ----------
+    algorithm
+        A function `f(chunks, rank, send, recv)` or a name from `rl.ALGORITHMS`.
+    **options
+        Passed to `rl.run`. For example, `eager=0` makes every send wait for its receiver.
+    """
     try:
         run(algorithm, **options)
     except Deadlock as stuck:

@@ -1,4 +1,4 @@
-"""`exposed(n, nbytes, backward, ranks, alpha, beta)`: seconds that n equal buckets stick out after backward.
+"""`exposed(n, nbytes, backward, ranks, alpha, beta)`: the exposed communication of n equal buckets, in seconds.
 
 Judged against an account of every bucket: ready, sent when the one before has gone, done.
 """

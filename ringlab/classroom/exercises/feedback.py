@@ -1,4 +1,4 @@
-"""`step(grad, memory, compress)`: what goes out now, and what is kept for the next time.
+"""`step(grad, memory, compress)`: one step of error feedback, giving what is sent and the new residual.
 
 Judged on a rank: over many steps, what was sent and what is kept must be all gradients together; what is sent must be
 what `compress` lets through; and the three ranks that fly off without a memory must land.

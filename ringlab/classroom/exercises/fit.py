@@ -1,4 +1,4 @@
-"""`fit(nbytes, seconds)`: (alpha, beta) of the ring of 8 that took these times, every point counting by its share.
+"""`fit(nbytes, seconds)`: (alpha, beta) fitted to the times of a ring of 8 ranks, minimizing the relative error.
 
 Judged on times that a model made, where the truth is known, and on the published table of 8 A100.
 """

@@ -1,4 +1,4 @@
-"""`interval(cost, life, nodes)`: seconds of work between two checkpoints, so that least is lost.
+"""`interval(cost, life, nodes)`: the checkpoint interval, in seconds of work, that wastes the least time.
 
 cost: seconds that a save takes.  life: mean time between failures of one node, in seconds.  Judged by what is lost: at
 most 1 % more than with the best interval.

@@ -1,4 +1,4 @@
-"""`links(ranks)`: pairs of ranks that make a graph on which gossip agrees fast, with four neighbours at most.
+"""`links(ranks)`: the edges of a graph on which gossip converges fast, with at most four neighbours per rank.
 
 Judged by a run: rounds until a thousandth of the first distance is left, from the start that takes longest.
 """

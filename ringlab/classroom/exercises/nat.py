@@ -1,4 +1,4 @@
-"""`links(ranks, nat)`: pairs that can talk, so that gossip reaches everybody although the ranks in `nat` only call out.
+"""`links(ranks, nat)`: usable links that connect all ranks, when those in `nat` accept no incoming connections.
 
 Judged by runs on the virtual wire of such a network.
 """

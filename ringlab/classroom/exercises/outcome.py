@@ -13,7 +13,15 @@ STUB = "not written yet"  # how the text of an exercise begins that nobody has t
 
 
 class Outcome:
-    """passed: bool.  text: what is seen in the notebook; the same for everybody with the same answer."""
+    """The result of checking an exercise.
+
+    Attributes
+    ----------
+    passed
+        Whether the answer is correct.
+    text
+        The feedback shown in the notebook. The same answer always gets the same text.
+    """
 
     def __init__(self, passed, text):
         self.passed, self.text = bool(passed), text

@@ -1,4 +1,4 @@
-"""`plan(sizes, cap, first)`: which gradients travel together, as in PyTorch's DDP.
+"""`plan(sizes, cap, first)`: the assignment of gradients to buckets, as in PyTorch's DDP.
 
 sizes: bytes of each array in forward order. The answer is the list of the buckets' bytes in the order in which they are
 sent. Judged against `ringlab.training.buckets.plan` on small lists, where every rule shows, and on real networks.

@@ -1,4 +1,4 @@
-"""`safe_mean(grads)`: the mean of float16 gradients over a wire of float16, without overflow and without vanishing.
+"""`safe_mean(grads)`: the mean of float16 gradients sent as float16, without overflow or underflow.
 
 Judged with 64 and 16 ranks on elements of 2000 (64 of them are more than float16 holds) and of a millionth (a 64th of
 it is less than float16 holds), side by side in one gradient. The all-reduces that it makes are watched: they must

@@ -1,4 +1,4 @@
-"""`drifted(outputs)`: which ranks hold something else than rank 0, to the last bit; a list of ranks.
+"""`drifted(outputs)`: the list of ranks whose output is not bitwise identical to that of rank 0.
 
 Judged on replicas that are equal, that differ in one last bit, in the sign of a zero, or hold NaN in the same place.
 """

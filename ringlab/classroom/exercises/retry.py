@@ -1,4 +1,4 @@
-"""`retry(comm, saved, buffer)`: the mean of the gradients of those who are left, after a rank has died in a ring.
+"""`retry(comm, saved, buffer)`: the mean of the survivors' gradients, after a rank has died during a ring all-reduce.
 
 Judged on real ranks: a ring works in place on `buffer`, one of four ranks is killed in each of its rounds in turn, the
 others close the ring, and there the function is called. `saved` is what this rank brought into the call that failed.

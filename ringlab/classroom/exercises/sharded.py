@@ -1,4 +1,4 @@
-"""`sharded_step(comm, params, grad, state)`: a step of gradient descent with momentum, its state cut up between ranks.
+"""`sharded_step(comm, params, grad, state)`: a step of SGD with momentum, with the optimizer state sharded.
 
 It returns (the new params, the new state). Judged on real ranks over several steps: the weights are those of plain data
 parallelism, each rank keeps a P-th of the velocity, and all ranks together send no more than one all-reduce does.

@@ -1,4 +1,4 @@
-"""`door(p, k)`: how many buffers go through a server's door, in and out, when k of p ranks are servers.
+"""`door(p, k)`: the traffic in plus out of a server's network interface, in buffers, if k of p ranks are servers.
 
 Judged against the counters of real code: the parameter server is run for up to 9 ranks and every k that gives all
 servers equal shares, and what rank 0 sent and received is what the formula must say. One server is the star.

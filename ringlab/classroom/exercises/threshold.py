@@ -1,4 +1,4 @@
-"""`threshold(flops, bandwidth, itemsize)`: tokens per device from which on an all-reduce hides under backward.
+"""`threshold(flops, bandwidth, itemsize)`: the tokens per device at which the backward pass hides the all-reduce.
 
 Judged against times: at the answer backward and all-reduce of a model of any size must take equally long.
 """

@@ -17,11 +17,21 @@ ASK = "ask for the class's folder, and write it as it is shown to you"
 
 
 def join_class(folder, seat=None):
-    """Share your guesses, and which exercises you have tried and solved, in the class's `folder`; None: no longer.
+    """Share your predictions, and which exercises you have tried and solved, with a class.
 
-    seat: what you want to be called there, such as "7B" or 12; without one you get a nickname, or keep the seat that
-    you have. No name is asked for, and none is sent; neither is any code of yours. It counts for all your lessons.
-    Raises BadInput when the folder is not there or cannot be written to, or the seat is taken.
+    This applies to all your lessons. Neither your name nor your code is shared.
+
+    Parameters
+    ----------
+    folder
+        The class's shared folder, or None to stop sharing.
+    seat
+        Your label in the class, such as "7B" or 12. By default you keep your present seat, or get a nickname.
+
+    Raises
+    ------
+    BadInput
+        If the folder is missing or not writable, or the seat is taken.
     """
     own = ledger.file()
     if own is None:

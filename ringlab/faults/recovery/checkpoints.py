@@ -32,10 +32,10 @@ LEFTOVER = re.compile(rf"checkpoint\.(\d+)\.(?:part|link)|{TEMPORARY_NAME}")
 
 
 def save(folder, state):
-    """Save `state`, a dict of plain data and arrays, as the checkpoint in `folder`; the Path of the file.
+    """Save `state`, a dict of plain data and arrays, as the checkpoint in `folder`, and return the file's path.
 
-    All that belongs together goes into one call: weights, the optimiser's state, what compression has left over, and
-    the place in the data.
+    Save everything that must stay consistent in one call: the weights, the optimizer state, the residuals of
+    compression and the position in the data.
     """
     folder = Path(given.place(folder, "folder"))
     if not isinstance(state, dict):
@@ -74,10 +74,21 @@ def _told_if_not_saved(folder, way):
 
 
 def load(folder, like=None, before=False):
-    """The state that was saved last in `folder`; BadCheckpoint says why there is none.
+    """Return the state that was last saved as a checkpoint.
 
-    like: a state with the parts that must be there; arrays must have the same shape and dtype.  before: the one before
-    the last, which is never taken unasked.
+    Parameters
+    ----------
+    folder
+        The folder that was given to `save`.
+    like
+        A state with the entries that must be present. Arrays must have the same shape and dtype.
+    before
+        Load the previous checkpoint instead. It is never used as an automatic fallback.
+
+    Raises
+    ------
+    BadCheckpoint
+        If there is no usable checkpoint. The message says why.
     """
     path = Path(given.place(folder, "folder")) / (BEFORE if given.truth("before", before) else NAME)
     if like is not None and not isinstance(like, dict):

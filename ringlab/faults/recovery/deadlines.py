@@ -63,9 +63,17 @@ def busy_day(count=2000, seed=0):
 
 
 def deadlines(silences=None, fixed=(0.02, 0.1, 0.5), floor=0.0):
-    """A `Deadlines`: the `fixed` limits and the one that learns, tried on `silences`, in seconds.
+    """Compare fixed timeouts with an adaptive one on the silences of a live rank, and return a `Deadlines`.
 
-    By default these are those of a `busy_day()`. Those of a real training are `run.pace`, the seconds of its steps.
+    Parameters
+    ----------
+    silences
+        The times between signs of life, in seconds, such as `run.pace`, the step times of a training run. The default
+        is simulated: about 10 ms, and 20 times as long for a tenth of the samples.
+    fixed
+        The fixed timeouts, in seconds.
+    floor
+        The lower limit of the adaptive timeout, in seconds.
     """
     silences = busy_day() if silences is None else given.several("silences", silences, "times", 2)
     silences = [float(given.number("silences", silence, "seconds")) for silence in silences]

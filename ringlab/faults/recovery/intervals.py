@@ -20,7 +20,7 @@ STEPS = [Fraction(2) ** k for k in range(-3, 4)]  # times Young's interval
 
 
 def young(cost, between):
-    """The time of work between two saves that loses least, sqrt(2 C M).
+    """Young's optimal checkpoint interval, sqrt(2 C M), for a checkpoint time C = `cost` and an MTBF M = `between`.
 
     >>> round(young(60, 24 * 3600))
     3220
@@ -29,7 +29,7 @@ def young(cost, between):
 
 
 def daly(cost, between):
-    """Daly's closer form of it, for saves that are not short: from 2 M on it is M.
+    """Daly's refinement of `young` for checkpoints that are not short. If `cost` is at least 2 M, it is M.
 
     >>> round(daly(60, 24 * 3600)), round(daly(300, 3 * 3600))
     (3180, 2350)
@@ -42,7 +42,7 @@ def daly(cost, between):
 
 
 def waste(interval, cost, between):
-    """The share of all time that is lost, C / tau + tau / 2M: what Young's interval makes smallest.
+    """The fraction of time lost with checkpoint interval tau: C / tau + tau / (2 M), which `young` minimizes.
 
     >>> round(100 * waste(3220, 60, 24 * 3600), 2)
     3.73
@@ -93,7 +93,21 @@ class Intervals:
 
 
 def intervals(cost=60, between=24 * 3600, choices=None, restart=0, seed=0):
-    """An `Intervals`: each of `choices` (seconds; by default an eighth to eight times Young's) is played."""
+    """Simulate random failures for several checkpoint intervals, and return the time lost as an `Intervals`.
+
+    Parameters
+    ----------
+    cost
+        The time to save a checkpoint, in seconds.
+    between
+        The mean time between failures (MTBF) of the whole job, in seconds.
+    choices
+        The intervals, in seconds. By default, from an eighth to eight times Young's interval.
+    restart
+        The time from a failure until work resumes, in seconds.
+    seed
+        The seed for the failure times.
+    """
     if choices is None:
         choices = [float(step) * young(cost, between) for step in STEPS]
     choices = [_time("choices", choice) for choice in given.several("choices", choices, "times")]

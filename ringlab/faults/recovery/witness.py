@@ -67,9 +67,9 @@ class Witness:
 
 
 def witness(*faults, ranks=4, algorithm="ring", timeout=1.0):
-    """A `Witness`: for each of the `faults` (to order, from rl.faults) a ring of real ranks that it strikes.
+    """Inject each of `faults` into its own all-reduce on real processes, and return the outcomes as a `Witness`.
 
-    timeout: seconds after which a silent rank is given up.
+    The faults come from `rl.faults`. `timeout` is the number of seconds after which a silent rank counts as failed.
     """
     ranks, timeout = given.ranks(ranks), given.timeout(timeout)
     given.choice("algorithm", algorithm, ALGORITHMS)

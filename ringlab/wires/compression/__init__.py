@@ -1,4 +1,4 @@
-"""Send less: ways to say an array of floats in fewer bytes, as `rl.run("ring", wraps=[rl.compression.top_k(0.01)])`.
+"""Gradient compression, as in `rl.run("ring", wraps=[rl.compression.top_k(0.01)])`.
 
 sparse.py        few elements: top_k, random_k, threshold, nonzero
 levels.py        few bits for each: int8, qsgd, ternary, sign

@@ -6,10 +6,10 @@ from ...verdicts import given
 
 
 def density(d, p):
-    """The share of elements that are not 0 in the sum of `p` gradients, of each of which a share `d` is not 0.
+    """The fraction of nonzero elements in a sum of `p` gradients, each with a fraction `d` of nonzeros.
 
-    1 - (1 - d)^p, when their places have nothing to do with each other. Gradients of one model tend to be large in the
-    same places, and then it is less.
+    This is 1 - (1 - d)^p, which assumes independent positions. Gradients of one model tend to be large in the same
+    positions, and their sum is then sparser.
 
     >>> round(density(0.01, 256), 3)
     0.924
@@ -18,10 +18,10 @@ def density(d, p):
 
 
 def saving(d, p):
-    """How many times fewer bytes `gathered(top_k(d))` sends than a dense ring, for 4-byte floats: 1 / (d p).
+    """The factor by which `gathered(top_k(d))` sends fewer bytes than a dense ring, for float32: 1 / (d p).
 
-    Each rank sends 8 d n (p - 1) bytes, for a place and a value each, where a ring sends 8 n (p - 1) / p. Below 1, it
-    sends more: sparse pays as long as d < 1 / p.
+    Each rank sends 8 d n (p - 1) bytes of indices and values, whereas the ring sends 8 n (p - 1) / p. Sparsification
+    therefore saves bytes only while d < 1 / p.
 
     >>> round(saving(0.001, 4)), round(saving(0.01, 256), 2)
     (250, 0.39)
@@ -30,9 +30,9 @@ def saving(d, p):
 
 
 def sum_bits(steps, p):
-    """Bits that a sum of `p` numbers needs, of which each has `steps` equal steps from its least value to its largest.
+    """The bits needed for a sum of `p` numbers, each quantized to `steps` equal steps from minimum to maximum.
 
-    An int8 has 254 (or 255) and a sign 1: a ring adds, and what it adds no longer fits what it came in.
+    An int8 has 254 (or 255) steps, and a sign has 1. A ring's partial sums outgrow the format of its inputs.
 
     >>> [sum_bits(254, p) for p in (2, 8, 64, 256)], [sum_bits(1, p) for p in (2, 8, 64, 256)]
     ([9, 11, 14, 16], [2, 4, 7, 9])
@@ -41,10 +41,11 @@ def sum_bits(steps, p):
 
 
 def hop_noise(p):
-    """How much larger the error of a sum is when a ring rounds at each hop, than when each rank rounds once.
+    """The error of a sum that a ring quantizes at every hop, relative to quantizing once on each rank.
 
-    sqrt((p - 1) / 2): partial sums of k gradients are sqrt(k) times as large, and so are their steps; the errors of
-    p - 1 hops have variances 1 + 2 + ... + (p - 1), those of p ranks p times 1.
+    This is sqrt((p - 1) / 2). A partial sum of k gradients is sqrt(k) times as large as one, and so is its quantization
+    step. The variances of the p - 1 hops therefore add up to 1 + 2 + ... + (p - 1), against p for one quantization per
+    rank.
 
     >>> [round(hop_noise(p), 2) for p in (2, 8, 64)]
     [0.71, 1.87, 5.61]

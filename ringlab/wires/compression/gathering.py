@@ -57,7 +57,7 @@ def hand_round(mine, rank, p, send, recv):
 
 
 def gathered(method):
-    """An all-reduce for `rl.run` in which every rank compresses its gradient once, by `method`, and all get it so."""
+    """Return an all-reduce for `rl.run` that compresses each gradient once with `method` and all-gathers them."""
     if not isinstance(method, Compressor):
         raise BadInput(f"{given.shown(method)} is not a compressor", "give one, as in gathered(top_k(0.01))")
     return Gathered(method)

@@ -112,9 +112,9 @@ def unpacked(data, size, bits):
 
 
 def int8(stochastic=False, seed=0, adopt=True):
-    """Sends each element in 8 bits: 127 equal steps up to the largest, and as many down.
+    """Quantize each element to 8 bits: 127 equal steps on each side of zero, up to the largest magnitude.
 
-    stochastic: up or down by lot, so that errors have no direction.
+    With `stochastic`, elements are rounded stochastically, which is unbiased.
     """
     return Levels(
         s=127, stochastic=given.truth("stochastic", stochastic), seed=given.whole("seed", seed, 0), adopt=adopt
@@ -122,19 +122,20 @@ def int8(stochastic=False, seed=0, adopt=True):
 
 
 def qsgd(s=7, norm="l2", seed=0, adopt=True):
-    """Sends each element as one of `s` steps up to the norm, or down, up or down by lot (Alistarh et al. 2017).
+    """Quantize each element stochastically to one of `s` steps from zero to the norm (QSGD, Alistarh et al. 2017).
 
-    Its variance is at most min(n / s^2, sqrt(n) / s) ||x||^2 with norm="l2"; norm="max" counts from the largest.
+    The sign is kept. With norm="l2" the variance is at most min(n / s^2, sqrt(n) / s) ||x||^2. With norm="max" the
+    steps go up to the largest magnitude.
     """
     s, norm = given.whole("s", s, 1, 127), given.choice("norm", norm, NORMS)
     return Levels(s=s, norm=norm, stochastic=True, seed=given.whole("seed", seed, 0), adopt=adopt)
 
 
 def ternary(seed=0, adopt=True):
-    """Sends each element as -1, 0 or 1 times the largest, by lot, in 2 bits (TernGrad, Wen et al. 2017)."""
+    """Quantize stochastically to -1, 0 or 1 times the largest magnitude, in 2 bits (TernGrad, Wen et al. 2017)."""
     return qsgd(1, "max", seed, adopt)
 
 
 def sign(adopt=True):
-    """Sends one bit for each element, and the mean of their sizes (1-bit SGD, Seide et al. 2014)."""
+    """Send the sign of each element in one bit, and their mean magnitude (1-bit SGD, Seide et al. 2014)."""
     return Sign(adopt=adopt)

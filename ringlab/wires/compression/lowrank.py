@@ -120,5 +120,15 @@ def orthonormal(matrix):
 
 
 def low_rank(rank=1, seed=0):
-    """Sends matrices as products of two thin ones, of `rank` columns (PowerSGD): for training, not for one `rl.run`."""
+    """Send each gradient matrix as a product of two low-rank factors (PowerSGD).
+
+    This is for `rl.training.train(compress=...)`, not for a single `rl.run`.
+
+    Parameters
+    ----------
+    rank
+        The rank of the approximation: the number of columns of each factor.
+    seed
+        The seed for the random initial factor.
+    """
     return LowRank(given.whole("rank", rank), given.whole("seed", seed, 0))

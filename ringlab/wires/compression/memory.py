@@ -28,9 +28,18 @@ class Memory:
         return f"Memory of {len(self.owed)}: {', '.join(map(str, self.owed))}" if self.owed else "Memory: no residuals"
 
     def send(self, gradients, method, *where):
-        """(the message, what it says) for gradients that travel together; what it does not say is owed.
+        """Compress gradients with error feedback, and return the message and its decompressed gradients by name.
 
-        gradients: dict of arrays by name.  what it says: the same with other numbers.  where: as for `compress`.
+        The difference between these and the corrected gradients becomes the new residual.
+
+        Parameters
+        ----------
+        gradients
+            A dict of arrays by name, which are sent as one message.
+        method
+            A compressor, such as `top_k(0.01)`.
+        *where
+            Integers, such as the rank and step, that select the random numbers of a stochastic method.
         """
         if not isinstance(method, Compressor):
             raise BadInput(f"method={given.shown(method)} makes no messages", "give a way to send less, as top_k(0.01)")
@@ -44,7 +53,7 @@ class Memory:
         return message, sent
 
     def corrected(self, gradients):
-        """The gradients with what is owed; BadInput when a name comes back in another shape."""
+        """Return the gradients plus their residuals. Raises `BadInput` if a gradient's shape has changed."""
         found = {}
         for name, gradient in _named("gradients", gradients).items():
             gradient, owed = base(np.asarray(gradient)), self.owed.get(name)
@@ -57,9 +66,9 @@ class Memory:
         return found
 
     def keep(self, corrected, sent):
-        """Owe what was not sent; nothing for names that `sent` has not, whose debts are paid.
+        """Store `corrected` minus `sent` as the residuals, and clear those of names that are missing from `sent`.
 
-        A gradient with NaN or infinity in it leaves what was owed before as it was.
+        A gradient that contains NaN or infinity leaves its residual unchanged.
         """
         for name, x in corrected.items():
             if name not in sent:

@@ -41,7 +41,11 @@ class Own(Compressor):
 
 
 def own(compress, decompress, adopt=True):
-    """Your own way: `compress(x)` gives plain data for a vector of floats, `decompress(message)` a vector as long."""
+    """Make a compressor from two functions of your own.
+
+    `compress(x)` turns a vector of floats into plain data, and `decompress(message)` returns a vector of the same
+    length.
+    """
     for name, function in (("compress", compress), ("decompress", decompress)):
         if not callable(function):
             raise BadInput(

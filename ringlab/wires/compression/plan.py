@@ -54,17 +54,27 @@ class Plan:
 
 
 def plan(how, feedback=None, correct=False, mask=False, clip=None):
-    """How a training compresses, for `rl.training.train(compress=...)`.
+    """Configure gradient compression for `rl.training.train(compress=...)`.
 
-    how: one method for all, or rules (step, layers, method): from that step on, the parameters with these numbers
-    (None: all) go by that method (None: whole); the last one that fits counts.
-    feedback: what was not sent is added to the next gradient. That needs a method whose error is smaller than what it
-    is given; one that draws lots to be right in the mean (`qsgd`, `ternary`, unbiased `random_k`) can be off by more,
-    and then debts grow without end. So by default (None) all methods have it but these.
-    The other three are from Deep Gradient Compression (Lin et al., arXiv 1712.01887), and not for feedback=False.
-    correct: each rank applies momentum to its own gradient before it is compressed, and not to the sum afterwards.
-    mask: where something was just sent, that momentum starts again from 0.  clip: the largest norm that a gradient may
-    have; each of P ranks shortens its own part to clip / sqrt(P), before anything is added to it.
+    `correct`, `mask` and `clip` come from Deep Gradient Compression (Lin et al., arXiv 1712.01887), and are not meant
+    for `feedback=False`.
+
+    Parameters
+    ----------
+    how
+        One compressor for everything, or a list of rules `(step, layers, method)`: from that step on, the parameters
+        with these numbers (None for all) use that method (None for no compression). The last matching rule applies.
+    feedback
+        Whether to use error feedback, which adds the residual to the next gradient. It needs a method whose error is
+        smaller than its input. Unbiased stochastic methods (`qsgd`, `ternary`, unbiased `random_k`) can have a larger
+        error, and the residual then grows without bound. By default it is on for all other methods.
+    correct
+        Momentum correction: each rank applies momentum to its own gradient before compression, instead of to the sum.
+    mask
+        Momentum masking: reset that momentum to 0 for the elements that were just sent.
+    clip
+        The largest allowed gradient norm. Each of P ranks clips its own part to clip / sqrt(P), before anything is
+        added to it.
     """
     if isinstance(how, (str, int, float)) or callable(how):
         raise BadInput(f"{given.shown(how)} is not a compression method", "make one, as in rl.compression.top_k(0.01)")
@@ -85,9 +95,9 @@ def as_plan(how):
 
 
 def warm_up(ratios=(0.25, 0.0625, 0.015625, 0.004, 0.001), steps=12):
-    """Rules for `plan` that send less and less: the largest, by these shares, each for so many steps; the last stays.
+    """Return rules for `plan` that apply top-k with each of `ratios` for `steps` steps, and then keep the last.
 
-    By default as in Deep Gradient Compression, with the steps of one epoch on 4 ranks.
+    The defaults are the ratios of Deep Gradient Compression, and the steps of one epoch on 4 ranks.
     """
     steps = given.whole("steps", steps)
     return [

@@ -141,27 +141,37 @@ def _counted(kind, ratio, k, **more):
 
 
 def top_k(ratio=None, k=None, adopt=True):
-    """Sends the largest elements of each array: a share `ratio` of them, rounded up, or `k`.
+    """Send only the elements of largest magnitude (top-k sparsification).
 
-    8 bytes each for float32. ||x - sent||^2 is at most (1 - k/n) ||x||^2, and just that when all are equally large.
+    Each takes 8 bytes for float32. The squared error is at most (1 - k/n) ||x||^2, with equality if all magnitudes are
+    equal.
+
+    Parameters
+    ----------
+    ratio
+        The fraction of each array to send, rounded up.
+    k
+        The number of elements to send, instead of `ratio`.
+    adopt
+        Whether a sender keeps the compressed values that it sent, so that the replicas stay equal.
     """
     return _counted(TopK, ratio, k, adopt=adopt)
 
 
 def random_k(ratio=None, k=None, unbiased=False, seed=0, adopt=True):
-    """Sends elements drawn by lot: a share `ratio` of each array, rounded up, or `k`.
+    """Send randomly chosen elements: a fraction `ratio` of each array, rounded up, or `k` of them.
 
-    unbiased: multiplied by n / k, so that the mean of many draws is right.
+    With `unbiased`, they are scaled by n / k, so that the expected result equals the input.
     """
     seed = given.whole("seed", seed, 0)
     return _counted(RandomK, ratio, k, unbiased=given.truth("unbiased", unbiased), seed=seed, adopt=adopt)
 
 
 def threshold(least, adopt=True):
-    """Sends all elements of at least `least`, whatever their sign: a message may be empty."""
+    """Send the elements whose magnitude is at least `least`. A message may be empty."""
     return Threshold(least=float(given.number("least", least, above=0)), adopt=adopt)
 
 
 def nonzero():
-    """Sends all elements but zeros, and loses nothing: for gradients that were made sparse before."""
+    """Send only the nonzero elements. This is lossless, and meant for gradients that are already sparse."""
     return Nonzero()
