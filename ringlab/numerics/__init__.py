@@ -1,4 +1,4 @@
-"""Why sums of the same numbers differ, and by how much.
+"""Floating-point summation: why sums of the same numbers differ, and by how much.
 
     seeded.py     numbers that are the same on every machine
     sums.py       ways of adding up: in order, pairwise, with compensation, with stochastic rounding; exactly

@@ -17,10 +17,10 @@ DIVIDE = ("before", "after", "both")
 
 
 def mean_of(terms, dtype, divide="after"):
-    """The mean of the terms with every operation in `dtype`, added in order.
+    """The mean of the terms, rounded to `dtype` and added sequentially, with every operation in `dtype`.
 
-    divide: "after" adding (the sum may overflow), "before" (small numbers may vanish), or "both": each term by sqrt(P)
-    and the sum by sqrt(P), so that neither end of the format is met too soon. The terms are rounded to `dtype` first.
+    `divide` is "after" adding (the sum may overflow), "before" (small values may underflow), or "both", which divides
+    each term and then the sum by sqrt(P), to stay away from both ends of the format's range.
     """
     given.choice("divide", divide, DIVIDE)
     terms = rounded(terms, dtype, real=True)
@@ -38,14 +38,14 @@ def divided(x, by):
 
 
 def scaled(gradient, scale, dtype):
-    """Loss scaling: the gradient times `scale`, then rounded to `dtype`; so that small numbers are still there."""
+    """Loss scaling: multiply the gradient by `scale` before rounding to `dtype`, so that small values survive."""
     gradient, scale = numbers(gradient, "gradient", real=True).astype(np.float64), given.number("scale", scale, above=0)
     with np.errstate(all="ignore"):
         return (gradient * scale).astype(number_type(dtype))
 
 
 def unscaled(gradient, scale, dtype="float32"):
-    """The scaled gradient divided by `scale` in `dtype`: in the short format itself it would vanish after all.
+    """Undo loss scaling by dividing in `dtype`. In the low-precision format itself, small values would underflow.
 
     >>> short = scaled([1e-8], 1024, "float16")
     >>> float(unscaled(short, 1024, "float16")[0]), bool(unscaled(short, 1024)[0] > 9e-9)
@@ -85,10 +85,19 @@ class InPrecision:
 
 
 def in_precision(dtype, algorithm="ring", scale=1.0):
-    """An all-reduce `f(chunks, rank, send, recv)` that rounds to `dtype`, adds and sends in it, and hands that back.
+    """Return an all-reduce `f(chunks, rank, send, recv)` that rounds its inputs to `dtype`, and adds and sends in it.
 
-    scale: numbers are multiplied by it before they are rounded, and the sum is divided by it in the chunks' own format
-    (loss scaling, or, with a scale below 1, what happens to gradients that are so much smaller).
-    For places that take an algorithm and no dtypes: `rl.training.train(algorithm=rl.numerics.in_precision("bf16"))`.
+    Use it where an algorithm is accepted but a dtype is not:
+    `rl.training.train(algorithm=rl.numerics.in_precision("bf16"))`.
+
+    Parameters
+    ----------
+    dtype
+        The low-precision format.
+    algorithm
+        The all-reduce to run in that format.
+    scale
+        Inputs are multiplied by this before rounding, and the sum is divided by it in the chunks' own format. Above 1
+        this is loss scaling; below 1 it shows what would happen to smaller gradients.
     """
     return InPrecision(resolve(algorithm), dtype_of(dtype).name, given.number("scale", scale, above=0))

@@ -11,7 +11,7 @@ from ..wires.dtypes import format_of
 
 
 def worst_bound(terms, dtype):
-    """(n - 1) u: for every order of adding, and every number. One rounding per addition, all in one direction.
+    """The worst-case error bound (n - 1) u for any order and any data: one rounding per addition, all the same way.
 
     >>> worst_bound(257, "bfloat16")
     1.0
@@ -20,20 +20,20 @@ def worst_bound(terms, dtype):
 
 
 def typical_bound(terms, dtype):
-    """sqrt(n) u: the size that errors of a sum in order have while roundings go both ways (Higham and Mary 2019).
+    """The typical error sqrt(n) u of sequential summation, if rounding errors have mean zero (Higham and Mary 2019).
 
-    That ends when most terms are smaller than half a step of the sum: each is then lost, always in the same direction.
-    1,024 numbers of [0, 1) in bfloat16 are off by four times as much.
+    That assumption fails once most terms are below half an ulp of the sum: each is then lost, always in the same
+    direction. For 1,024 numbers from [0, 1) in bfloat16, the error is four times this estimate.
     """
     return math.sqrt(given.whole("terms", terms)) * format_of(dtype).u
 
 
 def tree_bound(terms, dtype):
-    """ceil(log2 n) u: for a sum by halves, as a tree, doubling and halving form it; no term meets more roundings."""
+    """The error bound ceil(log2 n) u of pairwise summation, as done by a tree and by recursive doubling or halving."""
     return (given.whole("terms", terms) - 1).bit_length() * format_of(dtype).u
 
 
 def kahan_bound(terms, dtype):
-    """2 u + n u**2: with compensation the error hardly depends on the number of terms."""
+    """The error bound 2 u + n u**2 of compensated summation, which hardly depends on the number of terms n."""
     u, terms = format_of(dtype).u, given.whole("terms", terms)
     return 2 * u + terms * u * u

@@ -39,7 +39,7 @@ class Row(NamedTuple):
 
 
 class Drift(NamedTuple):
-    """Measured errors: `rows`, each over `n` elements of "uniform" or "normal" data. Its text is a table of the rms."""
+    """Rounding errors of all-reduces, as `rows` over `n` elements of "uniform" or "normal" data. Prints the RMS."""
 
     rows: tuple
     n: int
@@ -47,7 +47,7 @@ class Drift(NamedTuple):
     seed: int
 
     def curve(self, algorithm, dtype):
-        """The rows of one algorithm and dtype, by P; BadInput when it was not measured."""
+        """Return the rows of one algorithm and dtype, by number of ranks. Raises `BadInput` if there are none."""
         name, algorithm = dtype_of(dtype).name, algorithm if isinstance(algorithm, str) else given.shown(algorithm)
         found = [row for row in self.rows if (row.algorithm, row.dtype) == (algorithm, name)]
         if not found:
@@ -55,11 +55,11 @@ class Drift(NamedTuple):
         return found
 
     def names(self):
-        """What was measured, as "ring float16" and so on."""
+        """Return the measured combinations, such as "ring float16"."""
         return list(dict.fromkeys(f"{row.algorithm} {row.dtype}" for row in self.rows))
 
     def only(self, algorithms=None, dtypes=None, ranks=None):
-        """The part for these algorithms, dtypes and P, in the order asked for."""
+        """Return the subset for these algorithms, dtypes and numbers of ranks, in the order given."""
         algorithms = list(dict.fromkeys(row.algorithm for row in self.rows)) if algorithms is None else algorithms
         dtypes = list(dict.fromkeys(row.dtype for row in self.rows)) if dtypes is None else dtypes
         algorithms, dtypes = given.several("algorithms", algorithms, "names"), given.several("dtypes", dtypes, "dtypes")
@@ -79,7 +79,7 @@ class Drift(NamedTuple):
         return str(self)
 
     def to_dict(self):
-        """Plain data, as `saved_drift` reads it."""
+        """Return the plain data that `saved_drift` reads."""
         rows = [[*row[:3], *(x if math.isfinite(x) else None for x in row[3:])] for row in self.rows]
         return {**self._asdict(), "rows": rows}
 
@@ -89,9 +89,9 @@ def _shown(error):
 
 
 def saved_drift():
-    """The Drift that comes with the lab: six algorithms, five dtypes, P from 2 to 1,024, all on the virtual wire.
+    """Return the stored `Drift`: six algorithms and five dtypes, simulated on 2 to 1,024 ranks.
 
-    `ringlab/numerics/data/make_drift.py` measured it, and does so again.
+    `ringlab/numerics/data/make_drift.py` regenerates it.
     """
     data = json.loads(SAVED.read_text(encoding="utf-8"))
     rows = (Row._make(math.inf if x is None else x for x in row) for row in data["rows"])
@@ -101,11 +101,25 @@ def saved_drift():
 def measure_drift(
     algorithms=("ring", "tree"), dtypes=("float16", "float32"), ranks=RANKS, n=1024, data="uniform", seed=0
 ):
-    """The error of all-reduces that add up in short formats: a `Drift`.
+    """Simulate all-reduces that accumulate in low precision, and return their errors as a `Drift`.
 
-    algorithms: names of `rl.ALGORITHMS`.  ranks: numbers of virtual ranks, up to 1,024.  n: elements per rank.
-    data: "uniform" numbers of [0, 1), or "normal" ones, which look like gradients. Each element's error is measured
-    against the exact sum of the numbers as the dtype holds them, and divided by their sum|x|.
+    Each element is compared with the exact sum of the inputs as `dtype` represents them, and its error is divided by
+    the sum of their magnitudes.
+
+    Parameters
+    ----------
+    algorithms
+        Names from `rl.ALGORITHMS`.
+    dtypes
+        The formats of the additions.
+    ranks
+        The numbers of simulated ranks, up to 1,024.
+    n
+        Elements per rank.
+    data
+        "uniform" on [0, 1), or "normal", which resembles gradients.
+    seed
+        The seed for the data.
     """
     algorithms = [
         given.choice("algorithm", name, ALGORITHMS) for name in given.several("algorithms", algorithms, "names")

@@ -43,10 +43,10 @@ class HopErrors(list):
 
 
 def hop_errors(ranks=(2, 4, 8, 16, 32, 64), size=256, method=None):
-    """The HopErrors of normally distributed gradients, in chunks of `size`, summed by a ring that adds only.
+    """Compare the error of compressing at every hop of a ring with that of compressing once. Returns `HopErrors`.
 
-    method: how they are compressed, by default to 8 bits and up or down by lot. Every number comes out of a run on the
-    virtual wire.
+    Each number comes from a simulated reduce-scatter of normally distributed gradients, in chunks of `size` elements.
+    `method` is the compressor, by default 8-bit quantization with stochastic rounding.
     """
     method = int8(stochastic=True) if method is None else method
     found, size = HopErrors(), given.whole("size", size)

@@ -19,7 +19,7 @@ CHANGES = ("nothing", "numbering", "two buckets", "padding", "ring order", "algo
 
 
 class Changes(NamedTuple):
-    """Shares of elements whose bits differ: `shares[p][change]`; its text is a table."""
+    """The fractions of elements whose bits differ, as `shares[p][change]`. Prints as a table."""
 
     n: int
     dtype: str
@@ -36,10 +36,10 @@ class Changes(NamedTuple):
 
 
 def changed_bits(ranks=(2, 3, 4, 8), n=24_000, dtype="float32", seed=0):
-    """Which share of a sum's elements change their bits when one thing about a ring all-reduce changes: `Changes`.
+    """Find the fraction of a sum's elements whose bits change with each detail of a ring. Returns `Changes`.
 
-    The same n random numbers per rank are added up: once more ("nothing"), with steps counted from 1 ("numbering"),
-    in two buckets instead of one, with n/10 zeros behind the numbers ("padding"), round the ring the other way ("ring
+    The same `n` random numbers per rank are summed again unchanged ("nothing"), with steps counted from 1
+    ("numbering"), in two buckets instead of one, with n/10 zeros appended ("padding"), in the opposite direction ("ring
     order"), and by recursive doubling ("algorithm").
     """
     ranks = [given.whole("ranks", p, 1, given.VIRTUAL_RANKS) for p in given.several("ranks", ranks, "numbers of ranks")]
@@ -78,20 +78,20 @@ def ring_from_one(chunks, rank, send, recv):
 
 @dataclass(frozen=True, eq=False)
 class Regrouped:
-    """The sum of the same gradients on different numbers of ranks: `totals[p]`. Its text has the shares that differ."""
+    """Sums of the same gradients on different numbers of ranks, as `totals[p]`. Prints the fractions that differ."""
 
     gradients: int
     totals: dict
 
     @property
     def steps(self):
-        """{p: how many steps of the format each element is away from the sum on the fewest ranks}."""
+        """For each number of ranks, each element's distance in ulps from the sum on the fewest ranks."""
         first = self.totals[min(self.totals)]
         return {p: ulp_distance(total, first) for p, total in self.totals.items()}
 
     @property
     def shares(self):
-        """{p: share of elements whose bits differ from the sum on the fewest ranks}."""
+        """For each number of ranks, the fraction of elements whose bits differ from the sum on the fewest ranks."""
         first = self.totals[min(self.totals)]
         return {p: differing(total, first) for p, total in self.totals.items()}
 
@@ -104,10 +104,10 @@ class Regrouped:
 
 
 def regrouped(gradients=24, ranks=(1, 2, 3, 4, 6, 8, 12, 24), n=2400, dtype="float32", seed=0):
-    """`Regrouped`: `gradients` vectors of n random numbers, dealt out to each number of `ranks` and added up by a ring.
+    """Distribute the same random vectors over each number of `ranks` and sum them by a ring. Returns `Regrouped`.
 
-    A rank first adds its own vectors in their order, as one that goes through a larger batch does. BadInput where a
-    number of ranks does not divide that of the gradients.
+    There are `gradients` vectors of `n` elements. Each rank first adds its own in order, as it would for a larger
+    batch. Raises `BadInput` if a number of ranks does not divide `gradients`.
     """
     gradients, n, form = given.whole("gradients", gradients), given.whole("n", n), dtype_of(format_of(dtype).name)
     ranks = sorted(given.whole("ranks", p) for p in given.several("ranks", ranks, "numbers of ranks"))

@@ -21,17 +21,17 @@ DEEPEST = 300  # parentheses in each other; a ring of 64 ranks has 62
 
 
 def orders(run, rank=None):
-    """The order in which each chunk of a run (or trace) was added up, a tuple of texts.
+    """Return the order in which each chunk of a run or trace was summed, as a tuple of strings.
 
-    rank: whose copy; by default the rank that first held the complete chunk. 'not known' where the trace cannot tell,
-    and BadInput where it knows nothing of terms.
+    `rank` selects whose copy to describe, by default that of the rank that first held the complete chunk. An order that
+    the trace does not determine is 'not known'. Raises `BadInput` if the trace has no provenance.
     """
     trace = trace_of(run)
     return tuple(trace.order(chunk, rank) for chunk in range(trace.nchunks))
 
 
 def chunk_of(run, element):
-    """Which chunk of the run's trace holds the flat index `element` of the buffer; BadInput when there is none."""
+    """Return the chunk that holds flat index `element` of a run's buffer. Raises `BadInput` if there is none."""
     trace, n = run_of(run).trace, run.outputs[0].size
     found = given.as_whole(element)
     if found is None or not 0 <= found < n:
@@ -40,7 +40,7 @@ def chunk_of(run, element):
 
 
 def parse(order):
-    """A rank, or a pair (left, right) of what `parse` gives.
+    """Parse a summation order into a tree, in which each node is a rank or a pair (left, right) of nodes.
 
     >>> parse("((2 + 3) + 0) + 1")
     (((2, 3), 0), 1)
@@ -92,10 +92,10 @@ def _tree(part, order, deepest):
 
 
 def evaluate(order, terms, dtype=None):
-    """The sum of `terms` (one array per rank) in this order: the very bits that a run with this order gives.
+    """Sum `terms`, one array per rank, in the given order. The bits are those of a run that uses this order.
 
-    Without `dtype` that is a run without accumulate=, which adds short floats in float32 and rounds their sum back.
-    With it the terms are rounded to `dtype` and added in it, and so the sum stays.
+    Without `dtype`, this matches a run without `accumulate=`, which adds low-precision inputs in float32 and rounds the
+    sum back. With it, the terms are rounded to `dtype`, and the additions and the result use it too.
 
     >>> float(evaluate("(0 + 1) + 2", [np.float32(1e8), np.float32(-1e8), np.float32(1)]))
     1.0
@@ -124,7 +124,7 @@ def _summands(terms, dtype):
 
 
 def depth(order):
-    """Additions on the longest way from a term to the sum: as many roundings can hit that term.
+    """The number of additions on the longest path from a term to the sum, each of which can round that term.
 
     >>> depth("((0 + 1) + 2) + 3"), depth("(0 + 1) + (2 + 3)")
     (3, 2)
@@ -152,7 +152,7 @@ def swapped(order):
 
 
 def sketch(order, terms=None, dtype=None):
-    """The tree of an order as lines of text; with `terms` (a number per rank) also every sum on the way.
+    """Draw a summation order as a text tree. With `terms`, one number per rank, also show every partial sum.
 
     >>> print(sketch("(0 + 1) + 2", [1e8, -1e8, 1], "float32"))
     + = 1

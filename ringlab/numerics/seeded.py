@@ -26,15 +26,15 @@ def random_bits(seed, shape):
 
 
 def uniforms(seed, shape):
-    """Numbers of [0, 1), float64: whole multiples of 2**-32."""
+    """Uniform float64 numbers in [0, 1), all multiples of 2**-32."""
     return (random_bits(seed, shape) >> np.uint64(32)).astype(np.int64) / 2.0**32
 
 
 def normals(seed, shape):
-    """Numbers with mean 0 and deviation 1, float64: each the sum of twelve uniform ones, less 6.
+    """Approximately normal float64 numbers with mean 0 and variance 1: each is twelve uniform numbers summed, minus 6.
 
-    Such a sum is exact, so nobody's logarithm comes into it, and near enough to normal for our figures: beyond three
-    deviations there are 0.20 % of the numbers, where the normal distribution has 0.27 %.
+    Such a sum is exact, so it does not depend on the platform's logarithm. 0.20% of the numbers lie beyond three
+    standard deviations, against 0.27% for the normal distribution.
     """
     parts = (random_bits(seed, (12, *_shape(shape))) >> np.uint64(32)).astype(np.int64)
     total = parts[0]

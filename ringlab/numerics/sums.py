@@ -29,7 +29,7 @@ def rounded(terms, dtype, real=False):
 
 
 def in_order(terms, dtype=None):
-    """((t0 + t1) + t2) + ...: what a ring does with each chunk, and a star with all.
+    """Sequential summation, ((t0 + t1) + t2) + ..., as a ring does for each chunk and a star for the whole buffer.
 
     >>> float(in_order([1] * 4096, "float16"))
     2048.0
@@ -43,7 +43,7 @@ def in_order(terms, dtype=None):
 
 
 def pairwise(terms, dtype=None):
-    """The sum of the two halves, each added up in the same way: ceil(log2 n) roundings on the way instead of n - 1.
+    """Pairwise summation: sum each half recursively, so a term is rounded ceil(log2 n) times instead of n - 1.
 
     >>> float(pairwise([1] * 4096, "float16"))
     4096.0
@@ -57,7 +57,7 @@ def pairwise(terms, dtype=None):
 
 
 def kahan(terms, dtype=None):
-    """In order, but what each addition loses is kept and added to the next term (Kahan, CACM 1965).
+    """Compensated summation: the rounding error of each addition is added to the next term (Kahan, CACM 1965).
 
     >>> float(kahan([1] * 4096, "float16"))
     4096.0
@@ -74,7 +74,7 @@ def kahan(terms, dtype=None):
 
 
 def stochastic(terms, dtype, seed=0):
-    """In order, every addition rounded up or down by chance: right on average, however short the format."""
+    """Sequential summation with stochastic rounding of every addition, which is unbiased at any precision."""
     first, *rest = rounded(terms, dtype)
     total, seed = first.copy(), given.whole("seed", seed, 0)
     for step, term in enumerate(rest):
@@ -85,7 +85,7 @@ def stochastic(terms, dtype, seed=0):
 
 
 def stochastic_round(x, dtype, seed=0):
-    """`x` (float64) in `dtype`: one of its two neighbours there, the nearer one with the larger probability."""
+    """Round float64 `x` at random to one of its two neighbours in `dtype`, more probably to the nearer one."""
     dtype, x = dtype_of(format_of(dtype).name), numbers(x, "x", real=True).astype(np.float64)
     with np.errstate(all="ignore"):
         nearest = x.astype(dtype)
@@ -114,7 +114,7 @@ def neighbour(x, up):
 
 
 def exact_sum(terms):
-    """The exact sum as Fractions, an array of objects (or one Fraction for plain numbers); NaN and infinity refuse.
+    """The exact sum, as an object array of Fractions, or one Fraction for scalars. NaN and infinity are refused.
 
     >>> exact_sum([1e16, 1.0, -1e16])
     Fraction(1, 1)
@@ -143,7 +143,7 @@ def _exactly(row):
 
 
 def fsum(terms):
-    """The exact sum rounded once, to float64: the reference that errors are measured against."""
+    """The exact sum, rounded once to float64. This is the reference for measuring errors."""
     terms = rounded(terms, None, real=True)
     rows = _rows(terms)
     add = _exactly if rows.dtype == object else math.fsum
@@ -158,5 +158,5 @@ def _rounded_once(add, row):
 
 
 def long_double_sum(terms):
-    """The sum in order in the machine's long double: 64 significant bits on x86, 113 or only 53 elsewhere."""
+    """Sequential summation in long double, whose significand has 64 bits on x86, and 113 or only 53 elsewhere."""
     return in_order(terms, np.longdouble)

@@ -13,7 +13,7 @@ FAR = np.uint64(2**64 - 1)  # the distance between a number and NaN
 
 
 def ulp(x):
-    """The step of x's format at |x|: the distance to the next larger magnitude.
+    """The unit in the last place (ulp) of `x`: the distance from |x| to the next larger number of its format.
 
     >>> float(ulp(np.float32(1e8))), float(ulp(np.float16(2048)))
     (8.0, 2.0)
@@ -27,9 +27,9 @@ def ulp(x):
 
 
 def ulp_distance(a, b):
-    """How many steps of their format lie between a and b, element by element, as uint64.
+    """The distance between `a` and `b` in units in the last place, element by element, as uint64.
 
-    0 for equal numbers, for +0 and -0, and for two NaNs; 2**64 - 1 for a number and NaN.
+    It is 0 for equal numbers, for +0 and -0, and for two NaNs, and 2**64 - 1 between a number and NaN.
 
     >>> int(ulp_distance(np.float32(1), np.nextafter(np.float32(1), np.float32(2))))
     1
@@ -54,7 +54,7 @@ def _place(x):
 
 
 def same_bits(a, b):
-    """Element by element, whether two results have the same bits (so -0 is not 0, and a NaN can be itself)."""
+    """Whether two arrays have the same bits, element by element. So -0 differs from 0, and a NaN can equal itself."""
     a, b = _two(a, b)
     if a.dtype != b.dtype:
         raise BadInput(f"{a.dtype} and {b.dtype} cannot have the same bits", "give two results of one dtype")
@@ -64,13 +64,13 @@ def same_bits(a, b):
 
 
 def differing(a, b):
-    """The share of elements whose bits differ, from 0 to 1."""
+    """The fraction of elements whose bits differ, from 0 to 1."""
     same = same_bits(a, b)
     return float(np.mean(~same)) if same.size else 0.0
 
 
 def count_replicas(outputs):
-    """How many different results the ranks hold, bit for bit: 1 is what an all-reduce promises.
+    """The number of bitwise distinct results among the ranks. After an all-reduce it should be 1.
 
     >>> count_replicas([np.float32([0, 1]), np.float32([0, 1]), np.float32([-0.0, 1])])
     2
@@ -80,7 +80,7 @@ def count_replicas(outputs):
 
 
 def fingerprint(x):
-    """A short text that stands for the bits, shape and dtype of `x`, the same on every machine."""
+    """A short hash of the bits, shape and dtype of `x`, which is the same on every machine."""
     x = np.ascontiguousarray(numbers(x, "x"))
     little = x.astype(x.dtype.newbyteorder("<")) if x.dtype.byteorder == ">" else x
     said = f"{x.dtype.name} {x.shape} ".encode() + little.tobytes()

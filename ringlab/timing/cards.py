@@ -202,5 +202,8 @@ class Card:
 
 
 def card(name):
-    """The Card of an all-reduce, by its short name; BadInput when there is none."""
+    """Return a summary of a built-in all-reduce: a diagram of its messages, its cost, and when it wins and loses.
+
+    `name` is a name from `rl.ALGORITHMS`. Any other raises `BadInput`.
+    """
     return Card(given.choice("name", name, CARDS, f"cards: {', '.join(CARDS)}"))

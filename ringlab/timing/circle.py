@@ -8,10 +8,15 @@ from ..verdicts.door import door
 
 @door
 def in_a_circle(run):
-    """The bandwidth term of `run`, in units of S * beta, if its ranks were physically connected in a ring.
+    """Return the bandwidth term of a run, in units of S * beta, if its ranks were physically connected in a ring.
 
     A message takes the shorter way round and occupies every link on it; between opposite ranks, half goes each way.
     Links are full duplex, and a round lasts as long as its busiest link needs.
+
+    Parameters
+    ----------
+    run
+        The result of `rl.run`.
     """
     trace = run_of(run, "a circle").trace
     trace.need_whole()

@@ -19,8 +19,18 @@ NOTHING = MappingProxyType({})
 
 
 class Cost(NamedTuple):
-    """seconds: of the slowest rank.  sent: bytes that the busiest rank sends (a switch is no rank).  port: bytes in
-    and out of the busiest port.  least, most: the wire's time as multiples of `seconds`.
+    """The cost of a collective, from its closed form.
+
+    Attributes
+    ----------
+    seconds
+        The time of the slowest rank.
+    sent
+        The bytes that the busiest rank sends. A switch does not count as a rank.
+    port
+        The bytes in plus out of the busiest network interface.
+    least, most
+        Bounds on the simulated time, as multiples of `seconds`. Both are 1 if the formula is exact.
     """
 
     seconds: Any

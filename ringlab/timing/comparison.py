@@ -88,12 +88,21 @@ class Comparison:
 
 @door
 def compare(names=None, nbytes=10**6, network=None, ranks=8, wire=None):
-    """A `Comparison` of all-reduces of `nbytes` per rank, on the virtual clock of `network`.
+    """Simulate several all-reduces on one network, and return their costs as a `Comparison`.
 
-    names: short names from `rl.ALGORITHMS`, or functions `f(chunks, rank, send, recv)`; by default all of ours.
-    network: a Network (default: 1 us per message, 50 GB/s, one port per rank).  ranks: how many, without the switch
-    that "switch" and "nvls" bring along, with a port per worker.  wire: also time real processes on this wire, the
-    fastest of 3 runs; those times are of this machine and have nothing to do with `network`.
+    Parameters
+    ----------
+    names
+        Names from `rl.ALGORITHMS`, or functions `f(chunks, rank, send, recv)`. By default, all built-in algorithms.
+    nbytes
+        The buffer size per rank.
+    network
+        A `Network`. The default has a latency of 1 µs, 50 GB/s and one interface per rank.
+    ranks
+        The number of ranks. "switch" and "nvls" get an additional one as the switch, with an interface per worker.
+    wire
+        Also time real processes on this transport, taking the fastest of 3 runs. These times are measured on this
+        machine and do not depend on `network`.
     """
     network = Network(1e-6, 1 / 50e9) if network is None else network
     network, ranks = need(network), given.whole("ranks", ranks, 1, given.VIRTUAL_RANKS)

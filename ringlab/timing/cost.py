@@ -1,4 +1,4 @@
-"""What a collective costs, without running it: seconds, rounds, bytes, bounds and switch points.
+"""Closed-form costs of collectives: time, rounds, bytes, lower bounds and crossover points.
 
     rl.cost.seconds("ring", 8, 640_000, alpha=1e-6, beta=1e-10)     # 0.000126
 
@@ -45,11 +45,24 @@ BUS_FACTORS: dict = {  # nccl-tests: doc/PERFORMANCE.md, and for the last four t
 
 
 def cost(algorithm, p, nbytes, alpha=0, beta=0, gamma=0, ports=None, **options):
-    """A `forms.Cost`: seconds, bytes that the busiest rank sends, bytes at the busiest port, and how exact it is.
+    """Evaluate an algorithm's closed form, and return its time, traffic and accuracy as a `Cost`.
 
-    ports: 1, or "per-neighbour" for a port per peer (for switch and nvls: per worker, at the switch); by default what
-    the algorithm is made for. options: columns= (torus), group= and across=(alpha, beta) between nodes (hierarchical,
-    leader), servers= (parameter_server), pieces= per chunk (switch). The last rank of switch and nvls is the switch.
+    Parameters
+    ----------
+    algorithm
+        A name from `rl.ALGORITHMS`, or another collective such as "reduce_scatter" or "broadcast".
+    p
+        The number of ranks. For "switch" and "nvls", the last one is the switch.
+    nbytes
+        The buffer size per rank.
+    alpha, beta, gamma
+        Seconds per message, per byte sent and per byte added.
+    ports
+        1, or "per-neighbour" for one interface per peer (for "switch" and "nvls", one per worker at the switch). The
+        default is what the algorithm is designed for.
+    **options
+        `columns` for "torus"; `group` and `across=(alpha, beta)` between nodes for "hierarchical" and "leader";
+        `servers` for "parameter_server"; `pieces` per chunk for "switch".
     """
     form = _form(algorithm, options)
     ranks = whole("p", p, 1, given.MOST_RANKS)
@@ -76,7 +89,7 @@ def cost(algorithm, p, nbytes, alpha=0, beta=0, gamma=0, ports=None, **options):
 
 
 def seconds(algorithm, p, nbytes, alpha, beta, gamma=0, ports=None, **options):
-    """Seconds for one `algorithm` over `p` ranks with `nbytes` each, all links equal; see `cost` for the rest.
+    """The time of `algorithm` on `p` ranks with `nbytes` each and identical links. See `cost` for the arguments.
 
     >>> seconds("ring", 8, 640_000, Fraction(1, 10**6), Fraction(1, 10**10))
     Fraction(63, 500000)
@@ -85,7 +98,7 @@ def seconds(algorithm, p, nbytes, alpha, beta, gamma=0, ports=None, **options):
 
 
 def rounds(algorithm, p, ports=None, **options):
-    """How many messages one after the other: the seconds when each takes one, whatever its size.
+    """The number of messages on the critical path: the time with alpha = 1 and beta = 0.
 
     >>> [int(rounds(name, 8)) for name in ("star", "tree", "doubling", "halving", "ring", "direct")]
     [14, 6, 3, 6, 14, 14]
@@ -94,12 +107,12 @@ def rounds(algorithm, p, ports=None, **options):
 
 
 def critical_bytes(algorithm, p, nbytes, ports=None, **options):
-    """Bytes that must pass one after the other: the seconds when a byte takes one and a message nothing more."""
+    """The bytes on the critical path: the time with alpha = 0 and beta = 1."""
     return seconds(algorithm, p, nbytes, 0, 1, 0, ports, **options)
 
 
 def bytes_per_rank(algorithm, p, nbytes, **options):
-    """Bytes that the busiest rank sends (a switch is no rank), as a run counts them when p divides the elements.
+    """The bytes that the busiest rank sends, not counting a switch. Exact if p divides the number of elements.
 
     >>> bytes_per_rank("ring", 8, 64), bytes_per_rank("star", 8, 64)
     (Fraction(112, 1), Fraction(448, 1))
@@ -108,7 +121,7 @@ def bytes_per_rank(algorithm, p, nbytes, **options):
 
 
 def busiest_port(algorithm, p, nbytes, ports=None, **options):
-    """Bytes in and out of the busiest port.
+    """The bytes in plus out of the busiest network interface.
 
     >>> [int(busiest_port("star", p, 1)) for p in (2, 4, 8)]
     [2, 6, 14]
@@ -117,7 +130,7 @@ def busiest_port(algorithm, p, nbytes, ports=None, **options):
 
 
 class Bounds(NamedTuple):
-    """With one port per rank no all-reduce out of messages between ranks is faster than any of these (seconds)."""
+    """Lower bounds, in seconds, on any all-reduce by point-to-point messages with one interface per rank."""
 
     latency: Any
     bandwidth: Any
@@ -125,11 +138,11 @@ class Bounds(NamedTuple):
 
 
 def lower_bounds(p, nbytes, alpha, beta, gamma=0):
-    """The `Bounds`: ceil(log2 p) alpha, 2(p-1)/p S beta and (p-1)/p S gamma.
+    """Return the `Bounds` ceil(log2 p) alpha, 2(p-1)/p S beta and (p-1)/p S gamma.
 
-    News at most doubles in a round; each of the S bytes must be sent p - 1 times to be added up and p - 1 times to be
-    spread, by p ranks (Patarasuk and Yuan 2009). With two ranks doubling meets the first two together; with more, none
-    of ours does.
+    The number of ranks that a value has reached can at most double in a round. Each of the S bytes must be sent p - 1
+    times to be reduced and p - 1 times to be distributed, and p ranks share that work (Patarasuk and Yuan 2009). With
+    two ranks, recursive doubling meets the first two bounds at once; with more, no built-in algorithm does.
     """
     p, nbytes = whole("p", p, least=1), _size(nbytes)
     alpha, beta, gamma = _time("alpha", alpha), _time("beta", beta), _time("gamma", gamma)
@@ -138,7 +151,7 @@ def lower_bounds(p, nbytes, alpha, beta, gamma=0):
 
 
 def crossover(nbytes, alpha, beta):
-    """P*: the number of ranks at which a ring waits as long for its messages to start as for their bytes.
+    """P*: the number of ranks at which a ring's latency term equals its bandwidth term.
 
     >>> crossover(100_000_000, Fraction(1, 10**6), Fraction(1, 50 * 10**9))     # 100 MB at 400 Gbit/s and 1 us
     Fraction(2000, 1)
@@ -147,7 +160,7 @@ def crossover(nbytes, alpha, beta):
 
 
 def half_peak(alpha, beta, p=1):
-    """Bytes at which half of the time is bandwidth: alpha / beta for one message, p times that for a ring of p.
+    """The size at which the latency and bandwidth terms are equal: alpha / beta for a message, p times that for a ring.
 
     >>> half_peak(Fraction(1, 10**6), Fraction(1, 16_384_000_000))     # 16 KiB take 1 us at 16.4 GB/s
     Fraction(16384, 1)
@@ -156,7 +169,7 @@ def half_peak(alpha, beta, p=1):
 
 
 def switch_point(few, many, p, alpha, beta, **options):
-    """Bytes from which on `many` is faster than `few`, which has fewer rounds; None when it never is.
+    """The size in bytes above which algorithm `many` beats `few`, which has fewer rounds. None if it never does.
 
     >>> round(switch_point("doubling", "halving", 64, 1e-6, 1 / 12.5e9))
     18605
@@ -170,7 +183,7 @@ def switch_point(few, many, p, alpha, beta, **options):
 
 
 def fastest(p, nbytes, alpha, beta, gamma=0, names=RIVALS):
-    """The name among `names` with the fewest seconds; the first of equals."""
+    """Return the name of the fastest algorithm among `names`. A tie goes to the first."""
     names = given.several("names", names, "algorithms")
     times = [seconds(name, p, nbytes, alpha, beta, gamma) for name in names]
     least = (1 + 1e-12) * min(times)  # equals may differ in their last digits
@@ -178,7 +191,7 @@ def fastest(p, nbytes, alpha, beta, gamma=0, names=RIVALS):
 
 
 def algbw(nbytes, seconds):
-    """Bytes per second as the caller sees it: nbytes / seconds (nccl-tests).
+    """The algorithm bandwidth of nccl-tests, in bytes per second: nbytes / seconds.
 
     >>> round(algbw(2**30, 8203.9e-6) / 1e9, 2)
     130.88
@@ -187,11 +200,11 @@ def algbw(nbytes, seconds):
 
 
 def busbw(collective, p, nbytes, seconds):
-    """Bytes per second and rank that the wires must have carried: algbw times 2(p-1)/p for "allreduce" (nccl-tests).
+    """The bus bandwidth of nccl-tests, in bytes per second and rank: `algbw` times a factor for the collective.
 
-    "reduce_scatter", "all_gather", "all_to_all", "gather", "scatter", "hypercube": (p-1)/p, with nbytes the whole of
-    it; "broadcast", "reduce", "sendrecv": 1. It can exceed the wire when the network adds, because then fewer bytes
-    pass than it supposes.
+    The factor is 2(p-1)/p for "allreduce". It is (p-1)/p for "reduce_scatter", "all_gather", "all_to_all", "gather",
+    "scatter" and "hypercube", where `nbytes` is the total size, and 1 for "broadcast", "reduce" and "sendrecv". With
+    in-network reduction the result can exceed the link's bandwidth, because fewer bytes travel than the factor assumes.
 
     >>> round(busbw("allreduce", 8, 2**30, 8203.9e-6) / 1e9, 2)
     229.04
@@ -202,7 +215,7 @@ def busbw(collective, p, nbytes, seconds):
 
 
 def in_network_gain(p, nvls=False):
-    """Bytes per worker of a ring of p workers over those through a switch that adds: 2(p-1)/p, or 2(p-1)/(p+1).
+    """A ring's bytes per worker over those of in-network reduction: 2(p-1)/p, or 2(p-1)/(p+1) with `nvls`.
 
     >>> [str(in_network_gain(p)) for p in (2, 8)], [str(in_network_gain(p, nvls=True)) for p in (2, 4, 8)]
     (['1', '7/4'], ['2/3', '6/5', '14/9'])

@@ -114,10 +114,20 @@ class Forecast:
 
 @door
 def forecast(wire="pipe", ranks=(2, 4, 8), sizes=SIZES, algorithm="ring", networks=None):
-    """A `Forecast` of `algorithm` over `wire`, for each number of ranks and each size; `.check()` times it.
+    """Predict an all-reduce's time on this machine. Returns a `Forecast`, whose `check()` then measures it.
 
-    sizes: bytes of a rank's buffer, float32.  algorithm: a name that has a closed form.  networks: {ranks: Measured},
-    where it was measured before.
+    Parameters
+    ----------
+    wire
+        The transport.
+    ranks
+        The numbers of ranks.
+    sizes
+        The buffer sizes per rank, in bytes of float32.
+    algorithm
+        The name of an algorithm that has a closed form.
+    networks
+        Earlier results of `rl.measure` to reuse, as `{ranks: measured}`.
     """
     given.choice("wire", wire, WIRES)
     given.choice("algorithm", algorithm, ALLREDUCES)

@@ -33,11 +33,22 @@ ITEM = 4  # bytes of a float32
 
 @door
 def measure(wire="pipe", ranks=2, seconds=1.0, largest=BUFFERS[-1], progress=True, world=None, hosts=None):
-    """A `Measured` network: alpha, beta and gamma of `ranks` real ranks on `wire`, fitted, with intervals and points.
+    """Fit alpha, beta and gamma to real processes. Returns a `Measured` network, with its intervals and data points.
 
-    wire: "pipe", "shm" or "mpi".  ranks: from 2 up; the result holds for that many, cores shared as they are.  seconds:
-    about how long to go on after the ranks have started (3 turns at least).  largest: bytes of the largest buffer per
-    rank; less where shared memory is short.  progress: show a bar when it takes long.  hosts: as for `rl.run`.
+    Parameters
+    ----------
+    wire
+        "pipe", "shm" or "mpi".
+    ranks
+        The number of ranks, at least 2. The result holds for this number, since the ranks share the machine's cores.
+    seconds
+        Roughly how long to measure once the ranks have started. There are at least 3 repetitions.
+    largest
+        The largest buffer per rank, in bytes. It is reduced if shared memory is scarce.
+    progress
+        Whether to show a progress bar during long measurements.
+    world, hosts
+        As for `rl.run`.
     """
     given.choice("wire", wire, WIRES)
     ranks = given.ranks(ranks)

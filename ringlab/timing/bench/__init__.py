@@ -1,4 +1,4 @@
-"""`ringlab bench`: our all-reduce beside MPI and Gloo, in one run."""
+"""`ringlab bench`: compare ringlab's all-reduce with MPI and Gloo in one run."""
 
 from ...verdicts import exports
 

@@ -15,7 +15,7 @@ USUAL = {"ranks": list(RANKS), "sizes": list(SIZES), "wires": list(WIRES), "turn
 
 
 def add_arguments(parser):
-    """The options of `ringlab bench`."""
+    """Add the options of `ringlab bench` to an argument parser."""
     parser.formatter_class = argparse.RawDescriptionHelpFormatter
     parser.epilog = (
         "KB and MB are 1000 and 1,000,000 bytes, KiB and MiB 1024 and 1,048,576. 'resident' buffers lie in shared\n"
@@ -74,7 +74,7 @@ def _words(text):
 
 
 def command(options):
-    """Measure, print, and save when asked."""
+    """Run `ringlab bench`: measure, print the results, and save them if requested."""
     begin = time.monotonic()
     for name, usual in (QUICK if options.quick else USUAL).items():
         if getattr(options, name) is None:

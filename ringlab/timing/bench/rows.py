@@ -35,12 +35,27 @@ EFFORTS = ((2**16, 20, 15), (2**20, 10, 11), (2**24, 3, 7), (2**63, 2, 5))
 
 
 class Row(NamedTuple):
-    """One line of the table.
+    """One row of a benchmark table.
 
-    who: a wire of ours, or a peer.  buffers: "resident" (in shared memory from the start) or "private" (copied in and
-    out where the wire needs that, the copies timed).  seconds: median over the turns, of the slowest rank.  spread:
-    seconds from the lower to the upper quartile.  algbw, busbw: bytes per second.  limit_share: of what this machine's
-    memory allows a ring.  right: whether every result was.  turns: seconds of each turn.
+    Attributes
+    ----------
+    who
+        A ringlab wire, or another library.
+    buffers
+        "resident" (in shared memory from the start) or "private" (copied in and out if the wire requires it, with the
+        copies included in the time).
+    seconds
+        The slowest rank's time, as the median over the repetitions.
+    spread
+        The interquartile range of that time.
+    algbw, busbw
+        The algorithm bandwidth and the bus bandwidth, in bytes per second.
+    limit_share
+        The fraction achieved of the limit that this machine's memory sets for a ring.
+    right
+        Whether every result was correct.
+    turns
+        The time of each repetition.
     """
 
     who: str
@@ -58,9 +73,10 @@ class Row(NamedTuple):
     turns: tuple[float, ...] = ()
 
     def over(self, other):
-        """Our time divided by another row's: the median over the turns, in each of which both were measured.
+        """Return the median, over the repetitions, of this row's time divided by that of `other`.
 
-        A machine that is slow for some turns is so for both, which the ratio of two medians need not know.
+        Both are measured in each repetition, so a temporary slowdown of the machine cancels. In a ratio of two medians
+        it might not.
         """
         if len(self.turns) != len(other.turns) or not self.turns:
             return self.seconds / other.seconds
@@ -68,7 +84,7 @@ class Row(NamedTuple):
 
 
 class Table(list):
-    """Rows, with what was said beside them; `print` it."""
+    """The rows of a benchmark and its notes. Print it to see them."""
 
     def __init__(self, rows=(), notes=()):
         super().__init__(rows)
@@ -84,7 +100,7 @@ class Table(list):
         return f'<pre style="margin: 0; font-size: 12px; white-space: pre; overflow-x: auto">{escape(str(self))}</pre>'
 
     def row(self, who, ranks, nbytes, buffers=None, algorithm=None):
-        """The first row that is asked for; None when there is none."""
+        """Return the first matching row, or None."""
         for row in self:
             if (row.who, row.ranks, row.nbytes) == (who, ranks, nbytes):
                 if buffers in (None, row.buffers) and algorithm in (None, row.algorithm):
@@ -93,7 +109,7 @@ class Table(list):
 
 
 def parse_size(text):
-    """Bytes of "256", "64KB" (1000 bytes each) or "64KiB" (1024); down to a whole number of float32.
+    """Convert a size such as "256", "64KB" (64,000) or "64KiB" (65,536) to bytes, rounded down to whole float32s.
 
     >>> parse_size("64KB"), parse_size("64KiB"), parse_size(1000)
     (64000, 65536, 1000)
@@ -119,12 +135,23 @@ def compare(
     say=lambda text: None,
     hosts=None,
 ):
-    """A Table of `algorithms` on our wires beside the peers' own.
+    """Benchmark all-reduces on ringlab's wires and in other libraries, and return a `Table`.
 
-    algorithms: names from `rl.ALGORITHMS`, "auto", or functions of your own.  ranks, sizes: lists.  against: peers, of
-    "mpich", "openmpi", "gloo"; one that is not installed is noted, with the command that installs it.  turns: how
-    often each is measured (else by size: 15 to 5 times).  say(text) is called as things go on.  hosts: of the "mpi"
-    wire, as for `rl.run`; in its job MPI_Allreduce and, where it is installed, torch.distributed are measured, too.
+    Parameters
+    ----------
+    algorithms
+        Names from `rl.ALGORITHMS`, "auto", or your own functions.
+    ranks, sizes, wires
+        Lists of the numbers of ranks, buffer sizes and transports.
+    against
+        Any of "mpich", "openmpi" and "gloo". One that is missing gets a note with the command that installs it.
+    turns
+        The number of repetitions. By default from 15 down to 5, depending on the size.
+    say
+        A function that is called with each progress message.
+    hosts
+        For the "mpi" wire, as for `rl.run`. MPI_Allreduce and, if installed, torch.distributed are measured in the same
+        job.
     """
     from .peers import check_peers
 
@@ -196,7 +223,7 @@ def _with_ranks(p, sizes, algorithms, wires, peers, turns, say, hosts):
 
 
 class Contender(NamedTuple):
-    """Whoever is measured: `measure(nbytes, count, warm)` gives seconds and whether the results were right."""
+    """An implementation to time. `measure(nbytes, count, warm)` returns seconds and whether the results were right."""
 
     who: str
     buffers: str
