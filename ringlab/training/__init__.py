@@ -1,4 +1,4 @@
-"""What the all-reduce is for: data-parallel training, on real handwritten digits.
+"""Data-parallel training on real handwritten digits.
 
     config.py, step.py                   the settings of a training run, and one step of SGD on a rank
     loop.py, model.py, handwritten.py    `rl.training.train`: every rank with its own images; the model; the digits

@@ -10,11 +10,11 @@ from .model import flatten
 
 
 def digit_gradients(ranks=4, wire="pipe"):
-    """(list of each rank's gradient, gradient of the whole batch), vectors of 650 numbers.
+    """Return a list of each rank's gradient, and the gradient of the whole batch, as vectors of 650 numbers.
 
-    Softmax regression (64 x 10 weights, 10 biases) at fixed weights. Each rank is a process that takes every P-th of
-    the first images to train on, as many as every other rank, so the mean of the ranks' gradients is the gradient of
-    all those images in one batch.
+    The model is softmax regression (64 x 10 weights and 10 biases) at fixed weights. Each rank is a process that takes
+    every P-th of the first training images. All ranks take equally many, so the mean of their gradients is the gradient
+    of the whole batch.
     """
     ranks = given.ranks(ranks)
     return list(launch(_gradient_of_share, ranks, wire)), _softmax_gradient(0, 1, _equal_shares(ranks))
@@ -37,7 +37,7 @@ def _softmax_gradient(rank, ranks, total):
 
 
 def digits_figure(ranks=4, count=16):
-    """The first `count` digits, framed by the rank that takes them in `digit_gradients`: HTML with a fixed repr."""
+    """Draw the first `count` digits, each framed in the colour of the rank that takes it in `digit_gradients`."""
     from ..views.figures.digits import DigitsFigure
 
     images, labels = digits()
@@ -46,10 +46,16 @@ def digits_figure(ranks=4, count=16):
 
 
 def seesaw_figure(shards=((1, 2, 3), (10,)), weights=((1, 1), (2, 1), (3, 1), (4, 1)), gradients=((3, 1), (-1, 3))):
-    """Samples on a beam that is level when the average is right; the averaged gradient, which turns with the weights.
+    """Draw samples on a beam that balances at their true mean, and the averaged gradient as the weights vary.
 
-    shards: the numbers that each rank has.  weights: of the ranks' own averages, one tuple for each place of a slider.
-    gradients: for each rank the mean gradient of its samples, of a model with two weights.
+    Parameters
+    ----------
+    shards
+        The samples of each rank.
+    weights
+        The weights given to the ranks' own averages: one tuple for each position of the slider.
+    gradients
+        Each rank's mean gradient, for a model with two parameters.
     """
     from ..views.figures.seesaw import seesaw
 

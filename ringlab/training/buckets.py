@@ -1,4 +1,4 @@
-"""Which gradients travel together, and how much of that hides behind the backward pass.
+"""Gradient bucketing, and how much communication it overlaps with the backward pass.
 
 Backward makes gradients from the last layer to the first. A bucket is sent when all its gradients are there, so
 everything but the last bucket can travel while backward still works. The last one never can: it is full only when
@@ -20,7 +20,7 @@ CAP = 25 * MIB  # PyTorch's limit where nobody gives one
 
 
 class Bucket(NamedTuple):
-    """Arrays that travel as one message stream: their names in the order they become ready, numbers and bytes."""
+    """Gradients that are all-reduced together: their names in the order they become ready, elements and bytes."""
 
     names: tuple
     elements: int
@@ -28,7 +28,7 @@ class Bucket(NamedTuple):
 
 
 class Plan(list):
-    """Buckets in the order they are sent; `table()` shows them."""
+    """A list of buckets in the order in which they are sent. `table()` shows them."""
 
     def __repr__(self):
         first, last = (in_mib(self[i].nbytes) for i in (0, -1))
@@ -37,11 +37,11 @@ class Plan(list):
 
     @property
     def nbytes(self):
-        """Bytes of all buckets."""
+        """The total size of the buckets, in bytes."""
         return sum(bucket.nbytes for bucket in self)
 
     def table(self):
-        """Text: per bucket the number of arrays, MiB, and the first and last array that becomes ready."""
+        """Return a text table of each bucket's number of arrays, its MiB, and its first and last array to be ready."""
         lines = [f"{'bucket':>6} {'arrays':>7} {'MiB':>8}   from .. to"]
         for number, bucket in enumerate(self):
             ends = " .. ".join(dict.fromkeys((bucket.names[0], bucket.names[-1])))
@@ -106,7 +106,7 @@ def plan(shapes, cap=None, first=None, itemsize=None, small="first"):
 
 
 def ring_seconds(nbytes, ranks, alpha, beta):
-    """Seconds of one ring all-reduce: 2(P-1) messages of nbytes/P. alpha: s per message, beta: s per byte."""
+    """The time of a ring all-reduce: 2(P-1) messages of nbytes/P, at `alpha` seconds each and `beta` per byte."""
     ranks, nbytes = given.whole("ranks", ranks), given.number("nbytes", nbytes, "bytes")
     alpha, beta = given.number("alpha", alpha, "seconds"), given.number("beta", beta, "seconds")
     return 2 * (ranks - 1) * alpha + 2 * (ranks - 1) * nbytes * beta / ranks
@@ -122,23 +122,23 @@ class Sent(NamedTuple):
 
 
 class Timeline(NamedTuple):
-    """When each bucket was ready, started and ended, in seconds after backward began."""
+    """When each bucket was ready, started and finished, in seconds since the backward pass began."""
 
     buckets: tuple
     backward: float
 
     @property
     def seconds(self):
-        """From the start of backward to the last reduced gradient."""
+        """The time from the start of the backward pass until the last gradient is reduced."""
         return max(self.backward, self.buckets[-1].end)
 
     @property
     def exposed(self):
-        """Seconds that the optimiser waits after backward: what nothing hides."""
+        """The exposed communication: the seconds that the optimizer waits after the backward pass."""
         return self.seconds - self.backward
 
     def table(self):
-        """Text: the buckets' times in milliseconds."""
+        """Return a text table of the buckets' times in milliseconds."""
         lines = [f"{'bucket':>6} {'MiB':>8} {'ready':>9} {'start':>9} {'end':>9}   ms"]
         for number, sent in enumerate(self.buckets):
             times = " ".join(f"{1e3 * float(t):>9.3f}" for t in (sent.ready, sent.start, sent.end))
@@ -151,11 +151,18 @@ class Timeline(NamedTuple):
 
 
 def timeline(buckets, backward, ranks, alpha, beta):
-    """The `Timeline` of buckets sent one after the other, each when it is ready and the one before has gone.
+    """Return the `Timeline` of buckets that are each sent once they are ready and the previous one has finished.
 
-    buckets: a plan, or their bytes.  backward: its seconds, spread over the bytes of the gradients: a bucket is ready
-    when backward has made as large a part of all bytes.  ranks, alpha, beta: as for `ring_seconds`. Exact for
-    Fractions.
+    The times are exact if the arguments are Fractions.
+
+    Parameters
+    ----------
+    buckets
+        A `Plan`, or the buckets' sizes in bytes.
+    backward
+        The duration of the backward pass, in seconds. It produces the bytes of the gradients at a constant rate.
+    ranks, alpha, beta
+        As for `ring_seconds`.
     """
     buckets = given.several("buckets", buckets, "sizes", 0)
     sizes = [bucket.nbytes if isinstance(bucket, Bucket) else bucket for bucket in buckets]
@@ -174,11 +181,12 @@ def timeline(buckets, backward, ranks, alpha, beta):
 
 
 def exposed(count, nbytes, backward, ranks, alpha, beta):
-    """Seconds that `count` equal buckets of `nbytes` in all stick out after `backward` seconds.
+    """The exposed communication, in seconds, of `count` equal buckets that hold `nbytes` in total.
 
-    With c = 2(P-1) alpha + 2(P-1)/P nbytes/count beta for one bucket: max(T + c, T/count + count c) - T. The first is
-    bound by backward (only the last bucket shows), the second by the link (every bucket waits for the one before).
-    At least c, so from two ranks on never 0.
+    With T = `backward`, and c = 2(P-1) alpha + 2(P-1)/P nbytes/count beta for one bucket, this is max(T + c, T/count +
+    count c) - T. In the first case the backward pass is the bottleneck, and only the last bucket is exposed. In the
+    second the link is, and every bucket waits for the previous one. The result is at least c, so it is never 0 with two
+    or more ranks.
 
     >>> round(1e3 * exposed(10, 1e9, 0.1, 8, 1e-6, 1 / 50e9), 3)     # milliseconds
     3.514
@@ -194,11 +202,12 @@ def sticks_out(count, one, backward):
 
 
 def best_count(nbytes, backward, ranks, alpha, beta):
-    """The number of equal buckets with the least exposed time.
+    """Return the number of equal buckets that minimizes the exposed communication.
 
-    With A = 2(P-1) alpha and B = 2(P-1)/P nbytes beta: where the link is the bound, sqrt(T/A), and T + exposed is
-    then B + 2 sqrt(T A). Where backward is, it is worth cutting until the link is: (T - B)/A. One rank, or messages
-    that cost nothing, have no best number: BadInput.
+    Let T = `backward`, A = 2(P-1) alpha and B = 2(P-1)/P nbytes beta. If the link is the bottleneck, the optimum is
+    sqrt(T/A), and T plus the exposed time is B + 2 sqrt(T A). If the backward pass is the bottleneck, more buckets help
+    until the link becomes one, at (T - B)/A. With one rank or zero latency there is no optimum, which raises
+    `BadInput`.
 
     >>> best_count(1e9, 0.1, 8, 50e-6, 1 / 12.5e9)
     12
@@ -219,10 +228,24 @@ LIMITS = (
 
 
 def drag(shapes, backward, ranks, alpha, beta, limits=LIMITS, first=None):
-    """A figure with a slider over the buckets' size: what travels under backward, and what sticks out.
+    """Draw overlapped and exposed communication during the backward pass, with a slider for the bucket size.
 
-    limits: (name, bytes) pairs.  first: as for `plan`, whose own limits are taken for 25 MiB. The others are those of
-    `timeline`.
+    Parameters
+    ----------
+    shapes
+        The model, in any form that `plan` accepts, such as "gpt2-small".
+    backward
+        The duration of the backward pass, in seconds.
+    ranks
+        The number of ranks in the ring.
+    alpha
+        The latency, in seconds per message.
+    beta
+        Seconds per byte: the inverse of the bandwidth.
+    limits
+        The slider's bucket sizes, as (name, bytes) pairs. 25 MiB uses the default limits of `plan`.
+    first
+        The limit of the first bucket, as for `plan`.
     """
     from ..views.figures.gantt import of_timelines
 

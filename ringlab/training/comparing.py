@@ -39,9 +39,18 @@ class Recoveries:
 
 
 def recoveries(ranks=4, step=18, every=10, **settings):
-    """A `Recoveries`: for each of "reform", "spare" and "restart" a training whose last rank is killed in `step`.
+    """Compare "reform", "spare" and "restart" on a training run that loses its last rank. Returns `Recoveries`.
 
-    every: steps between two checkpoints, for "restart".  settings: as for `train`.
+    Parameters
+    ----------
+    ranks
+        The number of ranks at the start.
+    step
+        The step in which the rank is killed.
+    every
+        The steps between checkpoints, for "restart".
+    **settings
+        As for `train`.
     """
     ranks, step = given.whole("ranks", ranks, 2, given.MAX_RANKS - 1), given.whole("step", step, 0)
     settings = {"epochs": 2, "progress": False, **settings}

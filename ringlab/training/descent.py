@@ -30,11 +30,22 @@ class Path:
 
 
 def descend(slopes, start, rate, steps=100, compress=None, feedback=None, wire="pipe"):
-    """The Path of gradient descent on the mean of some functions, of which each rank knows one.
+    """Run gradient descent on the mean of several functions, one per rank, and return its `Path`.
 
-    slopes: for each rank a function that gives the gradient at a point.  start: the point to begin with.
-    compress: a way to send less, as `rl.compression.top_k(k=1)`; feedback: whether what was not sent is sent later, as
-    for `rl.compression.plan`.
+    Parameters
+    ----------
+    slopes
+        For each rank, a function that returns the gradient at a point.
+    start
+        The initial point.
+    rate, steps
+        The learning rate and the number of steps.
+    compress
+        A compressor, such as `rl.compression.top_k(k=1)`.
+    feedback
+        Whether to use error feedback, as for `rl.compression.plan`.
+    wire
+        The transport.
     """
     slopes = [
         check_function(slope, "a slope", "give f(point)") for slope in given.several("slopes", slopes, "functions")
@@ -62,20 +73,21 @@ THREE = np.array([(-3.0, 2, 2), (2, -3, 2), (2, 2, -3)])
 
 
 def three_slopes():
-    """Three ranks that pull apart: the gradients of <a, x>^2 + |x|^2 / 4, a = (-3, 2, 2) and its turns.
+    """Return three gradient functions on which top-1 sparsification diverges without error feedback.
 
-    From (1, 1, 1) each rank's largest element points the wrong way, while the small ones that are not sent would more
-    than make up for it: with `top_k(k=1)` and no memory the point goes away by 1 + 11 rate / 6 in each step, without
-    end. (The example of Beznosikov et al., arXiv 2002.12410.)
+    They are the gradients of <a, x>^2 + |x|^2 / 4, for a = (-3, 2, 2) and its rotations. At (1, 1, 1), each rank's
+    largest element points the wrong way, and the smaller ones that would outweigh it are not sent. With `top_k(k=1)`
+    the point therefore grows by a factor of 1 + 11 rate / 6 in every step. The example is from Beznosikov et al., arXiv
+    2002.12410.
     """
     # the sum is written out: a matrix product may round otherwise elsewhere, and then equals would not be equal
     return [lambda x, a=a: 2 * (a[0] * x[0] + a[1] * x[1] + a[2] * x[2]) * a + x / 2 for a in THREE]
 
 
 def valley(x):
-    """The gradient of |x1 + x2| / 2 + |x1 - x2|, a steep valley that falls slowly (Karimireddy et al. 2019).
+    """The gradient of |x1 + x2| / 2 + |x1 - x2|, a steep valley with a gentle slope (Karimireddy et al. 2019).
 
-    Its signs are (1, -1) or (-1, 1) as long as x1 + x2 is above 0: they never go along the valley.
+    While x1 + x2 > 0 its signs are (1, -1) or (-1, 1), so sign descent never moves along the valley.
     """
     along, across = np.sign(x[0] + x[1]) / 2, np.sign(x[0] - x[1])
     return np.array([along + across, along - across])

@@ -18,11 +18,22 @@ __all__ = ["Survived", "train"]
 
 @dataclass(frozen=True, eq=False)
 class Survived(loop.Training):
-    """A Training that may have lost ranks.
+    """The result of a fault-tolerant training run: a `Training` that may have lost ranks.
 
-    log: what happened, and when.  repairs: how long each mending took.  schedule: (ranks, steps) in their order.
-    counted: how often an image counted, at least and at most.  images: how many each rank took in all epochs together.
-    pace: the seconds of each step that counted.
+    Attributes
+    ----------
+    log
+        What happened, and when.
+    repairs
+        How long each recovery took.
+    schedule
+        The successive phases of the run, as (ranks, steps).
+    counted
+        The smallest and largest number of times that any image contributed.
+    images
+        The number of images that each rank processed over all epochs.
+    pace
+        The duration in seconds of each step that contributed.
     """
 
     log: Log = field(default_factory=Log)
@@ -40,9 +51,9 @@ class Survived(loop.Training):
         return f"{super().__repr__()}; {plural(len(self.repairs), 'repair')}, {once}"
 
     def replay(self):
-        """The weights after the same steps by as many ranks each, in one process that nothing disturbs: a vector.
+        """Repeat the same `schedule` in one process without faults, and return the final weights as a vector.
 
-        BadInput where a training that compresses has gone on without a rank: what that one owed went with it.
+        Raises `BadInput` if a run with compression continued without a rank, because that rank's residual was lost.
         """
         if not self._replayed:
             raise BadInput(

@@ -52,7 +52,15 @@ def _digits():
 
 
 def digits():
-    """(images, labels): float64 (1797, 64) from 0 paper to 1 ink, integers (1797,). Read-only, in a fixed order."""
+    """Return the handwritten digits as read-only arrays, in a fixed order.
+
+    Returns
+    -------
+    images
+        float64, of shape (1797, 64): 8 x 8 pixels from 0 (paper) to 1 (ink).
+    labels
+        Integers, of shape (1797,).
+    """
     return _digits()
 
 

@@ -33,14 +33,32 @@ __all__ += ["descend", "three_slopes", "valley"]
 @accepts_old_call(training_arguments)
 @dataclass(frozen=True, eq=False)
 class Training:
-    """A finished training. `losses` and `accuracies` have one number per epoch, taken at its end.
+    """The result of `rl.training.train`.
 
-    loss: mean over the images trained on.  accuracy: share of the held-out fifth that is recognised, 0 to 1.
-    params: rank 0's arrays.  replicas: how many different sets of weights the ranks ended with (1 is right).
-    by_rank: (losses, accuracies) of every rank's own weights where a learner's all-reduce left them different, or ().
-    images: how many images each rank trained on.  steps: all-reduces of a gradient.  seconds: on the clock.
-    sent: bytes that all ranks together have sent, by epoch.  times: seconds of the slowest rank until then; on the
-    virtual wire those of its messages alone.  coding: seconds, on rank 0's clock, that went into compressing.
+    Attributes
+    ----------
+    losses
+        The mean loss on the training images at the end of each epoch.
+    accuracies
+        The accuracy on the held-out fifth at the end of each epoch, from 0 to 1.
+    params
+        Rank 0's parameter arrays.
+    replicas
+        The number of distinct sets of weights that the ranks ended with. It should be 1.
+    by_rank
+        Each rank's own (losses, accuracies) if a custom all-reduce left their weights different, otherwise ().
+    images
+        The number of images that each rank trained on.
+    steps
+        The number of gradient all-reduces.
+    seconds
+        The wall-clock time.
+    sent
+        The bytes that all ranks together had sent by each epoch.
+    times
+        The slowest rank's seconds until each epoch. On the virtual wire, only communication counts.
+    coding
+        The seconds that rank 0 spent on compression.
     """
 
     ranks: int
@@ -74,7 +92,7 @@ class Training:
         return flatten(self.params)
 
     def curves(self, *others, names=None):
-        """A figure: loss and held-out accuracy by epoch, of this training and of `others`. names: one for each."""
+        """Plot loss and held-out accuracy by epoch, for this run and `others`. `names` has one label for each."""
         from ..views.figures.compressing import _names
         from ..views.figures.learning import curves
 
@@ -83,9 +101,9 @@ class Training:
         return curves(every, names)
 
     def replica_curves(self, beside):
-        """A figure: the loss of every rank's own weights, by epoch, and the training `beside` as a broad line.
+        """Plot the loss of each rank's own weights by epoch, with the training run `beside` as a broad line.
 
-        Raises BadInput when the ranks of this training ended with equal weights.
+        Raises `BadInput` if the ranks of this run ended with equal weights.
         """
         from ..views.figures.replicas import replica_curves
 
@@ -95,7 +113,7 @@ class Training:
 
     @property
     def diverged(self):
-        """Whether the weights or the loss are no numbers any more."""
+        """Whether the weights or the loss are no longer finite."""
         return not (np.isfinite(self.loss) and np.isfinite(self.weights).all())
 
     def __repr__(self):
@@ -159,9 +177,10 @@ def train(ranks=4, wire="pipe", epochs=20, seed=0, algorithm="ring", **settings)
 
 
 def epoch(comm, recipe, number, rate, states):
-    """One epoch on this rank: (weights, velocity, residuals, seconds spent compressing, number of steps).
+    """Run one epoch on this rank. Returns (weights, velocity, residuals, seconds spent compressing, steps).
 
-    recipe: a `TrainConfig`.  states: (weights, velocity, residuals) of each rank, or one for all while they are equal.
+    `recipe` is a `TrainConfig`. `states` holds the (weights, velocity, residuals) of each rank, or one for all ranks
+    while they are equal.
     """
     mine, size = share_out(recipe.order(number), comm.size, recipe.shares)[comm.rank], recipe.batch * recipe.accumulate
     state, steps, coding = states[comm.rank % len(states)], -(-len(mine) // size), 0.0

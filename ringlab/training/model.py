@@ -1,4 +1,4 @@
-"""A small classifier in numpy: layers, their scores, and their gradient. It knows nothing of ranks.
+"""A small multilayer perceptron in NumPy, with its forward and backward pass. It does no communication.
 
 Parameters are a list of arrays, weights and biases in turn: [(64, 128), (128,), (128, 64), (64,), (64, 10), (10,)].
 Between the layers negative values become 0. Without hidden layers this is softmax regression.
@@ -15,9 +15,16 @@ LAYERS = (64, 128, 64, 10)
 
 
 def start(layers=LAYERS, seed=0):
-    """Starting parameters: weights uniform in +-sqrt(6 / inputs), drawn one by one, biases 0. float64.
+    """Return initial float64 parameters: the weights and the bias of each layer in turn.
 
-    (He et al., arXiv 1502.01852, in its uniform form.)
+    Weights are drawn one by one, uniformly from +-sqrt(6 / inputs) (He et al., arXiv 1502.01852). Biases are 0.
+
+    Parameters
+    ----------
+    layers
+        The width of each layer, from the input to the output.
+    seed
+        The seed for the weights.
     """
     stream, params = lcg(seed), []
     for inputs, outputs in pairwise(layers):
@@ -27,12 +34,22 @@ def start(layers=LAYERS, seed=0):
 
 
 def scores(params, images):
-    """(n, 10) scores of `images` (n, 64); the largest of a row is the answer."""
+    """Return the scores (logits) of shape (n, 10) for `images` of shape (n, 64). A row's largest is the prediction."""
     return forward(len(params) // 2, pairs(params), images)[-1]
 
 
 def gradients(params, images, labels):
-    """The gradient of the mean loss over these images, one array per parameter."""
+    """Return the gradient of the mean cross-entropy loss, as one array per parameter.
+
+    Parameters
+    ----------
+    params
+        The weights and biases, as from `start`.
+    images
+        An array of shape (n, 64).
+    labels
+        The n correct digits.
+    """
     layers, layer = len(params) // 2, pairs(params)
     found = []
     for _, weights, bias in backward(layers, layer, forward(layers, layer, images), labels):
@@ -41,12 +58,12 @@ def gradients(params, images, labels):
 
 
 def pairs(params):
-    """A function: the number of a layer to its (weights, bias)."""
+    """Return a function that maps a layer's number to its (weights, bias)."""
     return lambda number: (params[2 * number], params[2 * number + 1])
 
 
 def forward(layers, layer, images):
-    """What enters the first of `layers` layers, and what leaves each one. layer(number): its (weights, bias)."""
+    """Return the input and the output of each of `layers` layers. `layer(number)` gives its (weights, bias)."""
     values = [images]
     for number in range(layers):
         if number:
@@ -57,9 +74,9 @@ def forward(layers, layer, images):
 
 
 def backward(layers, layer, values, labels):
-    """Yields (number of the layer, gradient of its weights, of its bias), from the last layer to the first.
+    """Yield (layer number, weight gradient, bias gradient) from the last layer to the first.
 
-    values: what `forward` gave.  layer: asked once for each layer, when its turn comes.
+    `values` is the result of `forward`. `layer(number)` is called once per layer, when that layer is reached.
     """
     slope = softmax(values[-1])
     slope[np.arange(len(labels)), labels] -= 1
@@ -72,19 +89,19 @@ def backward(layers, layer, values, labels):
 
 
 def softmax(rows):
-    """Each row as probabilities. The largest score is taken off first, so that nothing overflows."""
+    """Convert each row of scores to probabilities. The largest score is subtracted first, to avoid overflow."""
     powers = np.exp(rows - rows.max(axis=1, keepdims=True))
     return powers / powers.sum(axis=1, keepdims=True)
 
 
 def losses(rows, labels):
-    """The loss of each row of scores: minus the logarithm of the probability of its label."""
+    """The cross-entropy loss of each row of scores: minus the logarithm of the probability of its label."""
     shifted = rows - rows.max(axis=1, keepdims=True)
     return np.log(np.exp(shifted).sum(axis=1)) - shifted[np.arange(len(labels)), labels]
 
 
 def rows_of(scores, labels):
-    """What a model's `scores` gave as an array: a row for each of the `labels`, a column for each class."""
+    """Return a model's `scores` as an array with one row per label and one column per class."""
     if has_mask(scores):
         raise ValueError("scores gave a masked array, whose mask would be lost: fill it first")
     rows = np.asarray(scores)
@@ -96,7 +113,7 @@ def rows_of(scores, labels):
 
 
 def flatten(arrays, like=None):
-    """One vector of all numbers. With `like`, the arrays must have those shapes; None stands for zeros."""
+    """Concatenate arrays into one vector. With `like`, they must have its shapes, and None stands for zeros."""
     if like is not None:
         if len(arrays) != len(like):
             raise ValueError(f"{len(arrays)} gradients came for {len(like)} parameters: give one for each")
@@ -110,6 +127,6 @@ def flatten(arrays, like=None):
 
 
 def unflatten(vector, like):
-    """The arrays of `flatten`, as views of `vector` in the shapes of `like`."""
+    """Undo `flatten`: return views of `vector` with the shapes of `like`."""
     ends = np.cumsum([array.size for array in like])
     return [vector[end - p.size : end].reshape(p.shape) for end, p in zip(ends.tolist(), like)]

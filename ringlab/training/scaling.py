@@ -1,4 +1,4 @@
-"""What more devices bring: throughput and efficiency as their number grows, and where the all-reduce takes over.
+"""Strong and weak scaling: throughput and efficiency as devices are added, and when the all-reduce dominates.
 
 Weak scaling keeps the work of each device fixed, so the batch grows; strong scaling keeps the batch, so each device's
 share shrinks. In `sweep` the ring really runs for every number of ranks: on the virtual wire, or between processes over
@@ -30,9 +30,18 @@ VIRTUAL_PARTS = 8  # numbers per chunk on the virtual wire; its bytes are scaled
 
 
 class Chip(NamedTuple):
-    """What a device does per second: `flops` operations, `bandwidth` bytes over its links one way. source: of both.
+    """An accelerator's specification.
 
-    memory: bytes, None where nobody asks.
+    Attributes
+    ----------
+    flops
+        Floating-point operations per second.
+    bandwidth
+        Bytes per second over its links, in one direction.
+    source
+        Where these two figures come from.
+    memory
+        Its memory in bytes, or None if it is not needed.
     """
 
     flops: float
@@ -61,9 +70,18 @@ TWO_T4 = (22.03, 26.36)
 
 
 class Row(NamedTuple):
-    """One number of ranks. compute, allreduce, exposed, step: seconds.  samples: of one step, in batches of one rank.
+    """The result of a scaling sweep for one number of ranks.
 
-    throughput: samples per second, as a multiple of one rank's.  efficiency: the same per rank.
+    Attributes
+    ----------
+    compute, allreduce, exposed, step
+        Times in seconds.
+    samples
+        The samples per step, in units of one rank's batch.
+    throughput
+        Samples per second, as a multiple of a single rank's.
+    efficiency
+        That throughput divided by the number of ranks.
     """
 
     ranks: int
@@ -77,12 +95,12 @@ class Row(NamedTuple):
 
     @property
     def ratio(self):
-        """Communication over computation."""
+        """The ratio of communication time to computation time."""
         return self.allreduce / self.compute
 
 
 class Sweep(list):
-    """Rows, one per number of ranks. kind: "weak" or "strong".  wire: "virtual", "pipe", or "model", computed only."""
+    """One `Row` per number of ranks. `kind` is "weak" or "strong", and `wire` says how the times were obtained."""
 
     def __init__(self, rows, kind, wire):
         super().__init__(rows)
@@ -96,7 +114,7 @@ class Sweep(list):
         )
 
     def table(self):
-        """Text: times in ms, and what it brings. No wider than a notebook on a small screen."""
+        """Return a narrow text table of times in ms, throughput and efficiency."""
         lines = [f"{'ranks':>5} {'compute':>9} {'all-reduce':>11} {'step ms':>9} {'throughput':>11} {'each':>8}"]
         for row in self:
             times = (
@@ -107,7 +125,7 @@ class Sweep(list):
         return "\n".join(lines)
 
     def figure(self, *others):
-        """A figure: efficiency against throughput, a point for each number of ranks, of this sweep and of `others`."""
+        """Plot efficiency against throughput for this sweep and `others`, with a point per number of ranks."""
         from ..views.figures.worth import worth
 
         sweeps = (self, *others)
@@ -118,16 +136,31 @@ class Sweep(list):
 def sweep(
     kind="weak", ranks=(1, 2, 4, 8, 16), *, compute, nbytes, network, buckets=None, wire="virtual", algorithm="ring"
 ):
-    """A `Sweep`: the step of data-parallel training at each number of ranks.
+    """Time a step of data-parallel training at each number of ranks, and return a `Sweep`.
 
-    kind: "weak" or "strong".  compute: seconds of arithmetic of one step on one rank alone; strong: divided by the
-    ranks.  nbytes: of the gradient.  network: alpha and beta of the links.  buckets: None for an all-reduce after
-    backward; a number of equal buckets that travel under backward, two thirds of the arithmetic (closed form of
-    `buckets.sticks_out`).
-    wire: "virtual" runs the all-reduce on the virtual wire, "pipe" between processes that wait for `compute` and have
-    emulated links, "model" computes only.  algorithm: a name of `rl.ALGORITHMS`; the other two wires know the ring.
     Neither "virtual" nor "pipe" moves `nbytes`: they reduce chunks of at most 512 bytes over proportionally slower
     links, so they show the timing of the algorithm and not the bandwidth of this machine.
+
+    Parameters
+    ----------
+    kind
+        "weak" or "strong" scaling.
+    ranks
+        The numbers of ranks.
+    compute
+        The seconds of computation in a step on a single rank. Strong scaling divides it by the number of ranks.
+    nbytes
+        The size of the gradient.
+    network
+        A `Network`, of which alpha and beta are used.
+    buckets
+        None for one all-reduce after the backward pass, or a number of equal buckets that overlap with it, by the
+        formula of `rl.buckets.exposed`. The backward pass is two thirds of the computation.
+    wire
+        "virtual" simulates the all-reduce, "pipe" runs it on processes that sleep for `compute` and have emulated
+        links, and "model" only evaluates the formula.
+    algorithm
+        A name from `rl.ALGORITHMS`. "pipe" and "model" support only the ring.
     """
     given.choice("kind", kind, ("weak", "strong"))
     given.choice("wire", wire, ("virtual", "pipe", "model"))
@@ -164,9 +197,10 @@ def sweep(
 
 
 def drag(ranks, alphas, *, compute, nbytes, beta):
-    """A figure of strong scaling with a slider over what a message costs: where does the curve turn back?
+    """Plot strong scaling with a slider for the latency, to show where more ranks start to reduce throughput.
 
-    alphas: seconds per message, one for each state.  beta: seconds per byte.  The others as for `sweep`.
+    `alphas` holds the slider's latencies in seconds, and `beta` is in seconds per byte. The other arguments are as for
+    `sweep`.
     """
     from ..views.figures.worth import worth_by
 
@@ -219,10 +253,10 @@ def _waiting_step(comm, work, numbers, steps):
 
 
 def last_that_fits(compute, nbytes, network, most=100_000):
-    """The largest number of ranks at which, in strong scaling, the all-reduce still fits under the backward pass.
+    """The largest number of ranks at which the backward pass still hides the all-reduce, in strong scaling.
 
-    Backward takes two thirds of compute/P, the ring 2(P-1)(alpha + nbytes beta / P): the one shrinks, the other grows.
-    At least 1, where there is nothing to reduce.
+    The backward pass takes two thirds of compute/P, which shrinks with P. The ring takes 2(P-1)(alpha + nbytes beta /
+    P), which grows. The result is at least 1, since one rank has nothing to reduce.
     """
     compute, most = given.number("compute", compute, "seconds"), given.whole("most", most)
     nbytes, network = given.number("nbytes", nbytes, "bytes"), alike("network", network)
@@ -233,10 +267,10 @@ def last_that_fits(compute, nbytes, network, most=100_000):
 
 
 def ratio(tokens, chip, ranks, itemsize=2):
-    """Seconds of arithmetic over seconds of all-reduce for `tokens` per device: 3 D B P / (b F (P-1)).
+    """The ratio of computation time to all-reduce time for D = `tokens` per device: 3 D B P / (b F (P-1)).
 
-    Each of the N parameters costs 6 operations per token, and b = `itemsize` bytes on the wire 2(P-1)/P times: N
-    cancels. chip: a name in `CHIPS` or a `Chip`.
+    Each parameter costs 6 FLOPs per token, and its b = `itemsize` bytes are sent 2(P-1)/P times, so the size of the
+    model cancels. `chip` is a name in `CHIPS` or a `Chip`, with F FLOP/s and a bandwidth of B.
 
     >>> round(ratio(2550, "TPU v5p", 10**6), 3)
     1.5
@@ -247,7 +281,9 @@ def ratio(tokens, chip, ranks, itemsize=2):
 
 
 def threshold(chip, ranks=None, itemsize=2):
-    """Tokens per device from which on the all-reduce fits under backward: (b/2) (F/B) (P-1)/P. Without `ranks`: many.
+    """The tokens per device above which the backward pass hides the all-reduce: (b/2) (F/B) (P-1)/P.
+
+    The symbols are those of `ratio`. Without `ranks`, this is the limit for large P.
 
     >>> round(threshold("TPU v5p")), round(threshold("H100")), round(threshold("TPU v5p", itemsize=4))
     (2550, 19780, 5100)
@@ -258,9 +294,9 @@ def threshold(chip, ranks=None, itemsize=2):
 
 
 def efficiencies(per_device=None):
-    """Per number of devices (throughput over that of the fewest, efficiency), from rates per device.
+    """Return {devices: (throughput relative to the fewest devices, efficiency)} from throughputs per device.
 
-    per_device: dict number -> rate of one device, default the Playbook's.
+    `per_device` maps a number of devices to the throughput of each. The default is `PLAYBOOK`.
 
     >>> [f"{100 * each:.1f}" for _, each in efficiencies().values()]
     ['100.0', '93.7', '88.1', '77.5', '65.9', '39.1']
@@ -273,7 +309,7 @@ def efficiencies(per_device=None):
 
 
 def published():
-    """A figure of published rates: what each GPU still brings against what all of them bring together."""
+    """Plot published scaling results: the efficiency per GPU against the total throughput."""
     from ..views.figures.worth import worth
 
     language = [(p, each) for p, (_, each) in efficiencies().items()]
@@ -289,9 +325,9 @@ def _worth(p, each):
 
 
 def amdahl(share, ranks):
-    """How many times as fast `ranks` are as one when `share` of one's time is not shared out: 1/(s + (1-s)/P).
+    """Amdahl's law: the speedup 1/(s + (1-s)/P) on P ranks, if a fraction s = `share` of the time is serial.
 
-    (Amdahl, AFIPS 1967.) Never more than 1/s.
+    It never exceeds 1/s (Amdahl, AFIPS 1967).
 
     >>> amdahl(Fraction(1, 20), 512), float(amdahl(0.05, 10**9)) < 20
     (Fraction(10240, 531), True)
@@ -301,11 +337,11 @@ def amdahl(share, ranks):
 
 
 def fit(per_device=None):
-    """(share per extra device, largest error) of the straight line that best fits 1/efficiency - 1 against P.
+    """Fit a straight line to 1/efficiency - 1 against P, and return (slope per extra device, largest error).
 
-    If each step cost T (1 + s (P - P0)), efficiency would be 1 / (1 + s (P - P0)): a term that grows with the number of
-    a ring's messages, as alpha does. A term in bandwidth alone would grow by (P-1)/P, that is hardly. The error is that
-    of 1/efficiency, least squares in relative terms.
+    If a step took T (1 + s (P - P0)), the efficiency would be 1 / (1 + s (P - P0)). Such a term grows with the number
+    of a ring's messages, as the latency term does, whereas a bandwidth term grows only like (P-1)/P. The fit is by
+    least squares on the relative error of 1/efficiency, which is also the error returned.
     """
     points = efficiencies(per_device)
     fewest = min(points)
@@ -318,7 +354,7 @@ def fit(per_device=None):
 
 
 def bubble(stages, microbatches):
-    """The share of time in which a pipeline of `stages` stands idle: (s-1)/(m+s-1).
+    """The pipeline bubble: the idle fraction (s-1)/(m+s-1) of s stages with m microbatches.
 
     >>> bubble(4, 4), bubble(4, 16)
     (Fraction(3, 7), Fraction(3, 19))

@@ -1,4 +1,4 @@
-"""Data parallelism with its memory cut up: who keeps which part of weights, gradients and the optimiser's state.
+"""Sharded data parallelism (ZeRO): dividing the weights, gradients and optimizer state among the ranks.
 
     stage 0   plain data parallelism: everybody keeps everything; gradients are all-reduced
     stage 1   the optimiser's state is cut up: reduce-scatter, update your own part, all-gather the weights
@@ -34,10 +34,10 @@ RATE, FIRST, SECOND, SMALL = 1e-3, 0.9, 0.999, 1e-8  # Adam's usual numbers
 
 
 def memory(params, ranks, stage, weights=2, gradients=2, state=12):
-    """Bytes on each device for the states of a model with `params` parameters, exact where params is.
+    """The bytes of model state per device at a ZeRO stage, for `params` parameters. Exact if `params` is.
 
-    weights, gradients, state: bytes per parameter. 2, 2 and 12 are 16-bit training with Adam: its state is a 32-bit
-    copy of the weights, a mean and a variance. In plain 32-bit training they are 4, 4 and 8.
+    `weights`, `gradients` and `state` are bytes per parameter. The defaults describe mixed-precision training with
+    Adam, whose state is a 32-bit copy of the weights, a mean and a variance. For 32-bit training use 4, 4 and 8.
 
     >>> [float(memory(7.5e9, 64, stage) / 1e9) for stage in (0, 3)]
     [120.0, 1.875]
@@ -46,7 +46,7 @@ def memory(params, ranks, stage, weights=2, gradients=2, state=12):
 
 
 def parts(params, ranks, stage, weights=2, gradients=2, state=12):
-    """The three summands of `memory`: bytes of weights, of gradients, of the optimiser's state.
+    """The three parts of `memory`: the bytes of the weights, the gradients and the optimizer state.
 
     >>> parts(1000, 4, 2)
     (Fraction(2000, 1), Fraction(500, 1), Fraction(3000, 1))
@@ -61,7 +61,7 @@ def parts(params, ranks, stage, weights=2, gradients=2, state=12):
 
 
 def bars(params, ranks, **sizes):
-    """A figure of `memory` for all stages, in its three parts; sizes as for `memory`."""
+    """Plot `memory` for all stages, split into its three parts. `sizes` are as for `memory`."""
     from ..views.figures.kept import kept
 
     rows = [(name, *parts(params, ranks, stage, **sizes)) for name, stage in zip(NAMES, STAGES)]
@@ -69,7 +69,7 @@ def bars(params, ranks, **sizes):
 
 
 def volume(stage):
-    """Numbers that a device sends per step, per parameter and (P-1)/P: 2, 2, 2, 3.
+    """The elements that a device sends per step and parameter, in units of (P-1)/P: 2, 2, 2 and 3 by stage.
 
     >>> [volume(stage) for stage in (0, 1, 2, 3)]
     [2, 2, 2, 3]
@@ -83,10 +83,10 @@ def check_many(ranks):
 
 
 def adam(gradient, state=None, rate=RATE):
-    """(what to subtract from the weights, new state) of Adam (Kingma and Ba, 2014) for any vector of gradients.
+    """One step of Adam (Kingma and Ba, 2014). Returns (the update to subtract from the weights, the new state).
 
-    state: (mean, variance, number of steps), None to begin. Each number's update needs its own gradient and state only,
-    which is why they can be cut up.
+    `state` is (mean, variance, number of steps), or None at first. Each element's update needs only its own gradient
+    and state, which is why they can be sharded.
     """
     gradient, rate = numbers(gradient, "gradient", real=True), given.number("rate", rate)
     # in whole numbers every update would be 0, and SMALL is 0 in short floats
@@ -104,10 +104,20 @@ def adam(gradient, state=None, rate=RATE):
 
 @dataclass(frozen=True, eq=False)
 class Stage:
-    """One stage as it ran. sent: bytes per rank and step.  params: numbers of the model, padded to a multiple of P.
+    """The result of training with one ZeRO stage.
 
-    weights, gradients, state: bytes that the rank with most of them keeps through a step.  passing: bytes of the most
-    that it holds only for a moment beside them.  loss: at the end.  vector: the weights at the end.
+    Attributes
+    ----------
+    sent
+        The bytes that each rank sends per step.
+    params
+        The number of parameters, padded to a multiple of P.
+    weights, gradients, state
+        The bytes that a rank holds throughout a step, as the maximum over the ranks.
+    passing
+        The peak bytes of temporary buffers on top of those.
+    loss, vector
+        The final loss and weights.
     """
 
     stage: int
@@ -123,12 +133,12 @@ class Stage:
 
     @property
     def kept(self):
-        """Bytes of weights, gradients and state together."""
+        """The total bytes of weights, gradients and optimizer state."""
         return self.weights + self.gradients + self.state
 
     @property
     def volume(self):
-        """Numbers sent per parameter and (P-1)/P, as `volume` foretells."""
+        """The elements sent per parameter, in units of (P-1)/P, for comparison with `rl.sharding.volume`."""
         return Fraction(max(self.sent), 4 * self.params) * Fraction(self.ranks, max(1, self.ranks - 1))
 
     def __repr__(self):
@@ -139,9 +149,9 @@ class Stage:
 
 
 def train(stage, ranks=4, steps=3, batch=32, layers=network.LAYERS, wire="pipe", timeout=60.0):
-    """A `Stage`: the digits network trained for some steps with what `stage` says cut up, bytes and memory counted.
+    """Train the digits network with one ZeRO stage, counting traffic and memory, and return a `Stage`.
 
-    All stages start and end with the same weights, bit for bit, since the sums are added in the same order.
+    All stages start and end with the same weights, bit for bit, since they add in the same order.
     """
     stage, ranks = _stage(stage), given.ranks(ranks)
     steps, batch = given.whole("steps", steps), given.whole("batch", batch)
@@ -162,10 +172,10 @@ def train(stage, ranks=4, steps=3, batch=32, layers=network.LAYERS, wire="pipe",
 
 
 class Stages(list):
-    """All stages of the same training; `table()` shows them."""
+    """The results of the same training run at every stage. `table()` shows them."""
 
     def table(self):
-        """Text: bytes that a rank sends in a step and keeps, and whether the weights are those of plain DDP."""
+        """Return a text table of the bytes that a rank sends and holds, and whether the weights equal DDP's."""
         lines, plain = (
             [f"{'':<8}{'sent':>9}{'times':>7}{'kept':>10}{'share':>9}{'temporary':>11}   same weights"],
             self[0],
@@ -177,7 +187,7 @@ class Stages(list):
         return "\n".join([*lines, f"bytes per rank; times: in units of (P-1)/P models, P = {plain.ranks}"])
 
     def figure(self):
-        """A figure: what a rank keeps at each stage, as it was counted."""
+        """Plot the memory that a rank was counted to hold at each stage."""
         from ..views.figures.kept import kept
 
         rows = [(NAMES[one.stage], one.weights, one.gradients, one.state, one.passing) for one in self]
@@ -185,7 +195,15 @@ class Stages(list):
 
 
 def compare(ranks=4, **options):
-    """`Stages`: every stage, trained alike; options as for `train`."""
+    """Train the digits network on real processes at each ZeRO stage, 0 to 3, and return the results as `Stages`.
+
+    Parameters
+    ----------
+    ranks
+        The number of ranks.
+    **options
+        `steps`, `batch`, `layers`, `wire` and `timeout`, as for `train`.
+    """
     return Stages(train(stage, ranks, **options) for stage in STAGES)
 
 

@@ -175,10 +175,22 @@ class _Stopped(Exception):
 
 
 def live(ranks=4, on_failure="reform", epochs=20, pause=PAUSE, *, autostart=True, **settings):
-    """A `Live` training of digits that goes on when you kill its ranks.
+    """Train on the digits in the background, with a panel in which you can kill ranks. Returns a `Live`.
 
-    pause: seconds between two steps.  settings: as for `train`; the rate is small, so that the loss has a way to go.
-    autostart: if False, no process starts until you press Start in the panel, or call `start()` or `wait()`.
+    Parameters
+    ----------
+    ranks
+        The number of ranks at the start.
+    on_failure
+        How to recover: "reform", "spare" or "restart", as for `train`.
+    epochs
+        The number of passes over the data.
+    pause
+        The seconds between steps.
+    autostart
+        If False, no process starts until you press Start in the panel, or call `start()` or `wait()`.
+    **settings
+        As for `train`. The learning rate `rate` defaults to 0.01, so that the loss keeps falling while you watch.
     """
     for name in ("progress", "look", "told"):
         if name in settings:

@@ -1,4 +1,4 @@
-"""Federated learning: sites that cannot be called, that are slow, that drop out. Reached as `rl.federated`.
+"""Federated learning, with sites that are behind a NAT, are slow, or drop out.
 
     reaching.py    who can talk with whom, and which algorithms can run at all there
     rounds.py      sites of real processes around a hub; one of them may be killed in the middle of a round

@@ -37,9 +37,9 @@ class Sites(Network):
 
 
 def sites(count=4, ranks=2, inside="10 GbE", across="hospital site"):
-    """A Network of that many sites with so many ranks each. Site 0 can be called; the others only call out.
+    """Return a `Network` of `count` sites with `ranks` ranks each. Only site 0 accepts incoming connections.
 
-    inside, across: names of presets, or Networks, for the links in a site and between sites.
+    `inside` and `across` are the links within and between sites, each a `Network` or the name of a preset.
     """
     count, ranks = given.whole("count", count, 1, 64), given.whole("ranks", ranks, 1, 64)
     near, far = (Network.preset(one) if isinstance(one, str) else need(one) for one in (inside, across))
@@ -67,7 +67,7 @@ class Reach:
 
 
 def reach(network, ranks):
-    """The Reach of `ranks` on a Network: its fields `blocked` and `nat`, and ways that are off from the beginning."""
+    """Return a `Reach`: which ranks can contact which, given the network's `blocked`, `nat` and initial outages."""
     network, ranks = need(network), given.whole("ranks", ranks, 1, 64)
     if isinstance(network, Sites):
         network.check(ranks)
@@ -106,7 +106,7 @@ class Trials(list):
 
 @door
 def who_can_run(network, ranks, names=None, size=None):
-    """Trials: each algorithm run on the virtual wire of this network. names: of algorithms, or functions."""
+    """Simulate each algorithm in `names` (names or functions) on a network. Returns `Trials`: which ones finish."""
     names = TRIED if names is None else given.several("names", names, "algorithms")
     network, trials = need(network).check(ranks), Trials()
     for name in names:

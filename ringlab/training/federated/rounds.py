@@ -48,11 +48,34 @@ class Federated:
 
 @door
 def train(sites=3, ranks=2, rounds=4, local=8, *, data="by class", amounts=None, killed=None, seed=0, timeout=30.0):
-    """A `Federated` training on the digits: `sites` rings of `ranks` real processes each, around a hub.
+    """Train on the digits by federated averaging, with each site a ring of real processes around one server.
 
-    local: gradient steps of a rank in a round.  data: "by class" (each rank knows a few digits) or "shuffled".
-    amounts: one weight per rank, for unequal numbers of images.  killed=(round, site): a rank of that site is killed
-    after its local steps; the round goes on without the site, and it is back in the next one.
+    Parameters
+    ----------
+    sites
+        The number of sites.
+    ranks
+        The number of ranks in each site.
+    rounds
+        The number of times that the server averages the models.
+    local
+        The gradient steps of each rank in a round.
+    data
+        "by class" gives each rank only a few digits (non-IID), and "shuffled" gives it a random sample.
+    amounts
+        One weight per rank, for unequal numbers of images.
+    killed
+        `(round, site)`: kill a rank of that site after its local steps. The round continues without the site, which
+        returns in the next one.
+    seed
+        The seed for distributing the images.
+    timeout
+        Seconds for which a rank may neither send nor receive.
+
+    Returns
+    -------
+    Federated
+        With `.losses`, before training and after each round, and `.answered`, the sites that took part in each.
     """
     sites, ranks = given.whole("sites", sites, 1, 16), given.whole("ranks", ranks, 1, 16)
     rounds, local = given.whole("rounds", rounds), given.whole("local", local)

@@ -1,4 +1,4 @@
-"""Gossip: averaging without a ring, on any graph. Reached as `rl.gossip`.
+"""Gossip: decentralized averaging on any graph.
 
 graphs.py    who can talk with whom, and how fast a graph mixes
 plans.py     who talks with whom in which round

@@ -38,13 +38,13 @@ class Graph(NamedTuple):
 
 
 def ring(ranks):
-    """Everybody talks with the one before and the one after."""
+    """The ring graph: each rank's neighbours are the previous and the next rank."""
     ranks = _size(ranks)
     return _graph(f"ring of {ranks}", ranks, [(rank, (rank + 1) % ranks) for rank in range(ranks)])
 
 
 def torus(rows, columns=None):
-    """Rows and columns that are rings: four neighbours for everybody. columns: as many as rows, by default."""
+    """The 2D torus: rows and columns are rings, so each rank has four neighbours. It is square by default."""
     rows = given.whole("rows", rows)
     columns = rows if columns is None else given.whole("columns", columns)
     ranks = _size(rows * columns)
@@ -54,20 +54,20 @@ def torus(rows, columns=None):
 
 
 def complete(ranks):
-    """Everybody talks with everybody."""
+    """The complete graph: every rank is a neighbour of every other."""
     ranks = _size(ranks)
     return _graph(f"all {ranks} linked", ranks, [(a, b) for a in range(ranks) for b in range(a)])
 
 
 def exponential(ranks):
-    """Everybody talks with those 1, 2, 4, 8, ... places away."""
+    """The exponential graph: each rank's neighbours are at distances 1, 2, 4, 8, ..."""
     ranks = _size(ranks)
     distances = [2**k for k in range((ranks - 1).bit_length())]
     return _graph(f"exponential of {ranks}", ranks, [(r, (r + d) % ranks) for r in range(ranks) for d in distances])
 
 
 def random(ranks, rings=2, seed=0):
-    """That many rings laid over each other, each through all ranks in its own order: connected, and mixes fast."""
+    """The union of `rings` rings, each through all ranks in a random order. It is connected and mixes fast."""
     ranks, rings = _size(ranks), given.whole("rings", rings, 1, MOST)
     seed = given.whole("seed", seed, 0)
     orders = [permutation(ranks, seed=1000 * seed + number).tolist() for number in range(rings)]
@@ -76,10 +76,10 @@ def random(ranks, rings=2, seed=0):
 
 
 def graph_of(links, name="your graph"):
-    """The Graph of a list of (rank, rank) pairs, or of a networkx graph.
+    """Return the `Graph` of a list of (rank, rank) pairs, or of a networkx graph.
 
-    Nodes that are whole numbers become ranks by size, so 0 to n - 1 stay what they are; others in the graph's order.
-    BadInput when a rank is cut off from the others, since what it has can never reach them, and for a directed graph.
+    Integer nodes become ranks in ascending order, so 0 to n - 1 keep their numbers. Other nodes follow the graph's
+    order. Raises `BadInput` if the graph is directed, or is disconnected, since its ranks could then never agree.
     """
     if isinstance(links, Graph):
         return links
@@ -114,17 +114,17 @@ def mixing(graph):
 
 
 def spectral_gap(graph):
-    """1 minus the share of the distance to the mean that a round leaves in the worst case.
+    """One minus the worst-case factor by which a round of gossip shrinks the distance to the mean.
 
-    That share is the second largest eigenvalue of `mixing(graph)`, by size. In a ring of n from 4 up it is
-    1/3 + 2/3 cos(2 pi / n), so the gap comes to 4/3 pi^2 / n^2 = 13.16 / n^2.
+    That factor is the second largest eigenvalue, in magnitude, of the mixing matrix. For a ring of n >= 4 ranks it is
+    1/3 + 2/3 cos(2 pi / n), so the gap approaches 4/3 pi^2 / n^2 = 13.16 / n^2.
     """
     sizes = np.sort(np.abs(np.linalg.eigvalsh(mixing(graph))))
     return float(1 - sizes[-2]) if len(sizes) > 1 else 1.0
 
 
 def rounds_to(graph, near=1e-3):
-    """Rounds until `near` of the distance to the mean is left, in the worst case: log(near) / log(1 - gap), rounded up.
+    """The worst-case rounds to shrink the distance to the mean by the factor `near`: ceil(log(near) / log(1 - gap)).
 
     >>> [rounds_to(ring(n)) for n in (4, 8, 16, 32, 64)]
     [7, 32, 133, 536, 2149]

@@ -125,9 +125,9 @@ class Gossip:
 
 
 def wave(ranks):
-    """One number per rank, with mean 1: 1 + cos(2 pi r / n), warm on one side of a ring and cold on the other.
+    """Return one number per rank, 1 + cos(2 pi r / n): mean 1, high on one side of a ring and low on the other.
 
-    It is the start from which a ring takes longest to agree. One rank alone has the mean already.
+    This is the input on which a ring converges most slowly. A single rank gets the mean.
     """
     ranks = given.whole("ranks", ranks, most=given.MOST_RANKS)
     return 1 + np.cos(2 * np.pi * np.arange(ranks) / ranks) if ranks > 1 else np.ones(1)
@@ -149,17 +149,41 @@ def run(
     seed=0,
     timeout=60.0,
 ):
-    """A `Gossip`: every rank begins with its input and averages, round after round, with those whom it can reach.
+    """Average by gossip: each rank starts with its input and repeatedly averages with its neighbours.
 
-    how: "neighbours" (a weighted average with all of them), "pairs" (two meet), "one_pair" (only one pair in a round),
-    "push_sum" (half goes to one neighbour, one way), "one_peer" (half goes to the rank 1, 2, 4, ... places on, whatever
-    the graph).  graph: of `rl.gossip`, a list of links, or a networkx graph; by default a ring of 8.  rounds: by
-    default enough for a thousandth, as far as that can be known, but no more than 150,000 / ranks.  inputs: an array or
-    a number per rank (by default `wave`).
-    wire: "virtual", up to 1,024 ranks, or a real one.  network: as for `rl.run`.  loss: share of the messages that get
-    lost.  repair: send running sums, so that the next message makes up for a lost one (push_sum and one_peer).
-    weights=False: push without weights, which is biased.  awake: share of the ranks that take part in a round.
-    timeout: as for `rl.launch`; on the virtual wire its limit for the whole call holds.
+    Parameters
+    ----------
+    how
+        "neighbours" takes a weighted average with all neighbours. "pairs" averages in pairs, and "one_pair" in only one
+        pair per round. "push_sum" sends half to one neighbour, one way. "one_peer" sends half to the rank at distance
+        1, 2, 4, ..., whatever the graph.
+    graph
+        A graph from `rl.gossip`, a list of links, or a networkx graph. The default is a ring of 8.
+    rounds
+        By default, an estimate of what shrinks the distance to the mean a thousandfold, but at most 150,000 / ranks.
+    inputs
+        One array or number per rank. The default is `wave`.
+    wire
+        "virtual", for up to 1,024 ranks, or a transport between real processes.
+    network
+        As for `rl.run`.
+    loss
+        The fraction of messages that are lost.
+    repair
+        Send running sums, so that the next message makes up for a lost one. For "push_sum" and "one_peer".
+    weights
+        False omits the weights of push-sum, which biases the result.
+    awake
+        The fraction of ranks that take part in each round.
+    seed
+        The seed for all random choices.
+    timeout
+        As for `rl.launch`. On the virtual wire, only the resulting deadline for the whole call applies.
+
+    Returns
+    -------
+    Gossip
+        With `.values[k, r]`, rank r's values after k rounds. `.show()` animates it and `.curves()` plots convergence.
     """
     given.choice("how", how, WAYS)
     limits = given.Limits.of(check_options(wire, timeout))

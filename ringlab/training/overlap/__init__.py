@@ -1,4 +1,4 @@
-"""A step in which buckets travel while backward still computes."""
+"""A training step that overlaps the all-reduce of its buckets with the backward pass."""
 
 from ...verdicts import exports
 

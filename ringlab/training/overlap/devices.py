@@ -16,21 +16,21 @@ from ..shapes import digits_network
 
 
 class Waits(NamedTuple):
-    """An emulated device: its backward waits `seconds`, spread over the bytes, and leaves the cores free.
+    """An emulated accelerator, whose backward pass sleeps for `seconds` in total, in proportion to the bytes.
 
-    So does a GPU, whose arithmetic costs the processor nothing. Its gradients are whole numbers: bucket b of rank r
-    holds (b + 1) 10^r, so a sum over four ranks is 1111 times b + 1 and shows who is in it.
+    Like a GPU, it leaves the CPU free. Its gradients are integers: bucket b of rank r holds (b + 1) 10^r, so a sum over
+    four ranks is 1111 (b + 1) and shows which ranks contributed.
     """
 
     seconds: float = 0.2
 
     @property
     def label(self):
-        """In words."""
+        """A short description."""
         return "emulated device"
 
     def prepare(self, rank, ranks, sizes, order):
-        """The backward of rank `rank`: for each bucket in `order`, an array of `sizes[bucket]` numbers."""
+        """Return a rank's backward pass: an array of `sizes[bucket]` elements for each bucket in `order`."""
         return self._backward(rank, ranks, sizes, order)
 
     def _backward(self, rank, ranks, sizes, order):
@@ -44,32 +44,32 @@ class Waits(NamedTuple):
 
     @staticmethod
     def value(bucket, rank, ranks):
-        """What every number of that rank's bucket is. Exact in float32 for up to 7 ranks and 13 buckets, at least."""
+        """The value of each element of a rank's bucket. Exact in float32 for at least 7 ranks and 13 buckets."""
         return (bucket + 1) * (10**rank if ranks <= 7 else rank + 1)
 
     def total(self, bucket, ranks):
-        """What every number of that bucket must be after the all-reduce."""
+        """The value that each element of a bucket must have after the all-reduce."""
         return sum(self.value(bucket, rank, ranks) for rank in range(ranks))
 
 
 class Computes(NamedTuple):
-    """A real backward: numpy walks a network with these `layers` on `images` handwritten digits, in float32."""
+    """A real backward pass in NumPy and float32, through a network of these `layers` on `images` digits."""
 
     layers: tuple = (64, 1024, 1024, 1024, 10)
     images: int = 256
 
     @property
     def label(self):
-        """In words."""
+        """A short description."""
         return "numpy backward"
 
     @property
     def shapes(self):
-        """(name, shape) of its parameters, as `rl.buckets.plan` takes them."""
+        """The (name, shape) of each parameter, for `rl.buckets.plan`."""
         return digits_network(self.layers)
 
     def prepare(self, rank, ranks, sizes, order):
-        """The backward of rank `rank`, after its forward: arrays in reverse order of `shapes`, whatever `order` is."""
+        """Run a rank's forward pass and return its backward pass: arrays in reverse order of `shapes`, not `order`."""
         params = [p.astype(np.float32) for p in starting(self.layers)]
         images, labels = digits()
         mine = np.arange(rank, rank + self.images * ranks, ranks) % len(labels)

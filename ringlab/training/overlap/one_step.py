@@ -43,10 +43,24 @@ class Span(NamedTuple):
 
 @dataclass(frozen=True)
 class Step:
-    """One step as it ran. plan: the buckets.  by: who reduced.  right: whether every sum is.
+    """The record of one training step, from `rl.overlap.step`.
 
-    spans: all `Span`s, rank by rank.  sums: per bucket the first number on rank 0 afterwards.  cpu: seconds of
-    processor time of all ranks.  network: the emulated one, or None.  shrink: how many numbers one stands for.
+    Attributes
+    ----------
+    plan, by
+        The buckets, and the reducer that all-reduced them.
+    right
+        Whether every sum is correct.
+    spans
+        All `Span`s, by rank.
+    sums
+        The first element of each bucket on rank 0 afterwards.
+    cpu
+        The CPU time of all ranks together, in seconds.
+    network
+        The emulated network, or None.
+    shrink
+        The number of elements that each sent element stands for.
     """
 
     plan: list
@@ -62,16 +76,16 @@ class Step:
     cpu: float
 
     def of(self, rank, kind):
-        """The spans of one kind on one rank, in their order."""
+        """Return the spans of one kind on one rank, in order."""
         rank = given.whole("rank", rank, 0, self.ranks - 1)
         return [span for span in self.spans if span.rank == rank and span.kind == kind]
 
     def backward(self, rank):
-        """Seconds for which the rank's device was at work."""
+        """The seconds for which a rank's device was computing."""
         return sum(span.end - span.start for span in self.of(rank, "backward"))
 
     def exposed(self, rank=None):
-        """Seconds until the rank has all sums, less those for which its device worked: what nothing hid."""
+        """The exposed communication: the seconds until a rank has all sums, minus those its device computed."""
         if rank is None:
             rank = self.slowest
         worked = self.backward(rank)
@@ -79,12 +93,12 @@ class Step:
 
     @property
     def seconds(self):
-        """Until the last rank has its last sum."""
+        """The time until the last rank has its last sum."""
         return self._end(self.slowest)
 
     @property
     def slowest(self):
-        """The rank that ends last."""
+        """The rank that finishes last."""
         return max(range(self.ranks), key=self._end)
 
     def _end(self, rank):
@@ -92,14 +106,15 @@ class Step:
 
     @property
     def least(self):
-        """Seconds below which no order of the same work can come on this machine: processor time over cores."""
+        """A lower bound on the time of any schedule on this machine: the CPU time divided by the cores."""
         return self.cpu / machine.cpus()
 
     @property
     def verdict(self):
-        """None, or "WRONG_RESULT", "NO_OVERLAP" (all afterwards), "FAKE_OVERLAP" (in between, backward standing still).
+        """None if the sums are correct and some rank's device computed while an all-reduce was running.
 
-        As it was: real when on some rank the device worked while an all-reduce was running.
+        Otherwise "WRONG_RESULT", "NO_OVERLAP" (all communication came after the backward pass) or "FAKE_OVERLAP" (it
+        came in between, while the backward pass was paused).
         """
         if not self.right:
             return "WRONG_RESULT"
@@ -138,9 +153,9 @@ class Step:
         return " (on one thread)" if same else ""
 
     def model(self):
-        """The `buckets.timeline` of the same plan, where it can be foretold.
+        """Return the `buckets.timeline` of the same plan, if the step can be predicted.
 
-        That takes a device that waits, emulated links, and buckets that become ready in the order of the plan.
+        That requires a `Waits` device, an emulated network, and buckets that become ready in the order of the plan.
         """
         if self.network is None or not self.network.plain or not isinstance(self.device, Waits):
             return None
@@ -151,7 +166,7 @@ class Step:
 
     @property
     def slowed(self):
-        """Whether other programs held it up: it took far longer than emulated links and an emulated device need."""
+        """Whether other programs delayed the step: it took far longer than its emulated links and device need."""
         foretold = self.model()
         if foretold is None or self.by not in REDUCERS:
             return False
@@ -159,9 +174,9 @@ class Step:
         return self.seconds > SLOWED * (one_by_one if self.by in ("same thread", "afterwards") else foretold.seconds)
 
     def table(self, rank=None):
-        """Text: per bucket MiB, and when it was ready, began and ended in ms; beside it the model's begin and end.
+        """Return a text table of each bucket's MiB and its ready, start and end times in ms, beside the model's.
 
-        A bucket that no all-reduce of its own has carried has no begin and no end.
+        A bucket without an all-reduce of its own has no start or end.
         """
         rank = self.slowest if rank is None else rank
         foretold = self.model() if self.by == "thread" else None
@@ -178,16 +193,16 @@ class Step:
         return "\n".join([*lines, end + (f" (model {1e3 * foretold.exposed:.1f})" if foretold else "")])
 
     def gantt(self, *others):
-        """A figure: for each rank what its device and its communication did when, the exposed end marked.
+        """Draw a Gantt chart of each rank's computation and communication, with the exposed part marked.
 
-        With `others`, steps of the same plan: one rank of each, on one axis of time.
+        With `others`, which are steps of the same plan, draw one rank of each on a common time axis.
         """
         from ...views.figures.gantt import beside, of_step
 
         return beside(self, *others) if others else of_step(self)
 
     def late(self):
-        """How many buckets had to wait until backward was over, on the rank where they were fewest."""
+        """The number of buckets that waited until the backward pass ended, on the rank with the fewest."""
         return min(
             sum(start >= self._over(rank) for start, _ in self._sent(rank).values()) for rank in range(self.ranks)
         )
@@ -206,16 +221,37 @@ def step(
     names=True,
     timeout=60.0,
 ):
-    """A `Step`: every rank makes its gradients bucket by bucket, and `by` gets them reduced.
+    """Run one training step in which every rank produces its gradients bucket by bucket. Returns a `Step`.
 
-    plan: of `rl.buckets.plan`, sent as float32.  device: `Waits(seconds)`, the default, or `Computes(layers)` whose
-    `shapes` the plan is made of.  by: "thread" (in the order of the plan), "as ready", "same thread", "afterwards", or
-    a class of your own like those in `reducers`.  network: emulated links.  shrink: send one number for that
-    many, over links that are as much slower per byte: large plans in small memory.
-    order: {rank: [buckets in the order in which they become ready there]}.  names: False leaves the all-reduces
-    without the names by which mixed-up ones are found.
-    A step that is `slowed` is taken again, and the quickest is given.
-    Raises BadInput for what cannot be, and what `launch` raises: Mismatch when ranks call in different orders.
+    A step that was `slowed` by other programs is repeated, and the fastest is returned.
+
+    Parameters
+    ----------
+    plan
+        The result of `rl.buckets.plan`. Gradients are sent as float32.
+    ranks, wire, timeout
+        As for `rl.launch`.
+    by
+        The reducer: "thread" (in the order of the plan), "as ready", "same thread", "afterwards", or your own class
+        like those in `reducers`.
+    device
+        `Waits(seconds)`, the default, or a `Computes(layers)` from whose `shapes` the plan was made.
+    network
+        A `Network` to emulate.
+    shrink
+        Send one element for this many, over links that are slower per byte by the same factor. This fits large plans in
+        little memory.
+    order
+        `{rank: buckets}`: the order in which the buckets become ready on that rank.
+    names
+        False omits the labels that detect mixed-up all-reduces.
+
+    Raises
+    ------
+    BadInput
+        If an argument is invalid.
+    Mismatch
+        If the ranks call their all-reduces in different orders. Other errors are those of `rl.launch`.
     """
     ranks, device = given.ranks(ranks), Waits() if device is None else device
     if not hasattr(device, "prepare"):
@@ -325,7 +361,7 @@ class Comparison(list):
 
 
 def compare(plan, ranks=4, device=None, ways=("afterwards", "same thread", "thread"), repeats=3, **options):
-    """A `Comparison`: the fastest of `repeats` steps for each of the `ways`, taken in turn; options as for `step`."""
+    """Time each of `ways` in turn, and return a `Comparison` of the fastest of `repeats` steps. See `step`."""
     repeats, ways = given.whole("repeats", repeats), given.several("ways", ways, "ways")
     found = {}
     for _ in range(repeats):

@@ -116,17 +116,41 @@ def routes(
     seed=0,
     wire="virtual",
 ):
-    """`Routes`: digits learned by `ranks` workers that take the same gradient steps and average by different routes.
+    """Train on the digits with the same gradient steps but different averaging strategies. Returns `Routes`.
 
-    names: of `ROUTES`, by default all.  steps: gradient steps of each worker.  network: a Network; by default one of
-    10 Gbit/s.  data: "shuffled", or "by class": each worker then knows a few digits only.  amounts: one weight per
-    worker, when they have different numbers of images.  compute: seconds of a gradient step, on the virtual clock.
-    For "federated": local steps between averages, number of sites (by default those of the network, or 4 where that
-    divides the workers), the share of the other sites that takes part in a
-    round, and gone=(round, site), a site that falls silent in the middle of that round; the hub waits `deadline`
-    seconds for it (by default as long as a round's steps take) and goes on without it.
-    wire: "virtual", or real processes, whose times are those of this machine.
-    The loss is over all images trained on, the mean of the workers' own models; of federated sites the hub's.
+    The loss is measured on all training images. It is the mean over the workers' own models, or for "federated" that of
+    the server's model.
+
+    Parameters
+    ----------
+    names
+        Any of "star", "ring", "two_way_ring", "doubling", "hierarchical", "gossip", "push_sum", "one_peer" and
+        "federated". By default, all.
+    ranks, steps
+        The number of workers, and the gradient steps of each (at most a million).
+    network
+        A `Network`. The default has 10 Gbit/s.
+    data
+        "shuffled", or "by class" to give each worker only a few digits.
+    amounts
+        One weight per worker, for unequal numbers of images.
+    local
+        For "federated", the local steps between averages.
+    sites
+        The number of sites. By default that of the network, or else 4 where that divides the workers.
+    share
+        For "federated", the fraction of the other sites that takes part in a round.
+    gone, deadline
+        For "federated", a `(round, site)` that falls silent during that round, and the seconds that the server waits
+        before it continues without the site. The default is the time of one round's local steps.
+    rate, batch
+        The learning rate, and the images per worker and step (at most a million).
+    compute
+        The simulated time of a gradient step, in seconds.
+    seed
+        The seed for distributing the images and for random choices of peers and sites.
+    wire
+        "virtual", or a transport between real processes, whose times are measured on this machine.
     """
     names = list(ROUTES) if names is None else [names] if isinstance(names, str) else given.several("names", names)
     names = [given.choice("route", name, ROUTES) for name in names]
