@@ -79,7 +79,8 @@ def entry(path: str, thing: Any) -> Iterator[str]:
     if isinstance(thing, ModuleType):
         yield next(docstring(thing))
         if hasattr(thing, "check"):
-            yield signature(f"{path}.check", thing.check)
+            answer = next(iter(inspect.signature(thing.check).parameters))  # the other parameter is the grader's
+            yield f"```text\n{path}.check({answer})\n```"
     elif not callable(thing):
         yield f"Keys: {', '.join(f'`{key}`' for key in thing)}." if isinstance(thing, dict) else "A constant."
     elif inspect.isclass(thing) and issubclass(thing, BaseException):
