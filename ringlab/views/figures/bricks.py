@@ -15,11 +15,15 @@ from ...algorithms.chunks import bounds
 from ...trace.trace import run_of
 from ...verdicts import BadInput
 from ..player.still import COLOURS
+from . import dark_theme as dark
 
 WIDTH, COURSE, LEFT = 300, 30, 180  # of a row of bricks (at least), its height, where it begins
 STYLE = (
     "text{font:12px system-ui,sans-serif;fill:#1b1b1f}.m{text-anchor:middle}.n{font-weight:600}.g{fill:#5b5b63}"
     ".b{fill:#e9e9ee;stroke:#1b1b1f}.s{fill:url(#s);stroke:#1b1b1f}.o{fill:none;stroke:#77777f;stroke-dasharray:5 4}"
+) + dark.dark_rules(
+    f"text{{fill:{dark.INK}}}.g{{fill:{dark.SOFT}}}.b,.s{{stroke:{dark.INK}}}.b{{fill:{dark.BAND}}}"
+    "#s rect+rect{fill:#4a4a53}"
 )
 STRIPES = (
     '<pattern id="s" width="8" height="8" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">'

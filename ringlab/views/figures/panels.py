@@ -2,15 +2,19 @@
 
 A drawing is an image on paper of its own: JupyterLab takes SVG out of the HTML of a notebook that it does not trust,
 and leaves its words, but it shows images. On a dark page those without colours of ranks are turned to light on
-dark (TURNS; the rule stands in classroom/lab/labconfig/page.css and page/page.css).
+dark (TURNS; the rule stands in classroom/lab/labconfig/page.css and page/page.css). The others carry dark
+colours of their own (dark_theme.py).
 """
 
 import base64
 from html import escape
 
+from . import dark_theme as dark
+
 INK = "color:var(--jp-ui-font-color1, inherit);font:12px system-ui,sans-serif"
 PAPER = "#fff"
 TURNS = "ringlab-ink"
+DARK = f"<style>{dark.dark_rules(f'svg{{color:{dark.INK}}}')}</style>"
 UNDER = "width:0;min-width:100%"  # a caption is as wide as its drawing, so that a long one does not push the next away
 
 
@@ -47,7 +51,7 @@ def drawing(width, height, description, parts, colours=True):
         f'<svg xmlns="http://www.w3.org/2000/svg" width="{width:.0f}" height="{height:.0f}" '
         f'viewBox="0 0 {width:.0f} {height:.0f}" color="#1b1b1f" fill="none" stroke="currentColor" '
         f'style="font:12px system-ui,sans-serif"><rect width="100%" height="100%" rx="8" fill="{PAPER}" stroke="none"/>'
-        f"{''.join(parts)}</svg>"
+        f"{DARK if colours else ''}{''.join(parts)}</svg>"
     )
     source = f"data:image/svg+xml;base64,{base64.b64encode(svg.encode()).decode()}"
     turns = "" if colours else f' class="{TURNS}"'

@@ -15,12 +15,16 @@ from html import escape
 
 from ...verdicts import BadInput, Deadlock
 from ..player.still import COLOURS
+from . import dark_theme as dark
 
 STYLE = (
     "text{font:13px system-ui,sans-serif;fill:#1b1b1f;text-anchor:middle}"
     ".k{font-weight:700}.d{font-size:12px;fill:#5b5b63}"
     ".c{stroke:#b00020;stroke-width:4;fill:none}.w{stroke:#5b5b63;stroke-width:2;stroke-dasharray:6 4;fill:none}"
     ".r{stroke:#1b1b1f;stroke-width:2}.f{stroke:#5b5b63;stroke-width:2;stroke-dasharray:3 3;fill:#f1f1f4}"
+) + dark.dark_rules(
+    f"text{{fill:{dark.INK}}}.r+text{{fill:#1b1b1f}}.d,#hw path{{fill:{dark.SOFT}}}.w,.f{{stroke:{dark.SOFT}}}"
+    f".c{{stroke:{dark.BAD}}}#hc path{{fill:{dark.BAD}}}.r{{stroke:{dark.INK}}}.f{{fill:{dark.BAND}}}"
 )
 HEADS = (
     '<defs><marker id="hc" viewBox="0 0 10 10" refX="8" refY="5" markerWidth="4" markerHeight="4" orient="auto">'

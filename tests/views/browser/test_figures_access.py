@@ -8,6 +8,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playing import opening  # noqa: F401
 
+import ringlab as rl
 from ringlab.views.figures.figures import MIME
 
 pytestmark = pytest.mark.browser
@@ -68,3 +69,22 @@ def test_axe_finds_nothing_serious_in_the_curves_of_lessons(show):
             figure,
         )
     assert findings(page) == []
+
+
+BACKGROUND = """async (image) => {
+  await image.decode();
+  const canvas = new OffscreenCanvas(image.naturalWidth, image.naturalHeight).getContext("2d");
+  canvas.drawImage(image, 0, 0);
+  return canvas.getImageData(10, 1, 1, 1).data[0];
+}"""
+
+
+@pytest.mark.parametrize(("page_theme", "system_theme", "grey"), [("dark", "light", 0x11), ("light", "dark", 0xFF)])
+def test_images_with_rank_colours_follow_the_theme_of_the_page(show, page_theme, system_theme, grey):
+    run = rl.run("ring", wire="virtual")
+    with pytest.raises(rl.verdicts.Deadlock) as stuck:
+        rl.run("ring", wire="virtual", eager=0)
+    html = "".join(view._repr_html_() for view in (rl.wait_graph(stuck.value), rl.journey(run), rl.wall(run)))
+    head = f"<style>body {{ color-scheme: {page_theme} }}</style>"
+    page = show(html=html, head=head, color_scheme=system_theme).page
+    assert [image.evaluate(BACKGROUND) for image in page.locator("img").all()] == [grey] * 3

@@ -1,0 +1,14 @@
+"""The dark theme of SVG images whose colours identify ranks, and which therefore cannot simply be inverted.
+
+An image cannot see the page's style sheets, but `prefers-color-scheme` inside it follows the page's `color-scheme`,
+which JupyterLab and our static pages set. The image keeps an opaque background, so it is also readable in a browser
+that follows the operating system instead.
+"""
+
+# The player's dark colours (player/player.css), on the background of JupyterLab's dark theme.
+PAPER, INK, SOFT, BAND, BAD = "#111", "#f0f0f3", "#b3b3bd", "#34343b", "#ff7a80"
+
+
+def dark_rules(rules: str = "") -> str:
+    """Return CSS that darkens all that is filled with white, and applies `rules`, on a dark screen only."""
+    return f'@media screen and (prefers-color-scheme:dark){{[fill="#fff"]{{fill:{PAPER}}}{rules}}}'
