@@ -15,6 +15,12 @@ def test_it_begins_with_four_routes(panel):
     assert repr(panel) == "panel: one training by 9 routes"
 
 
+def test_the_checkboxes_are_labelled_like_the_curves(panel):
+    labels = [box.description for box in panel._ticks.values()]
+    assert {"two-way ring", "one-peer gossip", "FedAvg"} <= set(labels)
+    assert not any("_" in label for label in labels)
+
+
 def test_ticks_and_knobs_choose_what_is_shown(panel):
     panel.choose(["ring", "gossip"], network="home upload", data="by class", by="bytes")
     (ring, gossip), found = (
@@ -37,7 +43,7 @@ def test_what_was_run_is_not_run_again(panel, monkeypatch):
 def test_nothing_ticked_is_told(panel):
     panel.choose([])
     assert (panel.routes.rows, panel._picture.outputs, panel.still()) == ([], (), "")
-    assert "Tick a route" in panel._said.value
+    assert "Select at least one method" in panel._said.value
 
 
 def test_one_route_by_its_name(panel):

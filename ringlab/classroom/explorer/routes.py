@@ -11,6 +11,7 @@ import ipywidgets
 from ...training.routes.comparing import ROUTES, Routes, routes
 from ...training.routes.shares import SHARES
 from ...verdicts import given
+from ...views.figures.routes import LABELS
 from ...wires.network import PRESETS, Network
 from .panel import Panel
 
@@ -23,12 +24,14 @@ class RoutePanel(Panel):
 
     def __init__(self, network="hospital site", steps=32):
         self.steps, self._done = steps, {}
-        self._ticks = {name: ipywidgets.Checkbox(name in FIRST, description=name, indent=False) for name in ROUTES}
+        self._ticks = {
+            name: ipywidgets.Checkbox(name in FIRST, description=LABELS[name], indent=False) for name in ROUTES
+        }
         for name, tick in self._ticks.items():
-            tick.tooltip, tick.layout.width = ROUTES[name], "130px"
+            tick.tooltip, tick.layout.width = ROUTES[name], "160px"
         self._network = ipywidgets.Dropdown(options=list(PRESETS), value=network, description="network")
-        self._data = ipywidgets.Dropdown(options=list(SHARES), description="images")
-        self._axis = ipywidgets.Dropdown(options=list(AXES), description="by")
+        self._data = ipywidgets.Dropdown(options=list(SHARES), description="data")
+        self._axis = ipywidgets.Dropdown(options=list(AXES), description="x axis")
         self._said, self._table = ipywidgets.HTML(), ipywidgets.HTML()
         self._picture = ipywidgets.Output(layout={"min_height": "440px"})
         for widget in (*self._ticks.values(), self._network, self._data, self._axis):
@@ -63,10 +66,10 @@ class RoutePanel(Panel):
         where = self._network.value, self._data.value
         for name in names:
             if (name, *where) not in self._done:
-                self._said.value = f"<p>running {name} ...</p>"
+                self._said.value = f"<p>Running {LABELS[name]} ...</p>"
                 network = Network.preset(where[0])
                 self._done[name, *where] = routes(name, steps=self.steps, network=network, data=where[1])
-        self._said.value = "" if names else "<p>Tick a route.</p>"
+        self._said.value = "" if names else "<p>Select at least one method.</p>"
         found = [self._done[name, *where] for name in names]
         rows = [row for one in found for row in one.rows]
         self.routes = Routes(rows, {}, Network.preset(where[0]), 8, self.steps, where[1])
