@@ -1,10 +1,10 @@
-var agree=(()=>{var K=Object.defineProperty;var ce=Object.getOwnPropertyDescriptor;var le=Object.getOwnPropertyNames;var de=Object.prototype.hasOwnProperty;var fe=(e,o)=>{for(var n in o)K(e,n,{get:o[n],enumerable:!0})},he=(e,o,n,s)=>{if(o&&typeof o=="object"||typeof o=="funct\
-ion")for(let r of le(o))!de.call(e,r)&&r!==n&&K(e,r,{get:()=>o[r],enumerable:!(s=ce(o,r))||s.enumerable});return e};var pe=e=>he(K({},"__esModule",{value:!0}),e);var Ce={};fe(Ce,{mountGraph:()=>Me});var F=e=>e.ctrlKey||e.metaKey||e.altKey||e.key==="Enter"&&e.shiftKey;function J(e){let o=new AbortController,{signal:n}=o,
+var agree=(()=>{var K=Object.defineProperty;var ce=Object.getOwnPropertyDescriptor;var le=Object.getOwnPropertyNames;var de=Object.prototype.hasOwnProperty;var fe=(e,o)=>{for(var n in o)K(e,n,{get:o[n],enumerable:!0})},pe=(e,o,n,s)=>{if(o&&typeof o=="object"||typeof o=="funct\
+ion")for(let r of le(o))!de.call(e,r)&&r!==n&&K(e,r,{get:()=>o[r],enumerable:!(s=ce(o,r))||s.enumerable});return e};var he=e=>pe(K({},"__esModule",{value:!0}),e);var Ce={};fe(Ce,{mountGraph:()=>Me});var F=e=>e.ctrlKey||e.metaKey||e.altKey||e.key==="Enter"&&e.shiftKey;function J(e){let o=new AbortController,{signal:n}=o,
 s=(i,t)=>e.addEventListener(i,t,{signal:n}),r=i=>e.toggleAttribute("data-lm-suppress-shortcuts",!F(i));e.toggleAttribute(
 "data-lm-suppress-shortcuts",!0),s("focusin",()=>window.addEventListener("keydown",r,{capture:!0,signal:n})),s("focusout",
 ()=>window.removeEventListener("keydown",r,!0));for(let i of["mousedown","focusin"])s(i,t=>t.stopPropagation());for(let i of[
 "keydown","keypress","keyup"])s(i,t=>F(t)||t.stopPropagation());return()=>o.abort()}function H(e,o,n){for(let[s,r]of Object.entries(o))r!=null&&e.setAttribute(s,r);return e.append(...n.filter(s=>s!=null)),
-e}var ge="http://www.w3.org/2000/svg",m=(e,o,...n)=>H(document.createElementNS(ge,e),o,n),h=(e,o,...n)=>H(document.createElement(
+e}var ge="http://www.w3.org/2000/svg",m=(e,o,...n)=>H(document.createElementNS(ge,e),o,n),p=(e,o,...n)=>H(document.createElement(
 e),o,n);var b=(e,o,n,s,r)=>m("text",{class:e,x:o,y:n,...r},s),I=(e,o)=>[e,...Object.keys(o).filter(n=>o[n])].join(" ");var A=(e,o,n)=>Math.min(n,Math.max(o,e));var Q=':host{display:block;outline:none;max-width:882px}*{box-sizing:border-box}[hidden]{display:none!important}.frame{-\
 -r0: #5b9bea;--r1: #f7b733;--r2: #38b28a;--r3: #dcbcfb;--r4: #a98be8;--r5: #9fe0f4;--r6: #c48f5c;--r7: #dfe766;--ink: #1\
 b1b1f;--soft: #5a5a62;--line: #c4c4cc;--faint: #e4e4e9;--band: #f1f2f5;--bad: #c2182b;--paper: var(--jp-layout-color0, #\
@@ -69,7 +69,7 @@ ble{max-height:420px;overflow:auto}table{margin-top:6px;border-collapse:collapse
 rder:1px solid var(--faint);text-align:left;vertical-align:top;white-space:pre-line}th{position:sticky;left:0;background\
 :var(--paper);font-weight:600}slot{display:none}:host(:fullscreen){max-width:none;overflow:auto;background:var(--jp-layo\
 ut-color0, Canvas)}:host(:fullscreen) .frame{max-width:882px;margin:0 auto;border-color:transparent}@media print{.frame{\
-display:none}slot{display:block}}';function W(e,o,n){let s=h("button",{type:"button",...n},e);return s.addEventListener("click",o),s}function ee(){let{body:e,documentElement:o}=document;if(e.dataset.jpThemeLight)return e.dataset.jpThemeLight==="false";let[
+display:none}slot{display:block}}';function W(e,o,n){let s=p("button",{type:"button",...n},e);return s.addEventListener("click",o),s}function ee(){let{body:e,documentElement:o}=document;if(e.dataset.jpThemeLight)return e.dataset.jpThemeLight==="false";let[
 ,n]=e.className.match(/vscode-(dark|light|high-contrast-light|high-contrast)/)??[];return n?!n.endsWith("light"):o.getAttribute(
 "theme")?o.getAttribute("theme")==="dark":matchMedia("(prefers-color-scheme: dark)").matches}function te(e,o,n){let s=new MutationObserver(
 ()=>e.isConnected?r():s.disconnect());function r(){o.classList.toggle("dark",ee()),e.style.colorScheme=ee()?"dark":"ligh\
@@ -77,12 +77,12 @@ t"}function i(){s.disconnect(),s.observe(document.body,{attributes:!0,attributeF
 r()}return n(matchMedia("(prefers-color-scheme: dark)"),"change",r),{watch:i,leave:()=>s.disconnect()}}var[be,ve,we]=[[91,155,234],[238,238,242],[247,183,51]];function oe(e){let o=e<0?be:we,n=A(Math.abs(e),0,1);return`rgb(${ve.
 map((s,r)=>Math.round(s+n*(o[r]-s))).join(" ")})`}var y=e=>e!==0&&Math.abs(e)<.001?e.toExponential(0):String(+e.toPrecision(
 3)),ne=e=>Math.abs(e)<10?String(+e.toFixed(2)):y(e);function _(e){return e<1e-12?"none":e>=.01?`${+(100*e).toPrecision(2)}\
- %`:`${y(e)}`}function re(e,o){let{k:n,values:s,apart:r,off:i,calls:t}=e.stops[o],[p,l]=[Math.min(...s),Math.max(...s)].
-map(y),g=p===l?`Every rank holds ${p}`:`Ranks hold ${p} to ${l}`;if(!o)return`At the start: ${g.toLowerCase()}, the mean\
+ %`:`${y(e)}`}function re(e,o){let{k:n,values:s,apart:r,off:i,calls:t}=e.stops[o],[h,l]=[Math.min(...s),Math.max(...s)].
+map(y),g=h===l?`Every rank holds ${h}`:`Ranks hold ${h} to ${l}`;if(!o)return`At the start: ${g.toLowerCase()}, the mean\
  is ${y(e.mean)}.`;let v=t.filter(([,,M])=>!M).length,C=i>.001&&r<.001?` They agree, but not on the mean, which is ${y(e.
 mean)}.`:"",w=v?` ${v} of ${t.length} messages were lost.`:"";return`After round ${n}: ${g.toLowerCase()}; ${_(i)} of th\
-e initial error remains.${w}${C}`}function N(e,o,n,s){let[r,i]=[e.places[o],e.places[n]],t=r.map((p,l)=>{let g=i[l]-p;return e.
-wraps&&Math.abs(g)>e.wraps[l]/2+1e-6?g-Math.sign(g)*e.wraps[l]:g});return s<.5?r.map((p,l)=>p+t[l]*s):i.map((p,l)=>p-t[l]*
+e initial error remains.${w}${C}`}function N(e,o,n,s){let[r,i]=[e.places[o],e.places[n]],t=r.map((h,l)=>{let g=i[l]-h;return e.
+wraps&&Math.abs(g)>e.wraps[l]/2+1e-6?g-Math.sign(g)*e.wraps[l]:g});return s<.5?r.map((h,l)=>h+t[l]*s):i.map((h,l)=>h-t[l]*
 (1-s))}var se=".scenery{align-items:center;container-type:inline-size}.graph{flex:3 1 300px;min-width:0;max-height:350px}.fall{\
 flex:2 1 260px;min-width:0;max-height:300px}.tie{fill:none;stroke:var(--line);stroke-width:1.5}.node circle{stroke:var(-\
 -ink);stroke-width:1.2}.node text{font-size:13px;font-weight:600;fill:#141416}.node .who{font-size:11px;font-weight:400;\
@@ -93,21 +93,21 @@ dasharray:3 4}.curve.past{stroke:var(--ink);stroke-width:3;stroke-dasharray:none
 );stroke-width:2}input[type=range]{width:100%;min-height:32px;margin:0;accent-color:var(--soft);cursor:pointer}@containe\
 r (max-width: 580px){.fall{display:none}.graph{max-height:230px;overflow:visible}.node text{font-size:18px}.node .who{fo\
 nt-size:16px}}";var D=500,ye=800,L=380,q=40;function Me(e,o){let{stops:n,places:s}=o,r=n.length-1,i=matchMedia("(prefers-reduced-motion:\
- reduce)"),t={s:0,playing:!1,elapsed:0},p=([a,f])=>[q+a*(L-2*q),q+f*(L-2*q)],l=A(150/Math.sqrt(s.length)/2,6,24),g=m("g",
-{}),v=s.map((a,f)=>{let[k,x]=p(a),u=m("g",{class:"node"},m("title",{},""),m("circle",{cx:k,cy:x,r:l}));return l>17&&u.append(
+ reduce)"),t={s:0,playing:!1,elapsed:0},h=([a,f])=>[q+a*(L-2*q),q+f*(L-2*q)],l=A(150/Math.sqrt(s.length)/2,6,24),g=m("g",
+{}),v=s.map((a,f)=>{let[k,x]=h(a),u=m("g",{class:"node"},m("title",{},""),m("circle",{cx:k,cy:x,r:l}));return l>17&&u.append(
 b("",k,x+4.5,"")),s.length<=16&&u.append(b("who",k,x<L/2?x-l-5:x+l+13,`rank ${f}`)),u}),C=o.ties.map(([a,f])=>{let k=(x,u)=>[
-N(o,x,u,0),N(o,x,u,.4999)].map($=>p($).join(" "));return`M${k(a,f).join("L")}M${k(f,a).join("L")}`}),w=m("svg",{class:"g\
-raph",viewBox:`0 0 ${L} ${L}`,role:"img"});w.append(m("path",{class:"tie",d:C.join("")}),g,...v);let M=Ee(o),c={say:h("p",
-{class:"say"}),track:h("input",{type:"range",min:0,max:r,step:1,value:0,"aria-label":"Round"}),back:W("←",()=>z(-1),{"\
-aria-label":"Back"}),play:W("",V,{class:"play"}),forward:W("→",()=>z(1),{"aria-label":"Forward"}),where:h("span",{class:"\
-where"}),table:h("div",{class:"table",tabindex:0,role:"region","aria-label":"Table of the rounds"}),live:h("div",{class:"\
-aloud",role:"status","aria-live":"polite"})},O=h("details",{},h("summary",{},"All rounds as a table"),c.table),d=h("div",
-{class:"bar"},c.back,c.play,c.forward,c.where),E=h("div",{class:"scenery"},w,M.root),S=h("div",{class:"frame"},E,c.say,c.
-track,d,O,c.live),X=e.shadowRoot??e.attachShadow({mode:"open"});X.replaceChildren(h("style",{},Q+se),S,h("slot",{})),Object.
+N(o,x,u,0),N(o,x,u,.4999)].map($=>h($).join(" "));return`M${k(a,f).join("L")}M${k(f,a).join("L")}`}),w=m("svg",{class:"g\
+raph",viewBox:`0 0 ${L} ${L}`,role:"img"});w.append(m("path",{class:"tie",d:C.join("")}),g,...v);let M=Ee(o),c={say:p("p",
+{class:"say"}),track:p("input",{type:"range",min:0,max:r,step:1,value:0,"aria-label":"Round"}),back:W("←",()=>z(-1),{"\
+aria-label":"Back"}),play:W("",V,{class:"play"}),forward:W("→",()=>z(1),{"aria-label":"Forward"}),where:p("span",{class:"\
+where"}),table:p("div",{class:"table",tabindex:0,role:"region","aria-label":"Table of the rounds"}),live:p("div",{class:"\
+aloud",role:"status","aria-live":"polite"})},O=p("details",{},p("summary",{},"All rounds as a table"),c.table),d=p("div",
+{class:"bar"},c.back,c.play,c.forward,c.where),E=p("div",{class:"scenery"},w,M.root),S=p("div",{class:"frame"},E,c.say,c.
+track,d,O,c.live),X=e.shadowRoot??e.attachShadow({mode:"open"});X.replaceChildren(p("style",{},Q+se),S,p("slot",{})),Object.
 entries({tabindex:0,role:"group","aria-label":o.name}).forEach(a=>e.setAttribute(...a));function G(a){let{values:f,calls:k}=n[a<
 1?t.s-1:t.s];v.forEach((u,$)=>{u.querySelector("circle").setAttribute("fill",oe((f[$]-o.mean)/o.far)),u.querySelector("t\
 itle").textContent=`rank ${$}: ${y(f[$])}`;let j=u.querySelector("text:not(.who)");j&&(j.textContent=ne(f[$]))});let x=a<
-1?n[t.s].calls:[];return g.replaceChildren(...x.map(([u,$,j])=>{let[ae,ie]=p(N(o,u,$,j?a:Math.min(a,.45)));return m("cir\
+1?n[t.s].calls:[];return g.replaceChildren(...x.map(([u,$,j])=>{let[ae,ie]=h(N(o,u,$,j?a:Math.min(a,.45)));return m("cir\
 cle",{class:I("mail",{lost:!j}),cx:ae,cy:ie,r:l>10?6:3.5})})),M.draw(t.s),k}function P(a){let f=re(o,t.s);c.say.textContent=
 f,a&&(c.live.textContent=f),w.setAttribute("aria-label",`${o.name}. ${f}`),c.where.textContent=t.s?`round ${n[t.s].k} of\
  ${o.rounds}`:"start",c.track.value=t.s,c.track.setAttribute("aria-valuetext",c.where.textContent),c.back.disabled=!t.s,
@@ -122,14 +122,14 @@ Math.min(100,a-Y),Y=a,f<D&&G(Math.min(1,t.elapsed/D)),t.playing&&t.elapsed>=ye)r
 " "&&X.activeElement?.matches("button, summary")||(Z[a.key](),a.preventDefault())}),c.track.addEventListener("input",()=>T(
 +c.track.value)),O.addEventListener("toggle",()=>c.table.firstChild??c.table.append(Ae(o))),J(e),te(e,S,(a,f,k)=>a.addEventListener(
 f,k)).watch(),G(1),P(),{go:T}}function Ee({stops:e,rounds:o}){let[n,s,r,i]=[300,300,52,40],t=Math.min(-1,...e.map(({off:d})=>Math.
-max(-16,Math.floor(Math.log10(Math.max(d,1e-16)))))),p=d=>r+d/Math.max(1,o)*(n-r-14),l=d=>26+Math.max(t,Math.log10(Math.
-max(d,1e-16)))/t*(s-i-26),g=e.map(({k:d,off:E})=>`${p(d).toFixed(1)} ${l(E).toFixed(1)}`),v=Math.ceil(-t/4),C=Array.from(
+max(-16,Math.floor(Math.log10(Math.max(d,1e-16)))))),h=d=>r+d/Math.max(1,o)*(n-r-14),l=d=>26+Math.max(t,Math.log10(Math.
+max(d,1e-16)))/t*(s-i-26),g=e.map(({k:d,off:E})=>`${h(d).toFixed(1)} ${l(E).toFixed(1)}`),v=Math.ceil(-t/4),C=Array.from(
 {length:Math.floor(-t/v)+1},(d,E)=>-E*v),w=m("svg",{class:"fall",viewBox:`0 0 ${n} ${s}`,"aria-hidden":"true"}),M=m("pat\
 h",{class:"curve past"}),c=m("circle",{class:"now",r:6});w.append(b("",n/2,13,"consensus error"),...C.map(d=>b("tick",r-
 6,l(10**d)+4,d<-4?`1e${d}`:(10**d).toFixed(-d))),m("path",{class:"axis",d:C.map(d=>`M${r} ${l(10**d)}H${n-14}`).join("")}),
 b("",r,s-18,"0"),b("",n-18,s-18,`${o}`),b("",(n+r)/2,s-18,"rounds"),m("path",{class:"curve",d:`M${g.join("L")}`}),M,c);function O(d){
 M.setAttribute("d",`M${g.slice(0,d+1).join("L")}`);let[E,S]=g[d].split(" ");c.setAttribute("cx",E),c.setAttribute("cy",S)}
 return{root:w,draw:O}}function Ae({stops:e}){let o=e[0].values.length<=8,n=o?e[0].values.map((i,t)=>`rank ${t}`):["least",
-"most"],s=(i,t)=>h("tr",{},h("th",{},i[0]),...i.slice(1).map(p=>h(t,{},p))),r=e.map(({k:i,values:t,off:p})=>{let l=o?t:[
-Math.min(...t),Math.max(...t)];return s([i?`round ${i}`:"start",_(p),...l.map(y)],"td")});return h("table",{},s(["","err\
-or",...n],"th"),...r)}return pe(Ce);})();
+"most"],s=(i,t)=>p("tr",{},p("th",{},i[0]),...i.slice(1).map(h=>p(t,{},h))),r=e.map(({k:i,values:t,off:h})=>{let l=o?t:[
+Math.min(...t),Math.max(...t)];return s([i?`round ${i}`:"start",_(h),...l.map(y)],"td")});return p("table",{},s(["","err\
+or",...n],"th"),...r)}return he(Ce);})();

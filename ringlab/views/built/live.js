@@ -97,35 +97,35 @@ kind:e,t:n}){if(e==="failed")return"stopped";if(t.counters)return e;let s=`${n+1
 "turn"?`${K(t,n)} finished`:e==="done"&&ht(t)?`✓ ${s}`:s}function St(t,e,n,s){let{kind:o,t:r}=t.stops[e];return o==="r\
 ound"?an(t,r,n,s):o==="turn"?ln(t,r):o==="done"?fn(t,n):o==="failed"?hn(t):fe(t)}function fe(t){if(t.counters){let[n,s,o]=t.
 counters,r=`${q(s,"message")}, ${q(o,"byte")}`;return`${q(t.P,"rank")} are too many to draw: ${q(n,"round")}, ${r} were \
-counted.`}if(t.P===1)return"One rank: its gradient is already the sum.";if(!t.known)return"This run records messages, bu\
-t not which ranks contributed to them.";let e=t.decimal?` Rank r starts with 10^r, so ${"1".repeat(t.P)} means each rank\
- contributed once.`:"";return`Every rank holds its own gradient, split into ${q(t.C,t.C>t.P?"half chunk":"chunk")}.${e}`}
-var de=(t,e)=>t.rounds[e].moves.every(n=>t.rounds[e-1].landings.some(s=>s.dst===n.src&&s.chunks.join()===n.chunks.join()));
-function an(t,e,n,s){let{moves:o,landings:r}=t.rounds[e],c=K(t,e),a=[`Round ${e}${c?`, ${c}`:""}.`];if(t.P>1&&o.length===
-t.P){let i=d=>d.chunks.length===1&&d.chunks[0]===d.src;e===0&&o.every(i)&&a.push("Rank r sends chunk r."),e===1&&de(t,e)&&
-a.push("Each rank forwards its latest chunk.")}let l=r.filter(i=>i.dst===n),u=o.filter(i=>i.src===n);return l.length?a.push(
-...l.slice(0,2).map(i=>ae(t,i,s))):u.length?a.push(`Rank ${n} sends ${vt(u.map(i=>`${rt(t,i.chunks)} to rank ${i.dst}`))}\
-.`):r.length?a.push(ae(t,r[0],!0)):a.push(`Rank ${n} is idle.`),a.join(" ")}var cn={"+":"adds","=":"copies","~":"changes"};
-function ae(t,e,n){let{changes:s}=e.land,o=n||!t.neighbours?` from rank ${e.src}`:"",r=`Rank ${e.dst} receives ${rt(t,e.
-chunks)}${o}`;if(!t.known)return`${r}.`;if(!s.length)return`${r}; nothing changes.`;let[{c,before:a,after:l,sign:u}]=s;if(s.
-some($=>$.sign!==u||$.after.text!==l.text))return`${r}.`;let i=ce(t,l),d=e.terms?.[e.chunks.indexOf(c)],[f,x,p]=[a,d,l].
-map($=>pt(xt(t,$,c)));if(s.length>1||u==="~"||!t.values||f.length+x.length>17)return`${r} and ${cn[u]} ${s.length>1?"the\
-m":"it"}: ${i}.`;if(u==="=")return`${r}: ${x} replaces ${f}${l.complete?"":`, ${i}`}.`;let m=dt(t)?`${f} + ${x} =`:`the ${t.
-op} of ${f} and ${x} is`;return`${r}: ${m} ${p}, ${i}.`}function ln(t,e){let n=t.holds[e+1],s=new Array(t.P).fill(0);n.forEach(
-(l,u)=>s[Math.floor(u/t.C)]+=l.complete?1:0);let o=s.reduce((l,u)=>l+u,0),r=`${o} of ${n.length} chunks are complete`;s.
-every(l=>l===1)?r="one complete chunk per rank":o===t.C&&s.includes(o)&&(r=`rank ${s.indexOf(o)} holds the whole sum`);let a=t.
-neighbours&&de(t,e+1)?"forwards chunks in the same way, but receivers overwrite":"distributes the result";return`The ${K(
-t,e)} phase is finished: ${r}. The ${K(t,e+1)} ${a}.`}function fn(t,e){if(t.counters)return fe(t);if(t.missing)return`On\
-ly the start of the run was recorded: ${q(t.moves.length,"message")}. ${jt(t.missing)} more events were not kept.`;if(!t.
-moves.length)return"Done: nothing had to be sent.";let n=l=>l.reduce((u,i)=>u+i.nbytes,0),s=n(t.moves.filter(l=>l.src===
-e)),o=t.buffer&&pt(+(s/t.buffer).toPrecision(3)),r=o==="1"?", as much as its buffer":o?`, ${o} times its buffer`:"",c=`${q(
-t.moves.length,"message")}, ${q(n(t.moves),"byte")}`;return`${ht(t)?`All-reduce complete: every rank holds the ${t.op}. \
-In total`:"Done:"} ${c}; rank ${e} sent ${jt(s)}${r}.${t.known?dn(t):""}`}function dn(t){let e=t.holds.at(-1),n=e.filter(
-o=>o.complete).length,[{most:s}]=e;return s>1&&e.every(o=>o.counts.every(r=>r===s))?` Every gradient was counted ${Lt(s)}\
-.`:e.some(o=>o.most>1)?" Some gradients were counted more than once.":n<e.length?` ${n} of ${e.length} chunks are comple\
-te.`:t.wrong?` Every gradient was counted once, but ${t.wrong}.`:""}var ie={KILLED:"died",EXITED:"exited",STALL:"stalled"};
-function hn(t){let{rank:e,round:n,verdict:s,text:o,waiting:r}=t.failure,c=([f,x])=>`rank ${f} waits for rank ${x}`;if(s===
-"DEADLOCK"&&r.length)return`Deadlock: ${r.slice(0,4).map(c).join(", ")}${r.length>4?" and so on":""}.`;let[a]=o.split(`
+counted.`}if(t.P===1)return"One rank: its input is already the sum.";if(!t.known)return"This run records messages, but n\
+ot which ranks contributed to them.";let e=t.decimal?` Rank r starts with 10^r, so ${"1".repeat(t.P)} means each rank co\
+ntributed once.`:"";return`Every rank holds its own input, split into ${q(t.C,t.C>t.P?"half chunk":"chunk")}.${e}`}var de=(t,e)=>t.
+rounds[e].moves.every(n=>t.rounds[e-1].landings.some(s=>s.dst===n.src&&s.chunks.join()===n.chunks.join()));function an(t,e,n,s){
+let{moves:o,landings:r}=t.rounds[e],c=K(t,e),a=[`Round ${e}${c?`, ${c}`:""}.`];if(t.P>1&&o.length===t.P){let i=d=>d.chunks.
+length===1&&d.chunks[0]===d.src;e===0&&o.every(i)&&a.push("Rank r sends chunk r."),e===1&&de(t,e)&&a.push("Each rank for\
+wards its latest chunk.")}let l=r.filter(i=>i.dst===n),u=o.filter(i=>i.src===n);return l.length?a.push(...l.slice(0,2).map(
+i=>ae(t,i,s))):u.length?a.push(`Rank ${n} sends ${vt(u.map(i=>`${rt(t,i.chunks)} to rank ${i.dst}`))}.`):r.length?a.push(
+ae(t,r[0],!0)):a.push(`Rank ${n} is idle.`),a.join(" ")}var cn={"+":"adds","=":"copies","~":"changes"};function ae(t,e,n){
+let{changes:s}=e.land,o=n||!t.neighbours?` from rank ${e.src}`:"",r=`Rank ${e.dst} receives ${rt(t,e.chunks)}${o}`;if(!t.
+known)return`${r}.`;if(!s.length)return`${r}; nothing changes.`;let[{c,before:a,after:l,sign:u}]=s;if(s.some($=>$.sign!==
+u||$.after.text!==l.text))return`${r}.`;let i=ce(t,l),d=e.terms?.[e.chunks.indexOf(c)],[f,x,p]=[a,d,l].map($=>pt(xt(t,$,
+c)));if(s.length>1||u==="~"||!t.values||f.length+x.length>17)return`${r} and ${cn[u]} ${s.length>1?"them":"it"}: ${i}.`;
+if(u==="=")return`${r}: ${x} replaces ${f}${l.complete?"":`, ${i}`}.`;let m=dt(t)?`${f} + ${x} =`:`the ${t.op} of ${f} a\
+nd ${x} is`;return`${r}: ${m} ${p}, ${i}.`}function ln(t,e){let n=t.holds[e+1],s=new Array(t.P).fill(0);n.forEach((l,u)=>s[Math.
+floor(u/t.C)]+=l.complete?1:0);let o=s.reduce((l,u)=>l+u,0),r=`${o} of ${n.length} chunks are complete`;s.every(l=>l===1)?
+r="one complete chunk per rank":o===t.C&&s.includes(o)&&(r=`rank ${s.indexOf(o)} holds the whole sum`);let a=t.neighbours&&
+de(t,e+1)?"forwards chunks in the same way, but receivers overwrite":"distributes the result";return`The ${K(t,e)} phase\
+ is finished: ${r}. The ${K(t,e+1)} ${a}.`}function fn(t,e){if(t.counters)return fe(t);if(t.missing)return`Only the star\
+t of the run was recorded: ${q(t.moves.length,"message")}. ${jt(t.missing)} more events were not kept.`;if(!t.moves.length)
+return"Done: nothing had to be sent.";let n=l=>l.reduce((u,i)=>u+i.nbytes,0),s=n(t.moves.filter(l=>l.src===e)),o=t.buffer&&
+pt(+(s/t.buffer).toPrecision(3)),r=o==="1"?", as much as its buffer":o?`, ${o} times its buffer`:"",c=`${q(t.moves.length,
+"message")}, ${q(n(t.moves),"byte")}`;return`${ht(t)?`All-reduce complete: every rank holds the ${t.op}. In total`:"Done\
+:"} ${c}; rank ${e} sent ${jt(s)}${r}.${t.known?dn(t):""}`}function dn(t){let e=t.holds.at(-1),n=e.filter(o=>o.complete).
+length,[{most:s}]=e;return s>1&&e.every(o=>o.counts.every(r=>r===s))?` Every input was counted ${Lt(s)}.`:e.some(o=>o.most>
+1)?" Some inputs were counted more than once.":n<e.length?` ${n} of ${e.length} chunks are complete.`:t.wrong?` Every in\
+put was counted once, but ${t.wrong}.`:""}var ie={KILLED:"died",EXITED:"exited",STALL:"stalled"};function hn(t){let{rank:e,
+round:n,verdict:s,text:o,waiting:r}=t.failure,c=([f,x])=>`rank ${f} waits for rank ${x}`;if(s==="DEADLOCK"&&r.length)return`\
+Deadlock: ${r.slice(0,4).map(c).join(", ")}${r.length>4?" and so on":""}.`;let[a]=o.split(`
 `),l=e==null?null:r.find(([,f])=>f===e),u=l?.[2]==null?"a message":X(t,l[2]),i=l&&`Rank ${l[0]} waits for ${u} from`;if(!ie[s]||
 e==null)return l?`${a} ${i} rank ${e}.`:a;let d=ie[s]+(n==null?"":` in round ${n}`);return l?`${i} rank ${e}, which ${d}\
 .`:`Rank ${e} ${d}.`}function he(t,e){if(e>=t.span)return`As it happened: over after ${tt(t.span)}.`;let{rounds:n,flights:s}=$t(

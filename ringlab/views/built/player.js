@@ -97,35 +97,35 @@ kind:e,t:n}){if(e==="failed")return"stopped";if(t.counters)return e;let s=`${n+1
 "turn"?`${_(t,n)} finished`:e==="done"&&ht(t)?`✓ ${s}`:s}function Ct(t,e,n,s){let{kind:o,t:r}=t.stops[e];return o==="r\
 ound"?hn(t,r,n,s):o==="turn"?pn(t,r):o==="done"?mn(t,n):o==="failed"?kn(t):de(t)}function de(t){if(t.counters){let[n,s,o]=t.
 counters,r=`${q(s,"message")}, ${q(o,"byte")}`;return`${q(t.P,"rank")} are too many to draw: ${q(n,"round")}, ${r} were \
-counted.`}if(t.P===1)return"One rank: its gradient is already the sum.";if(!t.known)return"This run records messages, bu\
-t not which ranks contributed to them.";let e=t.decimal?` Rank r starts with 10^r, so ${"1".repeat(t.P)} means each rank\
- contributed once.`:"";return`Every rank holds its own gradient, split into ${q(t.C,t.C>t.P?"half chunk":"chunk")}.${e}`}
-var he=(t,e)=>t.rounds[e].moves.every(n=>t.rounds[e-1].landings.some(s=>s.dst===n.src&&s.chunks.join()===n.chunks.join()));
-function hn(t,e,n,s){let{moves:o,landings:r}=t.rounds[e],c=_(t,e),i=[`Round ${e}${c?`, ${c}`:""}.`];if(t.P>1&&o.length===
-t.P){let a=d=>d.chunks.length===1&&d.chunks[0]===d.src;e===0&&o.every(a)&&i.push("Rank r sends chunk r."),e===1&&he(t,e)&&
-i.push("Each rank forwards its latest chunk.")}let l=r.filter(a=>a.dst===n),u=o.filter(a=>a.src===n);return l.length?i.push(
-...l.slice(0,2).map(a=>ie(t,a,s))):u.length?i.push(`Rank ${n} sends ${Mt(u.map(a=>`${rt(t,a.chunks)} to rank ${a.dst}`))}\
-.`):r.length?i.push(ie(t,r[0],!0)):i.push(`Rank ${n} is idle.`),i.join(" ")}var un={"+":"adds","=":"copies","~":"changes"};
-function ie(t,e,n){let{changes:s}=e.land,o=n||!t.neighbours?` from rank ${e.src}`:"",r=`Rank ${e.dst} receives ${rt(t,e.
-chunks)}${o}`;if(!t.known)return`${r}.`;if(!s.length)return`${r}; nothing changes.`;let[{c,before:i,after:l,sign:u}]=s;if(s.
-some($=>$.sign!==u||$.after.text!==l.text))return`${r}.`;let a=le(t,l),d=e.terms?.[e.chunks.indexOf(c)],[f,x,p]=[i,d,l].
-map($=>pt(wt(t,$,c)));if(s.length>1||u==="~"||!t.values||f.length+x.length>17)return`${r} and ${un[u]} ${s.length>1?"the\
-m":"it"}: ${a}.`;if(u==="=")return`${r}: ${x} replaces ${f}${l.complete?"":`, ${a}`}.`;let m=dt(t)?`${f} + ${x} =`:`the ${t.
-op} of ${f} and ${x} is`;return`${r}: ${m} ${p}, ${a}.`}function pn(t,e){let n=t.holds[e+1],s=new Array(t.P).fill(0);n.forEach(
-(l,u)=>s[Math.floor(u/t.C)]+=l.complete?1:0);let o=s.reduce((l,u)=>l+u,0),r=`${o} of ${n.length} chunks are complete`;s.
-every(l=>l===1)?r="one complete chunk per rank":o===t.C&&s.includes(o)&&(r=`rank ${s.indexOf(o)} holds the whole sum`);let i=t.
-neighbours&&he(t,e+1)?"forwards chunks in the same way, but receivers overwrite":"distributes the result";return`The ${_(
-t,e)} phase is finished: ${r}. The ${_(t,e+1)} ${i}.`}function mn(t,e){if(t.counters)return de(t);if(t.missing)return`On\
-ly the start of the run was recorded: ${q(t.moves.length,"message")}. ${St(t.missing)} more events were not kept.`;if(!t.
-moves.length)return"Done: nothing had to be sent.";let n=l=>l.reduce((u,a)=>u+a.nbytes,0),s=n(t.moves.filter(l=>l.src===
-e)),o=t.buffer&&pt(+(s/t.buffer).toPrecision(3)),r=o==="1"?", as much as its buffer":o?`, ${o} times its buffer`:"",c=`${q(
-t.moves.length,"message")}, ${q(n(t.moves),"byte")}`;return`${ht(t)?`All-reduce complete: every rank holds the ${t.op}. \
-In total`:"Done:"} ${c}; rank ${e} sent ${St(s)}${r}.${t.known?gn(t):""}`}function gn(t){let e=t.holds.at(-1),n=e.filter(
-o=>o.complete).length,[{most:s}]=e;return s>1&&e.every(o=>o.counts.every(r=>r===s))?` Every gradient was counted ${zt(s)}\
-.`:e.some(o=>o.most>1)?" Some gradients were counted more than once.":n<e.length?` ${n} of ${e.length} chunks are comple\
-te.`:t.wrong?` Every gradient was counted once, but ${t.wrong}.`:""}var ce={KILLED:"died",EXITED:"exited",STALL:"stalled"};
-function kn(t){let{rank:e,round:n,verdict:s,text:o,waiting:r}=t.failure,c=([f,x])=>`rank ${f} waits for rank ${x}`;if(s===
-"DEADLOCK"&&r.length)return`Deadlock: ${r.slice(0,4).map(c).join(", ")}${r.length>4?" and so on":""}.`;let[i]=o.split(`
+counted.`}if(t.P===1)return"One rank: its input is already the sum.";if(!t.known)return"This run records messages, but n\
+ot which ranks contributed to them.";let e=t.decimal?` Rank r starts with 10^r, so ${"1".repeat(t.P)} means each rank co\
+ntributed once.`:"";return`Every rank holds its own input, split into ${q(t.C,t.C>t.P?"half chunk":"chunk")}.${e}`}var he=(t,e)=>t.
+rounds[e].moves.every(n=>t.rounds[e-1].landings.some(s=>s.dst===n.src&&s.chunks.join()===n.chunks.join()));function hn(t,e,n,s){
+let{moves:o,landings:r}=t.rounds[e],c=_(t,e),i=[`Round ${e}${c?`, ${c}`:""}.`];if(t.P>1&&o.length===t.P){let a=d=>d.chunks.
+length===1&&d.chunks[0]===d.src;e===0&&o.every(a)&&i.push("Rank r sends chunk r."),e===1&&he(t,e)&&i.push("Each rank for\
+wards its latest chunk.")}let l=r.filter(a=>a.dst===n),u=o.filter(a=>a.src===n);return l.length?i.push(...l.slice(0,2).map(
+a=>ie(t,a,s))):u.length?i.push(`Rank ${n} sends ${Mt(u.map(a=>`${rt(t,a.chunks)} to rank ${a.dst}`))}.`):r.length?i.push(
+ie(t,r[0],!0)):i.push(`Rank ${n} is idle.`),i.join(" ")}var un={"+":"adds","=":"copies","~":"changes"};function ie(t,e,n){
+let{changes:s}=e.land,o=n||!t.neighbours?` from rank ${e.src}`:"",r=`Rank ${e.dst} receives ${rt(t,e.chunks)}${o}`;if(!t.
+known)return`${r}.`;if(!s.length)return`${r}; nothing changes.`;let[{c,before:i,after:l,sign:u}]=s;if(s.some($=>$.sign!==
+u||$.after.text!==l.text))return`${r}.`;let a=le(t,l),d=e.terms?.[e.chunks.indexOf(c)],[f,x,p]=[i,d,l].map($=>pt(wt(t,$,
+c)));if(s.length>1||u==="~"||!t.values||f.length+x.length>17)return`${r} and ${un[u]} ${s.length>1?"them":"it"}: ${a}.`;
+if(u==="=")return`${r}: ${x} replaces ${f}${l.complete?"":`, ${a}`}.`;let m=dt(t)?`${f} + ${x} =`:`the ${t.op} of ${f} a\
+nd ${x} is`;return`${r}: ${m} ${p}, ${a}.`}function pn(t,e){let n=t.holds[e+1],s=new Array(t.P).fill(0);n.forEach((l,u)=>s[Math.
+floor(u/t.C)]+=l.complete?1:0);let o=s.reduce((l,u)=>l+u,0),r=`${o} of ${n.length} chunks are complete`;s.every(l=>l===1)?
+r="one complete chunk per rank":o===t.C&&s.includes(o)&&(r=`rank ${s.indexOf(o)} holds the whole sum`);let i=t.neighbours&&
+he(t,e+1)?"forwards chunks in the same way, but receivers overwrite":"distributes the result";return`The ${_(t,e)} phase\
+ is finished: ${r}. The ${_(t,e+1)} ${i}.`}function mn(t,e){if(t.counters)return de(t);if(t.missing)return`Only the star\
+t of the run was recorded: ${q(t.moves.length,"message")}. ${St(t.missing)} more events were not kept.`;if(!t.moves.length)
+return"Done: nothing had to be sent.";let n=l=>l.reduce((u,a)=>u+a.nbytes,0),s=n(t.moves.filter(l=>l.src===e)),o=t.buffer&&
+pt(+(s/t.buffer).toPrecision(3)),r=o==="1"?", as much as its buffer":o?`, ${o} times its buffer`:"",c=`${q(t.moves.length,
+"message")}, ${q(n(t.moves),"byte")}`;return`${ht(t)?`All-reduce complete: every rank holds the ${t.op}. In total`:"Done\
+:"} ${c}; rank ${e} sent ${St(s)}${r}.${t.known?gn(t):""}`}function gn(t){let e=t.holds.at(-1),n=e.filter(o=>o.complete).
+length,[{most:s}]=e;return s>1&&e.every(o=>o.counts.every(r=>r===s))?` Every input was counted ${zt(s)}.`:e.some(o=>o.most>
+1)?" Some inputs were counted more than once.":n<e.length?` ${n} of ${e.length} chunks are complete.`:t.wrong?` Every in\
+put was counted once, but ${t.wrong}.`:""}var ce={KILLED:"died",EXITED:"exited",STALL:"stalled"};function kn(t){let{rank:e,
+round:n,verdict:s,text:o,waiting:r}=t.failure,c=([f,x])=>`rank ${f} waits for rank ${x}`;if(s==="DEADLOCK"&&r.length)return`\
+Deadlock: ${r.slice(0,4).map(c).join(", ")}${r.length>4?" and so on":""}.`;let[i]=o.split(`
 `),l=e==null?null:r.find(([,f])=>f===e),u=l?.[2]==null?"a message":K(t,l[2]),a=l&&`Rank ${l[0]} waits for ${u} from`;if(!ce[s]||
 e==null)return l?`${i} ${a} rank ${e}.`:i;let d=ce[s]+(n==null?"":` in round ${n}`);return l?`${a} rank ${e}, which ${d}\
 .`:`Rank ${e} ${d}.`}function ue(t,e){if(e>=t.span)return`As it happened: over after ${tt(t.span)}.`;let{rounds:n,flights:s}=yt(

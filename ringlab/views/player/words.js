@@ -81,10 +81,10 @@ function narrateStart(run) {
     const sent = `${plural(messages, "message")}, ${plural(bytes, "byte")}`;
     return `${plural(run.P, "rank")} are too many to draw: ${plural(rounds, "round")}, ${sent} were counted.`;
   }
-  if (run.P === 1) return "One rank: its gradient is already the sum.";
+  if (run.P === 1) return "One rank: its input is already the sum.";
   if (!run.known) return "This run records messages, but not which ranks contributed to them.";
   const value = run.decimal ? ` Rank r starts with 10^r, so ${"1".repeat(run.P)} means each rank contributed once.` : "";
-  return `Every rank holds its own gradient, split into ${plural(run.C, run.C > run.P ? "half chunk" : "chunk")}.${value}`;
+  return `Every rank holds its own input, split into ${plural(run.C, run.C > run.P ? "half chunk" : "chunk")}.${value}`;
 }
 
 // Whether in round t everybody sends on what came in the round before.
@@ -172,10 +172,10 @@ function outcome(run) {
   const complete = held.filter((terms) => terms.complete).length;
   const [{ most }] = held;
   if (most > 1 && held.every((terms) => terms.counts.every((n) => n === most)))
-    return ` Every gradient was counted ${often(most)}.`;
-  if (held.some((terms) => terms.most > 1)) return " Some gradients were counted more than once.";
+    return ` Every input was counted ${often(most)}.`;
+  if (held.some((terms) => terms.most > 1)) return " Some inputs were counted more than once.";
   if (complete < held.length) return ` ${complete} of ${held.length} chunks are complete.`;
-  return run.wrong ? ` Every gradient was counted once, but ${run.wrong}.` : "";
+  return run.wrong ? ` Every input was counted once, but ${run.wrong}.` : "";
 }
 
 const FATES = { KILLED: "died", EXITED: "exited", STALL: "stalled" };

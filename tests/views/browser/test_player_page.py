@@ -15,7 +15,7 @@ def test_it_opens_paused_with_one_sentence_and_four_controls(show):
     shown = show(rl.show(traced()))
     assert (shown.step(), shown.host.get_attribute("data-playing")) == (0, "false")
     assert shown.say() == (
-        "Every rank holds its own gradient, split into 4 chunks. "
+        "Every rank holds its own input, split into 4 chunks. "
         "Rank r starts with 10^r, so 1111 means each rank contributed once."
     )
     assert [name.strip() for name in shown["button:visible"].all_inner_texts()] == ["←", "▶\ufe0e Play", "→", "More"]
@@ -313,7 +313,7 @@ def test_a_double_count_is_marked_without_relying_on_colour(show):
     cell = shown['.cells > [data-hit="cell 2 1"]'].first
     assert (cell.locator(".times").text_content(), cell.locator(".hatch").count()) == ("×4", 1)
     assert cell.locator(".tick").count() == 0
-    assert shown.say().endswith("Every gradient was counted 4 times.")
+    assert shown.say().endswith("Every input was counted 4 times.")
     cell.hover()
     assert "ranks 0 4 times, 1 4 times" in shown[".tip"].inner_text()
 

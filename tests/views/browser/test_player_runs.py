@@ -69,7 +69,7 @@ def test_sixteen_ranks_show_counts_and_more_show_bars(show):
 
 def test_half_chunks_are_called_by_their_chunk(show):
     shown = show(rl.show(traced(rl.two_way_ring_allreduce)), reduced_motion="reduce")
-    assert shown.say().startswith("Every rank holds its own gradient, split into 8 half chunks.")
+    assert shown.say().startswith("Every rank holds its own input, split into 8 half chunks.")
     assert shown[".names .row"].all_text_contents()[:3] == ["c0a", "c0b", "c1a"]
     shown.press("ArrowRight")
     assert "Rank 1 receives c0a from rank 0" in shown.say()

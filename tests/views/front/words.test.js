@@ -14,7 +14,7 @@ test("every stop has its sentence", () => {
   assert.deepEqual(
     run.stops.map((_, s) => narrate(run, s, 2)),
     [
-      "Every rank holds its own gradient, split into 3 chunks. Rank r starts with 10^r, so 111 means each rank contributed once.",
+      "Every rank holds its own input, split into 3 chunks. Rank r starts with 10^r, so 111 means each rank contributed once.",
       "Round 0, reduce-scatter. Rank r sends chunk r. Rank 2 receives c1: 100 + 10 = 110, ranks 1 and 2.",
       "Round 1, reduce-scatter. Each rank forwards its latest chunk. Rank 2 receives c0: 100 + 11 = 111, complete.",
       "The reduce-scatter phase is finished: one complete chunk per rank. The all-gather forwards chunks in the same way, but receivers overwrite.",
@@ -34,7 +34,7 @@ test("where copying does not begin with what came last, the sends are not called
 
 test("the largest of 1, 10 and 100 is not 111", () => {
   const largest = readRun({ ...data(), op: "max" });
-  assert.equal(narrate(largest, 0, 2), "Every rank holds its own gradient, split into 3 chunks.");
+  assert.equal(narrate(largest, 0, 2), "Every rank holds its own input, split into 3 chunks.");
   assert.equal(largest.decimal, false); // so that values are shown as numbers, not as digits of ranks
 });
 
@@ -53,7 +53,7 @@ test("who waits and for whom is named where nobody died, too", () => {
 test("a result that is wrong though every gradient is in is not done in silence", () => {
   const scaled = readRun({ ...data(), wrong: "ranks agree on a wrong result" });
   const said = narrate(scaled, scaled.stops.length - 1, 0);
-  assert.match(said, /buffer\. Every gradient was counted once, but ranks agree on a wrong result\.$/);
+  assert.match(said, /buffer\. Every input was counted once, but ranks agree on a wrong result\.$/);
 });
 
 test("a chunk tells how its sum was made, and no later rounds than it may", () => {
