@@ -84,5 +84,15 @@ class RoutePanel(Panel):
 
 
 def compare_routes(network="hospital site", steps=32):
-    """A panel: tick routes, choose the network and who has which images, and see the loss by time, bytes or steps."""
+    """Open a panel that compares averaging strategies by their loss against time, bytes or steps.
+
+    Its controls select the strategies, the network and how the images are distributed over the workers.
+
+    Parameters
+    ----------
+    network
+        The name of the `Network` preset to start with.
+    steps
+        The gradient steps of each worker.
+    """
     return RoutePanel(Network.preset(network).name, steps)
