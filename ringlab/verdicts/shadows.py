@@ -16,7 +16,7 @@ NEEDED = {  # by a run; a file with the name of any other module does no harm
     *("pathlib", "pickle", "platform", "random", "re", "reprlib", "resource", "secrets", "select", "selectors"),
     *("shlex", "shutil", "signal", "socket", "string", "struct", "subprocess", "sysconfig", "tempfile", "textwrap"),
     *("threading", "token", "tokenize", "traceback", "types", "typing", "urllib", "uuid", "warnings", "weakref"),
-    *("annotationlib", "codeop", "importlib", "ipaddress", "ntpath", "pkgutil", "posixpath", "zlib", *OTHERS),
+    *("annotationlib", "codeop", "glob", "importlib", "ipaddress", "ntpath", "pkgutil", "posixpath", "zlib", *OTHERS),
 }
 
 

@@ -2,6 +2,7 @@
 
 .venv/bin/python tests/platforms/macos.py smoke            doctor, grade and the core lessons
 .venv/bin/python tests/platforms/macos.py lessons [NN...]  lessons under nbval; all by default
+.venv/bin/python tests/platforms/macos.py tests [ARGS...]  `lab.py test`: the quick tier by default
 .venv/bin/python tests/platforms/macos.py commands         doctor, run, check, export, grade and the lab server
 .venv/bin/python tests/platforms/macos.py python ARGS...   Python with any arguments
 """
@@ -42,6 +43,8 @@ def main(action="--help", *arguments):
             runs = [[COMMANDS, "doctor", "grade"], lessons(*CORE_LESSONS, *arguments)]
         case "lessons":
             runs = [lessons(*arguments)]
+        case "tests":
+            runs = [["tests/run.py", *arguments]]
         case "commands":
             runs = [[COMMANDS, *arguments]]
         case "python":

@@ -20,10 +20,12 @@ def package_of(frame):
 
 
 class Platform(str):
-    """Compares as "darwin" inside ringlab. Other packages see "linux", or they would load macOS-only extensions."""
+    """Compares as "darwin" in ringlab and its tests. Other packages see "linux", or they would load macOS code."""
 
     def seen_by_caller(self):
-        return "darwin" if package_of(sys._getframe(2)) == "ringlab" else "linux"
+        caller = sys._getframe(2)
+        is_test = os.path.basename(caller.f_code.co_filename).startswith(("test_", "conftest"))
+        return "darwin" if is_test or package_of(caller) == "ringlab" else "linux"
 
     def __eq__(self, other):
         return self.seen_by_caller() == other
@@ -72,6 +74,7 @@ def small_socketpair(*arguments, socketpair=socket.socketpair, **options):
     return pair
 
 
+Platform.__name__ = "str"  # pytest-xdist sends sys.platform, and picks a serializer by the name of the type
 sys.platform = Platform("linux")
 sys.addaudithook(audit)
 os.stat, os.statvfs = with_absent_folders(os.stat), with_absent_folders(os.statvfs)

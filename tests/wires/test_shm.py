@@ -539,6 +539,7 @@ def test_a_last_doorbell_that_is_lost_does_not_hang(world, name):
 # ---- room ------------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.linux
 def test_no_room_for_the_buffers_is_said_before_anything_starts(world, monkeypatch):
     def full(fd, offset, nbytes):
         raise OSError(errno.ENOSPC, "No space left on device")
@@ -655,6 +656,7 @@ def test_places_are_those_of_one_rank(memory):
     assert memory.place(np.zeros(3), 1) is None
 
 
+@pytest.mark.linux
 def test_pages_are_given_back_when_the_ranks_change(memory):
     memory.make_room(3, 2**20)
     assert memory.held() >= 3 * 2**20
