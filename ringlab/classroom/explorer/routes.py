@@ -32,8 +32,10 @@ class RoutePanel(Panel):
         self._network = ipywidgets.Dropdown(options=list(PRESETS), value=network, description="network")
         self._data = ipywidgets.Dropdown(options=list(SHARES), description="data")
         self._axis = ipywidgets.Dropdown(options=list(AXES), description="x axis")
+        for dropdown in (self._network, self._data, self._axis):
+            dropdown.layout.width = "260px"
         self._said, self._table = ipywidgets.HTML(), ipywidgets.HTML()
-        self._picture = ipywidgets.Output(layout={"min_height": "440px"})
+        self._picture = ipywidgets.Output(layout={"min_height": "390px"})
         for widget in (*self._ticks.values(), self._network, self._data, self._axis):
             widget.observe(lambda change: self.draw(), "value")
         wrap = ipywidgets.Layout(flex_flow="row wrap")
