@@ -103,6 +103,11 @@ def test_a_long_title_stands_in_lines_and_the_legend_below_them():
     assert "a < b, a < b, a < b, a < b, a < b, a < b, a < b" in "".join(texts(drawn(figures[1]))), "one line in stills"
 
 
+def test_a_title_of_two_lines_breaks_at_punctuation():
+    look = Figure("", [], layout("Cost of checkpointing: formula (lines) and simulation (points)", {}, {})).layout
+    assert look["title"]["text"] == "Cost of checkpointing:<br>formula (lines) and simulation (points)"
+
+
 def test_a_title_without_end_leaves_room_for_the_figure():
     look = Figure("", [], layout("word " * 500, {}, {}, height=400)).layout
     assert look["title"]["text"].count("<br>") == 2

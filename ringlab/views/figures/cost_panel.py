@@ -6,7 +6,7 @@ from dataclasses import asdict, dataclass
 from typing import Any
 
 from ..player.player import HOW, loader
-from .figures import Figure
+from .figures import Figure, micro_sign
 
 
 @dataclass(frozen=True)
@@ -33,7 +33,7 @@ class CostPanel(Figure):
         self.text, self.data, self.layout, self.model = figure.text, figure.data, figure.layout, model
 
     def _repr_html_(self) -> str:
-        script = loader("cost.mountCost", {**asdict(self.model), "table": self.text}, {})
+        script = loader("cost.mountCost", {**asdict(self.model), "table": micro_sign(self.text)}, {})
         return f'<div class="ringlab-cost"><div>{self.still()}</div><p>{HOW}</p></div>{script}'
 
     def _repr_mimebundle_(self, include: Any = None, exclude: Any = None) -> dict[str, str]:

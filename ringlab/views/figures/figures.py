@@ -33,6 +33,11 @@ LARGEST, MOST = 40_000, 20_000  # bytes and numbers of a still picture: a run of
 FIRST, SECOND, THIRD = "#5b9bea", "#f7b733", "#38b28a"
 
 
+def micro_sign(text: str) -> str:
+    """Write microseconds as µs, for a browser. Plain text keeps "us", which every console can encode."""
+    return re.sub(r"(?<=\d )us\b|(?<=\()us(?=\))", "µs", text)
+
+
 def painted(colour, shape):
     """A bar's colour with a pattern over it, dark enough to be seen on the colour in every theme."""
     return {"color": colour, "pattern": {"shape": shape, "fillmode": "overlay", "fgcolor": "#3a2a00"}}
@@ -67,7 +72,7 @@ class Figure:
 
     def still(self):
         """HTML without script: the picture, where it is small enough, and the text that says the same."""
-        text, drawn = escape(self.in_words()), shown(self.data)
+        text, drawn = escape(micro_sign(self.in_words())), shown(self.data)
         numbers = sum(sum(map(len, trace["z"])) if "z" in trace else len(trace["y"]) for trace in drawn)
         svg = picture(drawn, self.layout).encode() if numbers <= MOST else b""
         if not 0 < len(svg) <= LARGEST:
@@ -88,7 +93,7 @@ def _break_titles(layout):
     titles = [(layout["title"], "text")]
     for one in layout.get("sliders", ()):
         titles += [(step["args"][1], "title.text") for step in one["steps"] if "title.text" in step["args"][1]]
-    broken = [_in_lines(re.sub(r"(?<=\d )us\b", "µs", unescape(place[name]))) for place, name in titles]
+    broken = [_in_lines(micro_sign(unescape(place[name]))) for place, name in titles]
     most = max(map(len, broken))
     for (place, name), lines in zip(titles, broken):
         place[name] = "<br>".join([*map(literal, lines), *[" "] * (most - len(lines))])
@@ -98,6 +103,11 @@ def _break_titles(layout):
 
 def _in_lines(text):
     """As few lines as LETTERS allows, and those about equally long; three at most, for a figure has only its height."""
+    text = " ".join(text.split())
+    clauses = [[text[: gap.start()], text[gap.end() :]] for gap in re.finditer(r"(?<=[:;,]) ", text)]
+    halves = min(clauses, key=lambda pair: max(map(len, pair)), default=[text])
+    if max(map(len, halves)) <= LETTERS < len(text):  # two lines read best when they break at punctuation
+        return halves
     ways = [textwrap.wrap(text, width, break_long_words=False) for width in range(LETTERS // 2, LETTERS + 1)]
     lines = next(way for way in ways if len(way) == len(ways[-1])) or [""]
     return lines if len(lines) <= 3 else [*lines[:2], f"{lines[2]} ..."]
@@ -123,7 +133,7 @@ def layout(title, x, y, **more):
 
 def title(text):
     """The title of an axis."""
-    return {"title": {"text": text.replace("(us)", "(µs)"), "font": {"size": 13}, "standoff": 10}}
+    return {"title": {"text": micro_sign(text), "font": {"size": 13}, "standoff": 10}}
 
 
 def log(text, unit=""):
