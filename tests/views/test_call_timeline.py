@@ -36,3 +36,18 @@ def test_a_window_clips_the_bars(result):
     with pytest.raises(BadInput, match="nothing between"):
         rl.timeline(result, start=9)
     assert "8 messages" in repr(rl.timeline(result, view="messages"))
+
+
+def test_instant_sends_and_receives_differ_in_their_outlines():
+    def program(comm):
+        with comm.region("optimizer"):
+            comm.sleep(2)
+        comm.send(np.ones(1), 1) if comm.rank == 0 else comm.recv(0)
+        comm.sleep(98)
+        with comm.region("forward"):
+            comm.sleep(1)
+
+    figure = rl.timeline(rl.launch(program, 2, "virtual", network=rl.Network(0, 0)))
+    outlines = {series["name"]: series["line"]["color"] for series in figure.data if "name" in series}
+    assert outlines["send"] != outlines["recv"]
+    assert "O" not in [label["text"] for label in figure.layout["annotations"]]

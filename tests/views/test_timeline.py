@@ -43,6 +43,13 @@ def test_a_lane_has_its_sends_above_and_its_waits_and_adds_below():
     assert all(rank <= low < high for rank, low, high, *_ in waits | adds)
 
 
+def test_the_bars_of_a_rank_are_closer_to_each_other_than_to_the_next_rank():
+    figure = rl.timeline(virtual())
+    send_top, send_bottom = min(boxes(figure, "sends"))[1:3]
+    wait_top, wait_bottom = min(boxes(figure, "waits"))[1:3]
+    assert 1 + send_top - wait_bottom > 3 * (wait_top - send_bottom)
+
+
 def test_the_critical_path_is_drawn_from_sender_to_receiver():
     (line,) = [trace for trace in rl.timeline(virtual()).data if trace.get("name") == "critical path"]
     assert (line["x"][0], line["x"][-1]) == (0, 24)
@@ -61,7 +68,9 @@ def test_it_says_in_words_what_it_draws_and_whose_time_it_is():
     assert lines[-1] == "critical path: 6 messages, 2 > 3 > 0 > 1 > 2 > 3 > 0, 24 us"
     assert sum(line.endswith("*") for line in lines) == 6
     (points,) = [trace for trace in figure.data if trace["mode"] == "none"]
-    assert "rank 1 waits for c0 from rank 0, 16 bytes, round 0<br>0 to 3 us" in points["text"]
+    assert "rank 1 waits for c0 from rank 0, 16 bytes, round 0<br>0 to 3 µs" in points["text"]
+    assert "24 µs" in figure.still()
+    assert "virtual time (µs)" in figure.still()
 
 
 def test_without_a_network_virtual_time_counts_rounds():
@@ -79,13 +88,13 @@ def test_the_error_of_a_run_that_failed_shows_who_waits_for_what_never_came():
         rl.run("ring", wraps=[rl.faults.crash(rank=2, round=1)])
     figure = rl.timeline(caught.value)
     assert "ended by KILLED (rank 2)" in repr(figure)
-    assert {rank for rank, *_ in boxes(figure, "waits for what never came")} >= {3}
+    assert {rank for rank, *_ in boxes(figure, "waits for a missing message")} >= {3}
     assert "rank 3 waits for c1 from rank 2, which never came" in figure.table()
 
 
 def test_a_trace_that_was_cut_short_is_drawn_to_its_last_event():
     figure = rl.timeline(killed(traced(), rank=2, round=1))
-    lost = {rank: (start, end) for rank, _, _, start, end in boxes(figure, "waits for what never came")}
+    lost = {rank: (start, end) for rank, _, _, start, end in boxes(figure, "waits for a missing message")}
     assert lost[3] == (2, 4) and lost[0] == (3, 4)
     assert [trace["name"] for trace in figure.data if trace["mode"] == "markers"] == ["KILLED"]
 

@@ -9,7 +9,7 @@ from ...trace.trace import Trace
 from ...verdicts import BadInput
 from ...verdicts.units import unit_for
 from ...verdicts.wording import plural
-from .figures import FIRST, SECOND, THIRD, Figure, layout, literal, title
+from .figures import FIRST, SECOND, THIRD, Figure, layout, literal, micro_sign, title
 
 MAX_RANKS, MAX_BARS, MAX_LISTED = 128, 20_000, 200
 WIDTH = 860  # pixels; fixed, because labels are fitted to their bars in advance. A narrower window scrolls.
@@ -18,6 +18,8 @@ DARK = "#1b1b1f"
 COMPUTE_COLOURS = ("#a5dcc7", THIRD, "#c9c9d1", "#d5e59a")
 CALL_COLOURS = {"allreduce": FIRST, "all_gather": "#c3a6ee", "reduce_scatter": SECOND, "recv": "#e3e3e8", "send": FIRST}
 OTHER_CALL = "#f0a3a3"
+# A short call is nothing but its outline, so that has the hue of the fill, in a shade that shows in both themes.
+OUTLINES = {FIRST: "#2f74cf", SECOND: "#b57800", CALL_COLOURS["all_gather"]: "#8a5fd0", OTHER_CALL: "#d05555"}
 
 
 class Bar(NamedTuple):
@@ -108,7 +110,7 @@ class CallTimeline(Figure):
             boxes, x = series[bar.compute, bar.series], round((left + right) / 2, 4)
             boxes["x"] += [left, right, right, left, left, None]
             boxes["y"] += [top, top, bottom, bottom, top, None]
-            for key, value in (("x", x), ("y", y), ("text", f"{literal(bar.words)}<br>{self._when(bar)}")):
+            for key, value in (("x", x), ("y", y), ("text", f"{literal(bar.words)}<br>{micro_sign(self._when(bar))}")):
                 hover[key].append(value)
             text = _fitted(bar.name, LETTERS * (right - left) / width)
             if text and (bottom - top) * self._row_pixels >= 13:
@@ -151,11 +153,13 @@ def _bars(trace: Trace) -> list[Bar]:
 
 
 def _boxes(name: str, colour: str) -> dict[str, Any]:
-    look = {"mode": "lines", "fill": "toself", "fillcolor": colour, "line": {"color": "#55555c", "width": 1}}
+    outline = {"color": OUTLINES.get(colour, "#6a6a72"), "width": 1}
+    look = {"mode": "lines", "fill": "toself", "fillcolor": colour, "line": outline}
     return {"type": "scatter", "hoverinfo": "skip", "name": literal(name), "x": [], "y": [], **look}
 
 
 def _fitted(name: str, letters: float) -> str:
     """Return the name, or its initials ("bucket 2" is "B2", "all_gather" is "AG"), if there is room."""
     initials = "".join(word if word.isdigit() else word[0].upper() for word in name.replace("_", " ").split())
-    return next((text for text in (name, initials) if len(text) + 0.5 <= letters), "")
+    choices = (name,) if initials == "O" else (name, initials)  # a lone O reads as the number 0
+    return next((text for text in choices if len(text) + 0.5 <= letters), "")

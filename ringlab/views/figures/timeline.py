@@ -15,7 +15,7 @@ from ...verdicts.door import door
 from ...verdicts.units import in_unit, unit_for
 from ...verdicts.wording import plural
 from .call_timeline import CallTimeline
-from .figures import FIRST, INK, THIRD, Figure, layout, painted, title
+from .figures import FIRST, INK, THIRD, Figure, layout, micro_sign, painted, title
 
 MOST_RANKS, MOST_EVENTS, READABLE = 128, 20_000, 200
 PATH = "#c2388c"  # 4.7 to 1 on white, 3.9 to 1 on JupyterLab's dark grey; no rank's hue
@@ -27,8 +27,8 @@ LOOKS: dict = {
     ADD: {"fillcolor": THIRD, "fillpattern": painted(THIRD, "x")["pattern"], "line": {"color": "#1b1b1f", "width": 1}},
     LOST: {"fillcolor": "rgba(208,52,44,0.25)", "line": {"color": WRONG, "width": 2, "dash": "dot"}},
 }
-NAMES = {SEND: "sends (above)", WAIT: "waits (below)", ADD: "adds (below)", LOST: "waits for what never came"}
-ABOVE, BELOW, THIN = (-0.42, -0.04), (0.04, 0.42), (0.14, 0.32)  # of a lane one rank high
+NAMES = {SEND: "sends (above)", WAIT: "waits (below)", ADD: "adds (below)", LOST: "waits for a missing message"}
+ABOVE, BELOW, THIN = (-0.34, -0.02), (0.02, 0.34), (0.04, 0.22)  # of a lane one rank high; a gap separates lanes
 
 
 @door
@@ -163,7 +163,7 @@ class Timeline(Figure):
     def _touch(self, points, span, start, end, height, last):
         """Points where a pointer finds a span: one in a short one, several along one that is long."""
         count = 1 + int(30 * (end - start) / last) if last else 1
-        text = f"{_words(self.trace, span)}<br>{start:g} to {end:g} {self.unit[0]}"
+        text = micro_sign(f"{_words(self.trace, span)}<br>{start:g} to {end:g} {self.unit[0]}")
         for k in range(count):
             points[0].append(round(start + (end - start) * (2 * k + 1) / (2 * count), 5))
             points[1].append(round(height, 3))

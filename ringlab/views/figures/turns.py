@@ -45,14 +45,14 @@ def turns(orders):
     }
     names = [_link(*link) for link in links]
     x = {"tickvals": [place for place, _ in ticks], "ticktext": [text for _, text in ticks], "showgrid": False}
-    x |= {"zeroline": False, "range": [-0.2, left - GAP + 0.2]}
+    x |= {**title("time →"), "ticks": "", "zeroline": False, "range": [-0.2, left - GAP + 0.2]}
     y = {
         **title("message"),
         "type": "category",
         "categoryorder": "array",
         "categoryarray": names[::-1],
     }
-    look = layout("One round of the ring: which message travels when", x, y, height=150 + 26 * max(len(names), 2))
+    look = layout("One round of the ring: which message travels when", x, y, height=175 + 26 * max(len(names), 2))
     return Figure("\n".join(lines), [data], look)
 
 
