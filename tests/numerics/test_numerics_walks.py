@@ -92,7 +92,7 @@ def test_one_element_in_two_formats():
         *("29.89417", "29.8941755", "0.0000094", "%"),
     ]
     heard = [frame["heard"] for frame in said["frames"][1:]]
-    assert not any("is 0 % off" in one for one in heard), "bits fall off, so the sum must be seen to be off"
+    assert not any("is exact" in one for one in heard), "bits fall off, so the sum must be seen to be off"
     saved = {row.p: row.rms for row in numerics.saved_drift().curve("ring", "fp16") if row.p <= 64}
     assert shown.usual == saved, "the bars are the points of the curve"
     html = shown._repr_html_()

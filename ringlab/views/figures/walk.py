@@ -113,7 +113,8 @@ class RunningSum:
             ]
             lost = sum(map(bits[-2].count, "oi"))
             drops = plural(lost, "bit") if lost else "no bits"
-            heard.append(f"{one.dtype} loses {drops} and is {_share(self.errors[len(heard)][step])} off")
+            error = self.errors[len(heard)][step]
+            heard.append(f"{one.dtype} loses {drops} and is {f'{_share(error)} off' if error else 'exact'}")
         brings = f"Rank {step} adds {self.walks[-1].terms[step]:.4g}. {'; '.join(heard)}."
         x = self._x(step) - X0 + 2
         return {"said": said, "bits": bits, "heard": brings, "at": self._at(step), "wide": round(x, 1)}
