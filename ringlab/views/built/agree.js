@@ -5,7 +5,7 @@ s=(i,t)=>e.addEventListener(i,t,{signal:n}),r=i=>e.toggleAttribute("data-lm-supp
 ()=>window.removeEventListener("keydown",r,!0));for(let i of["mousedown","focusin"])s(i,t=>t.stopPropagation());for(let i of[
 "keydown","keypress","keyup"])s(i,t=>F(t)||t.stopPropagation());return()=>o.abort()}function H(e,o,n){for(let[s,r]of Object.entries(o))r!=null&&e.setAttribute(s,r);return e.append(...n.filter(s=>s!=null)),
 e}var ge="http://www.w3.org/2000/svg",m=(e,o,...n)=>H(document.createElementNS(ge,e),o,n),p=(e,o,...n)=>H(document.createElement(
-e),o,n);var b=(e,o,n,s,r)=>m("text",{class:e,x:o,y:n,...r},s),I=(e,o)=>[e,...Object.keys(o).filter(n=>o[n])].join(" ");var A=(e,o,n)=>Math.min(n,Math.max(o,e));var Q=':host{display:block;outline:none;max-width:882px}*{box-sizing:border-box}[hidden]{display:none!important}.frame{-\
+e),o,n);var v=(e,o,n,s,r)=>m("text",{class:e,x:o,y:n,...r},s),I=(e,o)=>[e,...Object.keys(o).filter(n=>o[n])].join(" ");var A=(e,o,n)=>Math.min(n,Math.max(o,e));var Q=':host{display:block;outline:none;max-width:882px}*{box-sizing:border-box}[hidden]{display:none!important}.frame{-\
 -r0: #5b9bea;--r1: #f7b733;--r2: #38b28a;--r3: #dcbcfb;--r4: #a98be8;--r5: #9fe0f4;--r6: #c48f5c;--r7: #dfe766;--ink: #1\
 b1b1f;--soft: #5a5a62;--line: #c4c4cc;--faint: #e4e4e9;--band: #f1f2f5;--bad: #c2182b;--paper: var(--jp-layout-color0, #\
 fff);position:relative;padding:10px 12px 8px;border:1px solid var(--faint);border-radius:10px;background:var(--paper);co\
@@ -78,12 +78,12 @@ r()}return n(matchMedia("(prefers-color-scheme: dark)"),"change",r),{watch:i,lea
 map((s,r)=>Math.round(s+n*(o[r]-s))).join(" ")})`}var y=e=>e!==0&&Math.abs(e)<.001?e.toExponential(0):String(+e.toPrecision(
 3)),ne=e=>Math.abs(e)<10?String(+e.toFixed(2)):y(e);function _(e){return e<1e-12?"none":e>=.01?`${+(100*e).toPrecision(2)}\
  %`:`${y(e)}`}function re(e,o){let{k:n,values:s,apart:r,off:i,calls:t}=e.stops[o],[h,l]=[Math.min(...s),Math.max(...s)].
-map(y),g=h===l?`Every rank holds ${h}`:`Ranks hold ${h} to ${l}`;if(!o)return`At the start: ${g.toLowerCase()}, the mean\
- is ${y(e.mean)}.`;let v=t.filter(([,,M])=>!M).length,C=i>.001&&r<.001?` They agree, but not on the mean, which is ${y(e.
-mean)}.`:"",w=v?` ${v} of ${t.length} messages were lost.`:"";return`After round ${n}: ${g.toLowerCase()}; ${_(i)} of th\
-e initial error remains.${w}${C}`}function N(e,o,n,s){let[r,i]=[e.places[o],e.places[n]],t=r.map((h,l)=>{let g=i[l]-h;return e.
-wraps&&Math.abs(g)>e.wraps[l]/2+1e-6?g-Math.sign(g)*e.wraps[l]:g});return s<.5?r.map((h,l)=>h+t[l]*s):i.map((h,l)=>h-t[l]*
-(1-s))}var se=".scenery{align-items:center;container-type:inline-size}.graph{flex:3 1 300px;min-width:0;max-height:350px}.fall{\
+map(y),g=h===l?`Every rank holds ${h}`:`Values range from ${h} to ${l}`;if(!o)return`At the start: ${g.toLowerCase()}; t\
+he mean is ${y(e.mean)}.`;let w=t.filter(([,,M])=>!M).length,C=i>.001&&r<.001?` They agree, but not on the mean, which i\
+s ${y(e.mean)}.`:"",$=w?` ${w} of ${t.length} messages were lost.`:"";return`After round ${n}: ${g.toLowerCase()}; ${_(i)}\
+ of the initial error remains.${$}${C}`}function N(e,o,n,s){let[r,i]=[e.places[o],e.places[n]],t=r.map((h,l)=>{let g=i[l]-
+h;return e.wraps&&Math.abs(g)>e.wraps[l]/2+1e-6?g-Math.sign(g)*e.wraps[l]:g});return s<.5?r.map((h,l)=>h+t[l]*s):i.map((h,l)=>h-
+t[l]*(1-s))}var se=".scenery{align-items:center;container-type:inline-size}.graph{flex:3 1 300px;min-width:0;max-height:350px}.fall{\
 flex:2 1 260px;min-width:0;max-height:300px}.tie{fill:none;stroke:var(--line);stroke-width:1.5}.node circle{stroke:var(-\
 -ink);stroke-width:1.2}.node text{font-size:13px;font-weight:600;fill:#141416}.node .who{font-size:11px;font-weight:400;\
 fill:var(--soft);stroke:var(--paper);stroke-width:4px;paint-order:stroke}.mail{fill:var(--ink);stroke:var(--paper);strok\
@@ -94,42 +94,42 @@ dasharray:3 4}.curve.past{stroke:var(--ink);stroke-width:3;stroke-dasharray:none
 r (max-width: 580px){.fall{display:none}.graph{max-height:230px;overflow:visible}.node text{font-size:18px}.node .who{fo\
 nt-size:16px}}";var D=500,ye=800,L=380,q=40;function Me(e,o){let{stops:n,places:s}=o,r=n.length-1,i=matchMedia("(prefers-reduced-motion:\
  reduce)"),t={s:0,playing:!1,elapsed:0},h=([a,f])=>[q+a*(L-2*q),q+f*(L-2*q)],l=A(150/Math.sqrt(s.length)/2,6,24),g=m("g",
-{}),v=s.map((a,f)=>{let[k,x]=h(a),u=m("g",{class:"node"},m("title",{},""),m("circle",{cx:k,cy:x,r:l}));return l>17&&u.append(
-b("",k,x+4.5,"")),s.length<=16&&u.append(b("who",k,x<L/2?x-l-5:x+l+13,`rank ${f}`)),u}),C=o.ties.map(([a,f])=>{let k=(x,u)=>[
-N(o,x,u,0),N(o,x,u,.4999)].map($=>h($).join(" "));return`M${k(a,f).join("L")}M${k(f,a).join("L")}`}),w=m("svg",{class:"g\
-raph",viewBox:`0 0 ${L} ${L}`,role:"img"});w.append(m("path",{class:"tie",d:C.join("")}),g,...v);let M=Ee(o),c={say:p("p",
-{class:"say"}),track:p("input",{type:"range",min:0,max:r,step:1,value:0,"aria-label":"Round"}),back:W("←",()=>z(-1),{"\
-aria-label":"Back"}),play:W("",V,{class:"play"}),forward:W("→",()=>z(1),{"aria-label":"Forward"}),where:p("span",{class:"\
-where"}),table:p("div",{class:"table",tabindex:0,role:"region","aria-label":"Table of the rounds"}),live:p("div",{class:"\
-aloud",role:"status","aria-live":"polite"})},O=p("details",{},p("summary",{},"All rounds as a table"),c.table),d=p("div",
-{class:"bar"},c.back,c.play,c.forward,c.where),E=p("div",{class:"scenery"},w,M.root),S=p("div",{class:"frame"},E,c.say,c.
-track,d,O,c.live),X=e.shadowRoot??e.attachShadow({mode:"open"});X.replaceChildren(p("style",{},Q+se),S,p("slot",{})),Object.
-entries({tabindex:0,role:"group","aria-label":o.name}).forEach(a=>e.setAttribute(...a));function G(a){let{values:f,calls:k}=n[a<
-1?t.s-1:t.s];v.forEach((u,$)=>{u.querySelector("circle").setAttribute("fill",oe((f[$]-o.mean)/o.far)),u.querySelector("t\
-itle").textContent=`rank ${$}: ${y(f[$])}`;let j=u.querySelector("text:not(.who)");j&&(j.textContent=ne(f[$]))});let x=a<
-1?n[t.s].calls:[];return g.replaceChildren(...x.map(([u,$,j])=>{let[ae,ie]=h(N(o,u,$,j?a:Math.min(a,.45)));return m("cir\
-cle",{class:I("mail",{lost:!j}),cx:ae,cy:ie,r:l>10?6:3.5})})),M.draw(t.s),k}function P(a){let f=re(o,t.s);c.say.textContent=
-f,a&&(c.live.textContent=f),w.setAttribute("aria-label",`${o.name}. ${f}`),c.where.textContent=t.s?`round ${n[t.s].k} of\
- ${o.rounds}`:"start",c.track.value=t.s,c.track.setAttribute("aria-valuetext",c.where.textContent),c.back.disabled=!t.s,
-c.forward.disabled=t.s===r,c.play.disabled=!r,c.play.textContent=t.playing?"❚❚ Pause":t.s===r&&r?"↻ Again":"▶︎ Pla\
-y",Object.assign(e.dataset,{step:t.s,steps:r,playing:t.playing})}let B=0,Y=0;function R(a,{aloud:f=!1,jump:k=!1}={}){let x=A(
-a,0,r),u=!k&&!i.matches&&x===t.s+1;t.s=x,t.elapsed=u?0:D,G(u?0:1),P(f),cancelAnimationFrame(B),!(!u&&!t.playing)&&(Y=performance.
-now(),B=requestAnimationFrame(U))}function U(a){if(!e.isConnected)return void(t.playing=!1);let f=t.elapsed;if(t.elapsed+=
-Math.min(100,a-Y),Y=a,f<D&&G(Math.min(1,t.elapsed/D)),t.playing&&t.elapsed>=ye)return t.s<r?R(t.s+1):(t.playing=!1,P());
-(t.playing||t.elapsed<D)&&(B=requestAnimationFrame(U))}function z(a){t.playing=!1,R(t.s+a,{aloud:!0})}function V(){t.playing=
-!t.playing,t.playing?R(t.s===r?0:t.s+1,{jump:t.s===r}):P()}let T=a=>{t.playing=!1,R(a,{aloud:!0,jump:!0})},Z={ArrowRight:()=>z(
-1),ArrowLeft:()=>z(-1)," ":V,Home:()=>T(0),End:()=>T(r)};return e.addEventListener("keydown",a=>{F(a)||!Z[a.key]||a.key===
-" "&&X.activeElement?.matches("button, summary")||(Z[a.key](),a.preventDefault())}),c.track.addEventListener("input",()=>T(
-+c.track.value)),O.addEventListener("toggle",()=>c.table.firstChild??c.table.append(Ae(o))),J(e),te(e,S,(a,f,k)=>a.addEventListener(
-f,k)).watch(),G(1),P(),{go:T}}function Ee({stops:e,rounds:o}){let[n,s,r,i]=[300,300,52,40],t=Math.min(-1,...e.map(({off:d})=>Math.
-max(-16,Math.floor(Math.log10(Math.max(d,1e-16)))))),h=d=>r+d/Math.max(1,o)*(n-r-14),l=d=>26+Math.max(t,Math.log10(Math.
-max(d,1e-16)))/t*(s-i-26),g=e.map(({k:d,off:E})=>`${h(d).toFixed(1)} ${l(E).toFixed(1)}`),v=Math.ceil(-t/4),C=Array.from(
-{length:Math.floor(-t/v)+1},(d,E)=>-E*v),w=m("svg",{class:"fall",viewBox:`0 0 ${n} ${s}`,"aria-hidden":"true"}),M=m("pat\
-h",{class:"curve past"}),c=m("circle",{class:"now",r:6});w.append(b("",n/2,13,"consensus error"),...C.map(d=>b("tick",r-
-6,l(10**d)+4,d<-4?`1e${d}`:(10**d).toFixed(-d))),m("path",{class:"axis",d:C.map(d=>`M${r} ${l(10**d)}H${n-14}`).join("")}),
-b("",r,s-18,"0"),b("",n-18,s-18,`${o}`),b("",(n+r)/2,s-18,"rounds"),m("path",{class:"curve",d:`M${g.join("L")}`}),M,c);function O(d){
-M.setAttribute("d",`M${g.slice(0,d+1).join("L")}`);let[E,S]=g[d].split(" ");c.setAttribute("cx",E),c.setAttribute("cy",S)}
-return{root:w,draw:O}}function Ae({stops:e}){let o=e[0].values.length<=8,n=o?e[0].values.map((i,t)=>`rank ${t}`):["least",
-"most"],s=(i,t)=>p("tr",{},p("th",{},i[0]),...i.slice(1).map(h=>p(t,{},h))),r=e.map(({k:i,values:t,off:h})=>{let l=o?t:[
-Math.min(...t),Math.max(...t)];return s([i?`round ${i}`:"start",_(h),...l.map(y)],"td")});return p("table",{},s(["","err\
-or",...n],"th"),...r)}return he(Ce);})();
+{}),w=s.map((a,f)=>{let[x,k]=h(a),u=m("g",{class:"node"},m("title",{},""),m("circle",{cx:x,cy:k,r:l}));l>17&&u.append(v(
+"",x,k+4.5,""));let b=o.wraps?x:x+32*(a[0]-.5);return s.length<=16&&u.append(v("who",b,k<L/2?k-l-5:k+l+13,`rank ${f}`)),
+u}),C=o.ties.map(([a,f])=>{let x=(k,u)=>[N(o,k,u,0),N(o,k,u,.4999)].map(b=>h(b).join(" "));return`M${x(a,f).join("L")}M${x(
+f,a).join("L")}`}),$=m("svg",{class:"graph",viewBox:`0 0 ${L} ${L}`,role:"img"});$.append(m("path",{class:"tie",d:C.join(
+"")}),g,...w);let M=Ee(o),c={say:p("p",{class:"say"}),track:p("input",{type:"range",min:0,max:r,step:1,value:0,"aria-lab\
+el":"Round"}),back:W("←",()=>z(-1),{"aria-label":"Back"}),play:W("",V,{class:"play"}),forward:W("→",()=>z(1),{"aria-\
+label":"Forward"}),where:p("span",{class:"where"}),table:p("div",{class:"table",tabindex:0,role:"region","aria-label":"T\
+able of the rounds"}),live:p("div",{class:"aloud",role:"status","aria-live":"polite"})},O=p("details",{},p("summary",{},
+"All rounds as a table"),c.table),d=p("div",{class:"bar"},c.back,c.play,c.forward,c.where),E=p("div",{class:"scenery"},$,
+M.root),S=p("div",{class:"frame"},E,c.say,c.track,d,O,c.live),X=e.shadowRoot??e.attachShadow({mode:"open"});X.replaceChildren(
+p("style",{},Q+se),S,p("slot",{})),Object.entries({tabindex:0,role:"group","aria-label":o.name}).forEach(a=>e.setAttribute(
+...a));function G(a){let{values:f,calls:x}=n[a<1?t.s-1:t.s];w.forEach((u,b)=>{u.querySelector("circle").setAttribute("fi\
+ll",oe((f[b]-o.mean)/o.far)),u.querySelector("title").textContent=`rank ${b}: ${y(f[b])}`;let j=u.querySelector("text:no\
+t(.who)");j&&(j.textContent=ne(f[b]))});let k=a<1?n[t.s].calls:[];return g.replaceChildren(...k.map(([u,b,j])=>{let[ae,ie]=h(
+N(o,u,b,j?a:Math.min(a,.45)));return m("circle",{class:I("mail",{lost:!j}),cx:ae,cy:ie,r:l>10?6:3.5})})),M.draw(t.s),x}function P(a){
+let f=re(o,t.s);c.say.textContent=f,a&&(c.live.textContent=f),$.setAttribute("aria-label",`${o.name}. ${f}`),c.where.textContent=
+t.s?`round ${n[t.s].k} of ${o.rounds}`:"start",c.track.value=t.s,c.track.setAttribute("aria-valuetext",c.where.textContent),
+c.back.disabled=!t.s,c.forward.disabled=t.s===r,c.play.disabled=!r,c.play.textContent=t.playing?"❚❚ Pause":t.s===r&&
+r?"↻ Replay":"▶︎ Play",Object.assign(e.dataset,{step:t.s,steps:r,playing:t.playing})}let B=0,Y=0;function R(a,{aloud:f=!1,
+jump:x=!1}={}){let k=A(a,0,r),u=!x&&!i.matches&&k===t.s+1;t.s=k,t.elapsed=u?0:D,G(u?0:1),P(f),cancelAnimationFrame(B),!(!u&&
+!t.playing)&&(Y=performance.now(),B=requestAnimationFrame(U))}function U(a){if(!e.isConnected)return void(t.playing=!1);
+let f=t.elapsed;if(t.elapsed+=Math.min(100,a-Y),Y=a,f<D&&G(Math.min(1,t.elapsed/D)),t.playing&&t.elapsed>=ye)return t.s<
+r?R(t.s+1):(t.playing=!1,P());(t.playing||t.elapsed<D)&&(B=requestAnimationFrame(U))}function z(a){t.playing=!1,R(t.s+a,
+{aloud:!0})}function V(){t.playing=!t.playing,t.playing?R(t.s===r?0:t.s+1,{jump:t.s===r}):P()}let T=a=>{t.playing=!1,R(a,
+{aloud:!0,jump:!0})},Z={ArrowRight:()=>z(1),ArrowLeft:()=>z(-1)," ":V,Home:()=>T(0),End:()=>T(r)};return e.addEventListener(
+"keydown",a=>{F(a)||!Z[a.key]||a.key===" "&&X.activeElement?.matches("button, summary")||(Z[a.key](),a.preventDefault())}),
+c.track.addEventListener("input",()=>T(+c.track.value)),O.addEventListener("toggle",()=>c.table.firstChild??c.table.append(
+Ae(o))),J(e),te(e,S,(a,f,x)=>a.addEventListener(f,x)).watch(),G(1),P(),{go:T}}function Ee({stops:e,rounds:o}){let[n,s,r,
+i]=[300,300,52,40],t=Math.min(-1,...e.map(({off:d})=>Math.max(-16,Math.floor(Math.log10(Math.max(d,1e-16)))))),h=d=>r+d/
+Math.max(1,o)*(n-r-14),l=d=>26+Math.max(t,Math.log10(Math.max(d,1e-16)))/t*(s-i-26),g=e.map(({k:d,off:E})=>`${h(d).toFixed(
+1)} ${l(E).toFixed(1)}`),w=Math.ceil(-t/4),C=Array.from({length:Math.floor(-t/w)+1},(d,E)=>-E*w),$=m("svg",{class:"fall",
+viewBox:`0 0 ${n} ${s}`,"aria-hidden":"true"}),M=m("path",{class:"curve past"}),c=m("circle",{class:"now",r:6});$.append(
+v("",n/2,13,"consensus error"),...C.map(d=>v("tick",r-6,l(10**d)+4,d<-4?`1e${d}`:(10**d).toFixed(-d))),m("path",{class:"\
+axis",d:C.map(d=>`M${r} ${l(10**d)}H${n-14}`).join("")}),v("",r,s-18,"0"),v("",n-18,s-18,`${o}`),v("",(n+r)/2,s-18,"roun\
+ds"),m("path",{class:"curve",d:`M${g.join("L")}`}),M,c);function O(d){M.setAttribute("d",`M${g.slice(0,d+1).join("L")}`);
+let[E,S]=g[d].split(" ");c.setAttribute("cx",E),c.setAttribute("cy",S)}return{root:$,draw:O}}function Ae({stops:e}){let o=e[0].
+values.length<=8,n=o?e[0].values.map((i,t)=>`rank ${t}`):["minimum","maximum"],s=(i,t)=>p("tr",{},p("th",{},i[0]),...i.slice(
+1).map(h=>p(t,{},h))),r=e.map(({k:i,values:t,off:h})=>{let l=o?t:[Math.min(...t),Math.max(...t)];return s([i?`round ${i}`:
+"start",_(h),...l.map(y)],"td")});return p("table",{},s(["","error",...n],"th"),...r)}return he(Ce);})();

@@ -30,7 +30,8 @@ export function mountGraph(host, data) {
     const [x, y] = at(place);
     const node = svg("g", { class: "node" }, svg("title", {}, ""), svg("circle", { cx: x, cy: y, r: radius }));
     if (radius > 17) node.append(label("", x, y + 4.5, ""));
-    if (places.length <= 16) node.append(label("who", x, y < SIZE / 2 ? y - radius - 5 : y + radius + 13, `rank ${rank}`));
+    const aside = data.wraps ? x : x + 32 * (place[0] - 0.5); // outwards, clear of the links along the circle
+    if (places.length <= 16) node.append(label("who", aside, y < SIZE / 2 ? y - radius - 5 : y + radius + 13, `rank ${rank}`));
     return node;
   });
   const ties = data.ties.map(([a, b]) => {
@@ -89,7 +90,7 @@ export function mountGraph(host, data) {
     parts.back.disabled = !state.s;
     parts.forward.disabled = state.s === last;
     parts.play.disabled = !last;
-    parts.play.textContent = state.playing ? "❚❚ Pause" : state.s === last && last ? "↻ Again" : "▶\uFE0E Play";
+    parts.play.textContent = state.playing ? "❚❚ Pause" : state.s === last && last ? "↻ Replay" : "▶\uFE0E Play";
     Object.assign(host.dataset, { step: state.s, steps: last, playing: state.playing });
   }
 
@@ -187,7 +188,7 @@ function makeFall({ stops, rounds }) {
 
 function tableOf({ stops }) {
   const few = stops[0].values.length <= 8;
-  const names = few ? stops[0].values.map((_, rank) => `rank ${rank}`) : ["least", "most"];
+  const names = few ? stops[0].values.map((_, rank) => `rank ${rank}`) : ["minimum", "maximum"];
   const row = (cells, tag) => html("tr", {}, html("th", {}, cells[0]), ...cells.slice(1).map((cell) => html(tag, {}, cell)));
   const rows = stops.map(({ k, values, off }) => {
     const shown = few ? values : [Math.min(...values), Math.max(...values)];

@@ -12,6 +12,7 @@ import { clamp, mix } from "./layout.js";
 const [WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM] = [420, 310, 62, 404, 28, 266];
 const CURVES = { total: "total", latency: "latency term", bandwidth: "bandwidth term" };
 const GAP = 13; // from a curve to the middle of its name
+const HEADROOM = 0.11; // above the highest curve, for the names of the regimes: a share of the height below it
 const CROSSOVER = 95; // the width of its label
 
 const digits = (x) => x.toLocaleString("en-US", { maximumSignificantDigits: 3 });
@@ -218,7 +219,8 @@ export function mountCost(host, data) {
     const totals = views.flatMap((view) => view.stops.map((at) => view.cost(at).total));
     totals.push(...points.map((point) => point[2]));
     const [low, high] = [Math.min(...totals), Math.max(...totals)];
-    range = range ? [Math.min(range[0], low / 10), Math.max(range[1], high * 1.5)] : [low / 100, high * 5];
+    const bottom = range ? Math.min(range[0], low / 10) : low / 100;
+    range = [bottom, Math.max(range?.[1] ?? high * 5, high * (high / bottom) ** HEADROOM)];
     charts.replaceChildren(...views.map((view) => chart(view, range)));
     const ratios = points.map(([atRanks, atSize, seconds]) => seconds / cost(atRanks, atSize).total);
     status.replaceChildren(...summary(now, gamma, ratios));

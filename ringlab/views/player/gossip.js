@@ -26,8 +26,8 @@ export function left(off) {
 export function sentence(data, s) {
   const { k, values, apart, off, calls } = data.stops[s];
   const [least, most] = [Math.min(...values), Math.max(...values)].map(short);
-  const held = least === most ? `Every rank holds ${least}` : `Ranks hold ${least} to ${most}`;
-  if (!s) return `At the start: ${held.toLowerCase()}, the mean is ${short(data.mean)}.`;
+  const held = least === most ? `Every rank holds ${least}` : `Values range from ${least} to ${most}`;
+  if (!s) return `At the start: ${held.toLowerCase()}; the mean is ${short(data.mean)}.`;
   const lost = calls.filter(([, , came]) => !came).length;
   const astray = off > 1e-3 && apart < 1e-3 ? ` They agree, but not on the mean, which is ${short(data.mean)}.` : "";
   const without = lost ? ` ${lost} of ${calls.length} messages were lost.` : "";

@@ -2,7 +2,7 @@
 
 import { label, svg } from "./glyphs.js";
 import { adds, phaseOf, succeeded } from "./run.js";
-import { plural } from "./words.js";
+import { grouped, plural } from "./words.js";
 
 /** @import { Plan, Run, Scene } from "./types" */
 
@@ -46,10 +46,10 @@ export function statusGlyphs(run, plan, scene, { focus, asValue }) {
   parts.push(label("detail left", x0, y0 - 42, `${legend}; ✓ = complete`));
   meters(run, scene, focus).forEach(([name, amount, total], i) => {
     const y = plan.rowY(run.C) + 20 + 19 * i;
-    const length = width - 170 - 14 * `${run.buffer ?? 1e6}`.length - 22;
+    const length = Math.max(0, width - 170 - 14 * grouped(run.buffer ?? 1e6).length - 22);
     const bar = (cls, share) => svg("rect", { class: cls, x: x0 + 135, y: y - 8, width: length * share, height: 8, rx: 4 });
     parts.push(label("detail left", x0, y, name), bar("meter", 1), bar("meter level", amount / (total || 1)));
-    parts.push(label("detail left", x0 + 143 + length, y, `${amount} of ${total}`));
+    parts.push(label("detail left", x0 + 143 + length, y, `${grouped(amount)} of ${grouped(total)}`));
   });
   return parts;
 }

@@ -5,7 +5,8 @@ import { adds, chunkName, landingsUpTo, numberText, phaseOf, sceneAtTime, succee
 /** @import { Move, Run, Stop, Terms } from "./types" */
 
 // 12,640. (toLocaleString takes 20 ms when it is first used.)
-const grouped = (n) => String(n).replace(/\B(?=(\d{3})+$)/g, ",");
+/** @type {(n: number) => string} */
+export const grouped = (n) => String(n).replace(/\B(?=(\d{3})+$)/g, ",");
 /** @type {(n: number, word: string) => string} */
 export const plural = (n, word) => `${grouped(n)} ${word}${n === 1 ? "" : "s"}`;
 const often = (n) => (n === 2 ? "twice" : `${n} times`);
@@ -102,7 +103,8 @@ function narrateRound(run, t, focus, aloud) {
   if (run.P > 1 && moves.length === run.P) {
     const own = (m) => m.chunks.length === 1 && m.chunks[0] === m.src;
     if (t === 0 && moves.every(own)) parts.push("Rank r sends chunk r.");
-    if (t === 1 && goesOn(run, t)) parts.push("Each rank forwards its latest chunk.");
+    const single = moves.every((m) => m.chunks.length === 1);
+    if (t === 1 && single && goesOn(run, t)) parts.push("Each rank forwards its latest chunk.");
   }
   const got = landings.filter((m) => m.dst === focus);
   const sent = moves.filter((m) => m.src === focus);

@@ -11,9 +11,9 @@ pytestmark = pytest.mark.browser
 def test_it_steps_by_keys_and_by_mouse(show):
     run = rl.gossip.run("one_peer", inputs=[0, 1, 2, 3, 4, 5, 6, 7])
     shown = show(run.show())
-    assert shown.say() == "At the start: ranks hold 0 to 7, the mean is 3.5."
+    assert shown.say() == "At the start: values range from 0 to 7; the mean is 3.5."
     shown.press("ArrowRight")
-    assert shown.say().startswith("After round 1: ranks hold 0.5 to 6.5;")
+    assert shown.say().startswith("After round 1: values range from 0.5 to 6.5;")
     shown.button("Forward").click()
     shown.press("End")
     assert shown.say() == "After round 3: every rank holds 3.5; none of the initial error remains."

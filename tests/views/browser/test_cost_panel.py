@@ -21,6 +21,11 @@ def test_sliders_move_the_total_and_the_crossover(show):
         assert f"T = {total}" in status.inner_text()
         assert charts.get_by_text(crossover, exact=True).count() == 1
     assert "latency-bound" in status.inner_text()
+    for slider in ("Latency α", "Ranks P"):
+        page.get_by_role("slider", name=slider).press("End")
+    chart = charts.locator("> svg").last
+    name, curve = (one.bounding_box() for one in (chart.get_by_text("latency-bound"), chart.locator("polyline.total")))
+    assert name["y"] + name["height"] < curve["y"] + curve["height"] / 2, "the curve stays below the regime's name"
     page.get_by_role("button", name="Reset").click()
     assert "T = 4.06 ms" in status.inner_text() and "bandwidth-bound" in status.inner_text()
 

@@ -8,8 +8,8 @@ const stop = (k, values, off, apart = off, calls = []) => ({ k, values, off, apa
 const data = { mean: 1, stops: [stop(0, [0, 2], 1), stop(1, [0.5, 1.5], 0.5), stop(2, [1, 1], 0)] };
 
 test("every state has its sentence", () => {
-  assert.equal(sentence(data, 0), "At the start: ranks hold 0 to 2, the mean is 1.");
-  assert.equal(sentence(data, 1), "After round 1: ranks hold 0.5 to 1.5; 50 % of the initial error remains.");
+  assert.equal(sentence(data, 0), "At the start: values range from 0 to 2; the mean is 1.");
+  assert.equal(sentence(data, 1), "After round 1: values range from 0.5 to 1.5; 50 % of the initial error remains.");
   assert.equal(sentence(data, 2), "After round 2: every rank holds 1; none of the initial error remains.");
 });
 

@@ -9,6 +9,7 @@ import { historyWords, micro, moveWords, narrate, rankWords } from "../../../rin
 
 const data = () => JSON.parse(readFileSync(new URL("ring_of_three.json", import.meta.url), "utf8"));
 const run = readRun(data());
+const withoutChanges = (move) => move.with(7, move[7].with(3, []));
 
 test("every stop has its sentence", () => {
   assert.deepEqual(
@@ -30,6 +31,12 @@ test("where copying does not begin with what came last, the sends are not called
   for (const move of other.moves) if (move[2] === 2) move[3] = [move[0]];
   const [, , , turn] = readRun(other).stops.map((_, s) => narrate(readRun(other), s, 2));
   assert.equal(turn, "The reduce-scatter phase is finished: one complete chunk per rank. The all-gather distributes the result.");
+});
+
+test("ranks that exchange whole buffers are not said to forward a chunk", () => {
+  const other = data();
+  for (const move of other.moves) move[3] = [0, 1, 2];
+  assert.doesNotMatch(narrate(readRun({ ...other, init: null, moves: other.moves.map(withoutChanges) }), 2, 2), /forwards/);
 });
 
 test("the largest of 1, 10 and 100 is not 111", () => {
