@@ -12,7 +12,7 @@ dependencies:
   - greenlet>=3
   - ipykernel>=6.29
   - ipython>=8.20
-  - ipywidgets>=8.1
+  - ipywidgets>=8.1.5
   - jinja2>=3.1
   - jupyter_client>=8.6
   - jupyterlab>=4.4

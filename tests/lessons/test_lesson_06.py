@@ -4,6 +4,7 @@ import json
 
 import numpy as np
 import pytest
+from bs4 import BeautifulSoup
 from lesson_definitions import definitions
 
 import ringlab as rl
@@ -188,7 +189,7 @@ def test_ringlab_fit_prints_saves_and_draws(tmp_path, capsys):
     assert content["alpha"] > 0 and len(content["points"]) == 16 and len(content["residuals"]["message"]) == 8
     page = drawn.read_text()
     assert "fit of messages" in page and "plotly" in page
-    assert 'src="http' not in page
+    assert not BeautifulSoup(page, "html.parser").select("script[src], link[href]")
 
 
 def test_ringlab_fit_of_a_log(capsys):
