@@ -1,4 +1,4 @@
-"""Pictures of plain data, for notebooks.
+"""Figures and animations for notebooks, drawn from runs, traces and plain data.
 
     player/     `rl.show` and `rl.live`: the ring and its chunks, stepping and playing
     figures/    plotly figures and still pictures: time, cost, drift, who waits for whom

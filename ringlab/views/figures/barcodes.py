@@ -11,9 +11,9 @@ ELEMENTS = 60  # columns that can be told apart, taken from all over the buffer:
 
 
 def barcodes(regrouped):
-    """The Figure of a `numerics.Regrouped`: a row per number of ranks, a bar where an element has other bits.
+    """Draw a `numerics.Regrouped` with one row per number of ranks, and a bar wherever an element's bits differ.
 
-    The darker, the more steps of the format it is away. The text gives the shares of all elements.
+    A darker bar means a larger distance in ulps. The text version gives the fractions of elements that differ.
     """
     if not isinstance(regrouped, Regrouped):
         raise BadInput(f"barcodes need sums, not {given.shown(regrouped)}", "give what numerics.regrouped() returned")

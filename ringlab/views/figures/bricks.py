@@ -33,9 +33,17 @@ PHASES = ("reduce-scatter", "all-gather")
 
 
 def wall(run):
-    """The walls of a run that sends single chunks, as a ring does: HTML for a notebook, one line as text.
+    """Draw the chunks that each rank sends in the two phases, as bricks whose width is the chunk's length.
 
-    Raises BadInput when a message holds several chunks, or the run does not know whose gradients its messages carry.
+    Parameters
+    ----------
+    run
+        The result of `rl.run` for an algorithm that sends single chunks, such as the ring.
+
+    Raises
+    ------
+    BadInput
+        If a message holds several chunks, or it is not known which ranks' data the messages carry.
     """
     return Wall(run)
 

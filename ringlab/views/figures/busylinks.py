@@ -9,9 +9,15 @@ MOST = 64  # links that one picture can hold
 
 
 def busy_links(run):
-    """A Figure of a virtual run: per link the share of the run's time in which it carried a message, and their mean.
+    """Draw each link's utilization, the fraction of the run in which it carried a message, and the mean over links.
 
-    A message holds its link for `alpha + beta * nbytes` of the run's network. The text has a line per link.
+    A message occupies its link for `alpha + beta * nbytes` of the run's network. The text version has one line per
+    link.
+
+    Parameters
+    ----------
+    run
+        The result of `rl.run` with `wire="virtual"`.
     """
     trace = run_of(run, "a picture of links").trace
     trace.need_whole()

@@ -27,9 +27,17 @@ class Cables(Panels):
 
 
 def cables(*runs):
-    """The Cables of some runs on networks with `groups`, one map beside the other; the text says what crosses.
+    """Draw the traffic on the links within and between hosts. The text version gives the traffic between hosts.
 
-    Raises BadInput for a run whose ranks share no hosts, and for more than 16 hosts or ranks in one.
+    Parameters
+    ----------
+    *runs
+        Results of `rl.run` on networks with `groups`. Their maps are drawn side by side.
+
+    Raises
+    ------
+    BadInput
+        If a run's ranks share no hosts, or it has more than 16 hosts or more than 16 ranks per host.
     """
     if not runs:
         raise BadInput("a map of cables needs a run", "give it what rl.run returned")

@@ -23,10 +23,10 @@ AXES = {"steps": "steps", "bytes": "sent by all ranks, MB", "seconds": "seconds"
 
 
 def filling(run):
-    """How full each message of a compressed run was, by chunk and round, in percent of the plain chunk's bytes.
+    """Draw the size of each message of a compressed run, by chunk and round, as a percentage of the dense chunk.
 
-    Give it a run of sparse gradients with `wraps=[rl.compression.nonzero()]`: in each round a chunk has the places of
-    one more rank. BadInput for messages of several chunks.
+    Pass a run of sparse gradients with `wraps=[rl.compression.nonzero()]`: in each round, a chunk gains the nonzero
+    positions of one more rank. Raises `BadInput` if a message holds several chunks.
     """
     run = run_of(run, "a picture of full chunks")
     run.trace.need_whole()
@@ -67,7 +67,7 @@ def filling(run):
 
 
 def hop_curves(errors):
-    """The `numerics.hop_errors` as a figure: the error of a sum against the number of ranks."""
+    """Plot the result of `numerics.hop_errors`: the error of a sum against the number of ranks."""
     if not isinstance(errors, HopErrors):
         raise BadInput(f"errors={given.shown(errors)} are none", "give what rl.numerics.hop_errors returned")
     ranks = [row.p for row in errors]
@@ -86,7 +86,7 @@ def hop_curves(errors):
 
 
 def paths(*paths, names=None):
-    """Where descents went: on the plane for points of two numbers, else how far from 0 the largest number still was."""
+    """Plot results of `rl.training.descend`: in the plane if 2D, otherwise the largest |coordinate| by step."""
     names = _names(names, paths, repr, ("points", "descend"))
     points = [np.asarray(path.points) for path in paths]
     data = []
@@ -108,10 +108,10 @@ def paths(*paths, names=None):
 
 
 def budget(*trainings, names=None, by="bytes"):
-    """The loss of some trainings against what it cost: "steps", "bytes" by all ranks, or "seconds" with compressing.
+    """Plot the loss of training runs against their cost: "steps", "bytes" sent by all ranks, or "seconds".
 
-    The text has all three. On the virtual wire, seconds are those of the messages on its network, and compressing is
-    measured.
+    The seconds include compression. On the virtual wire, communication time is simulated on the run's network, and
+    compression time is measured. The text version has all three costs.
     """
     given.choice("by", by, tuple(AXES))
     names = _names(names, trainings, lambda one: one.algorithm, ("coding", "train"))
@@ -137,7 +137,7 @@ def budget(*trainings, names=None, by="bytes"):
 
 
 def time_spent(*trainings, names=None):
-    """Bars for some trainings: seconds of their messages, and seconds of compressing, on one axis."""
+    """Draw bars for the seconds that each training run spent on communication and on compression, on one axis."""
     names = _names(names, trainings, lambda one: one.algorithm, ("coding", "train"))
     wire = [one.times[-1] - (0 if one.wire == "virtual" else one.coding[-1]) for one in trainings]
     coding = [one.coding[-1] for one in trainings]

@@ -30,10 +30,18 @@ LETTERS, RANK = 88, 7  # of the texts side by side below a tree, and of "rank 10
 
 
 def drift_curves(drift=None, algorithms=("ring", "tree"), dtypes=("float16", "float32"), limits=False):
-    """Error against the number of ranks, log-log: per dtype a colour, per algorithm a dash.
+    """Plot rounding error against the number of ranks on log-log axes: a colour per dtype, a dash per algorithm.
 
-    drift: a Drift, or None for the one that comes with the lab (P from 2 to 1,024). limits: draw what theory says, too,
-    in thin lines; u is the largest relative error of one rounding. The figure's text is its table.
+    The text version is a table of the errors.
+
+    Parameters
+    ----------
+    drift
+        The result of `numerics.measure_drift`. The default is a stored simulation of 2 to 1,024 ranks.
+    algorithms, dtypes
+        The curves to draw.
+    limits
+        Also draw the theoretical errors as thin lines, in terms of the unit roundoff u.
     """
     limits = given.truth("limits", limits)
     drift = saved_drift() if drift is None else drift
@@ -95,11 +103,19 @@ def _bounds(name, ranks, first):
 
 
 def ulp_map(one, other=None, inputs=None, live=False):
-    """Which elements differ on which rank, in steps of their format: a map of rank by element.
+    """Draw a map, by rank and element, of how many units in the last place (ulps) two results differ.
 
-    one, other: two runs of the same inputs; without `other` each rank is compared with rank 0 of the same run, which
-    shows replicas that drift apart. `live`: a widget; click an element to see how `one` added it up (with `inputs`,
-    one array per rank, also the sums on the way). The figure's text is its table.
+    The text version is a table.
+
+    Parameters
+    ----------
+    one, other
+        Two runs of the same inputs. Without `other`, each rank is compared with rank 0 of `one`, which shows replicas
+        that have diverged.
+    inputs
+        One array per rank, so that the widget can show partial sums too.
+    live
+        Return a widget in which you can click an element to see how `one` summed it.
     """
     for run in (one,) if other is None else (one, other):
         run_of(run, "a map of steps")
@@ -180,11 +196,20 @@ def _clickable(figure, run, inputs):
 
 
 def sum_tree(run, *elements, rank=None, inputs=None):
-    """The additions that made elements of a run's result, as trees: first additions below, the sum on top.
+    """Draw the additions that produced elements of a run's result as trees, with the final sum at the top.
 
-    elements: flat indices, drawn side by side; none given: all of them (up to 64), one at a time with a slider.
-    rank: whose copy (default: the owner's).  inputs: the run's inputs; then every sum shows its value, and a diamond
-    where it was rounded. The figure's text is the same trees in text.
+    The text version shows the same trees.
+
+    Parameters
+    ----------
+    run
+        The result of `rl.run`.
+    *elements
+        Flat indices of the elements to draw side by side. Without any, a slider steps through all of them, up to 64.
+    rank
+        The rank whose copy to draw. By default, the one that first held the complete chunk.
+    inputs
+        The run's inputs. With them, every partial sum shows its value, and a diamond if it was rounded.
     """
     size, ranks = run_of(run, "a tree of sums").outputs[0].size, run.ranks
     inputs = None if inputs is None else rounded(inputs, None, real=True)

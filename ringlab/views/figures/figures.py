@@ -171,9 +171,9 @@ def bars(comparison):
 
 
 def skyline(*runs, nbytes=None):
-    """Bytes in and out of every rank's port, one group of towers per run, in buffers of `nbytes` (default: of outputs).
+    """Draw the bytes in and out of each rank's network interface, with one group of bars per run.
 
-    The text says the same, a line per run.
+    The unit is `nbytes`, by default the size of the outputs. The text version has one line per run.
     """
     nbytes = None if nbytes is None else given.number("nbytes", nbytes, "bytes")
     data, lines, names = [], [], _labels([run_of(run, "a skyline") for run in runs])
@@ -215,7 +215,7 @@ def _listed(values):
 
 
 def link_map(run, nbytes=None):
-    """Bytes from every rank to every rank, in buffers: a heat map, and the same as a text table."""
+    """Draw a heat map of the bytes from every rank to every other, in buffer sizes. The text version is a table."""
     nbytes = None if nbytes is None else given.number("nbytes", nbytes, "bytes")
     run = run_of(run, "a link map")
     size, ranks = nbytes or run.outputs[0].nbytes or 1, run.ranks

@@ -17,7 +17,20 @@ MOST = 8  # ranks that have room for a square each
 
 
 def journey(*runs, chunk=0):
-    """The Panels of some runs, one beside the other; BadInput for a chunk that is not there, or more than 8 ranks."""
+    """Draw every message that carries one chunk, with ranks across and time running down.
+
+    Parameters
+    ----------
+    *runs
+        Results of `rl.run`, which are drawn side by side.
+    chunk
+        The number of the chunk to follow.
+
+    Raises
+    ------
+    BadInput
+        If there is no such chunk, or a run has more than 8 ranks.
+    """
     if not runs:
         raise BadInput("a journey needs a run", "give it what rl.run returned")
     panels, lines = [], []

@@ -19,7 +19,15 @@ LEAST = 205  # pixels: two maps stand side by side in a narrow notebook, three o
 
 
 def roads(*runs):
-    """The Panels of some runs, one map beside the other; the text names the busiest rank and the busiest link."""
+    """Draw a traffic map: ranks on a circle, joined by links whose width shows the bytes that they carry.
+
+    The text version names the busiest rank and the busiest link.
+
+    Parameters
+    ----------
+    *runs
+        Results of `rl.run`, which are drawn side by side.
+    """
     if not runs:
         raise BadInput("a traffic map needs a run", "give it what rl.run returned")
     panels, lines = [], []

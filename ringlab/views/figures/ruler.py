@@ -20,7 +20,10 @@ REACH, MOST = 5, 90  # to both sides; ticks that can be told apart
 
 
 def ruler(dtypes=DTYPES, places=PLACES):
-    """A Figure with a slider over `places`: per format a tick for every number there is, and what place + 1 gives."""
+    """Draw each format's representable numbers near a value, and the result of adding 1 to that value.
+
+    A slider selects the value from `places`.
+    """
     names = [format_of(dtype).name for dtype in given.several("dtypes", dtypes, "dtypes")]
     places = [given.number("places", place) for place in given.several("places", places, "numbers")]
     rows, groups, words = range(len(names))[::-1], [], []

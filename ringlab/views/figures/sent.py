@@ -12,7 +12,7 @@ SMOOTH = 8  # points of the curve between P and 2P
 
 
 def sent_curve(*runs):
-    """The Figure of some runs: buffers (S) that the busiest rank of each sends, by its number of ranks."""
+    """Plot the bytes that the busiest rank of each run sends, in buffer sizes S, against the number of ranks."""
     if not runs:
         raise BadInput("a curve needs runs", "give it several, with different numbers of ranks")
     counted = sorted((run_of(run, "a curve") for run in runs), key=lambda run: run.ranks)

@@ -37,9 +37,17 @@ MOST = 64  # ranks that can still be told apart
 
 
 def wait_graph(stuck):
-    """The wait-for graph of a Deadlock, or of a judge's Verdict of one: a picture in a notebook, in words as text.
+    """Draw the wait-for graph of a deadlock: which rank waits for which. The text version says the same in words.
 
-    Raises BadInput for anything else, and for more than 64 ranks.
+    Parameters
+    ----------
+    stuck
+        A `Deadlock`, or the result of an `rl.check` that ended in one.
+
+    Raises
+    ------
+    BadInput
+        For anything else, or for more than 64 ranks.
     """
     return WaitGraph(getattr(stuck, "error", None) or stuck)
 

@@ -37,10 +37,19 @@ STYLE = (
 
 
 def running_sum(terms=None, dtypes=("float16", "float32")):
-    """One element's sum round a ring, step by step, in one or two formats: HTML for a notebook, a table as text.
+    """Step through one element's partial sums around a ring, showing the bits lost. The text version is a table.
 
-    terms: one number per rank, in the ring's order; None for 64 of those that the drift was measured on.
-    dtypes: formats of at most 24 bits of precision. Raises BadInput when a sum leaves a format.
+    Parameters
+    ----------
+    terms
+        One number per rank, in the order of the ring. The default is 64 of the inputs of `numerics.saved_drift`.
+    dtypes
+        One or two formats with at most 24 bits of precision.
+
+    Raises
+    ------
+    BadInput
+        If a partial sum leaves the range of a format.
     """
     return RunningSum(terms, dtypes)
 

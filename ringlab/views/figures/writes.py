@@ -10,7 +10,7 @@ WIDE, HIGH, LEFT, TOP = 76, 40, 34, 24  # WIDE: at least
 
 
 def writes(run):
-    """The Panels of one run: per rank and chunk the rounds in which it is added to (+) or replaced (=)."""
+    """Draw, for each rank and chunk of a run, the rounds in which the chunk is added to (+) or overwritten (=)."""
     trace = trace_of(run, "a map of writes")
     trace.need_provenance()
     trace.need_whole()

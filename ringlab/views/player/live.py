@@ -48,5 +48,5 @@ class LivePlayer(Widget):
 
 
 def live(run_or_trace, ask=None, times=False, beside=None, source=None):
-    """The player of `rl.show`, as a widget with `step`, `focus` and `show(run)`."""
+    """Return the player of `rl.show` as a widget that Python can control with `step`, `focus` and `show(run)`."""
     return LivePlayer(run_or_trace, ask=ask, times=times, beside=beside, source=source)
