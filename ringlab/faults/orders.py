@@ -27,6 +27,7 @@ __all__ = [
     "stop",
     "truncate",
 ]
+IMPLIED_BY_NAME = ("number", "how")  # arguments of `strike` that the functions below do not take
 PLACES = ("any", "send", "sent", "recv")
 
 
@@ -51,7 +52,8 @@ class Fault:
         self.strike, self._arguments = strike, arguments
 
     def __repr__(self):
-        shown = {"rank": self.rank, "round": self.round, **self._arguments}
+        chosen = {key: value for key, value in self._arguments.items() if key not in IMPLIED_BY_NAME}
+        shown = {"rank": self.rank, "round": self.round, **chosen}
         return f"{self.name}({', '.join(f'{key}={value!r}' for key, value in shown.items())})"
 
     def at(self, place):

@@ -274,4 +274,4 @@ def test_one_may_start_from_a_question():
     # 256 KiB at 50 GB/s take 5.24 us, a message 1 us: 6 messages, and 1.5 times the bytes
     said = "Latency term 6 µs, bandwidth term 7.864 µs: they are equal at P* = 5.24 ranks."
     assert said in explorer._answer.value
-    assert broken.setup.run_line().endswith("wraps=[rl.faults.crash(rank=2, round=1, number=9)])")
+    assert broken.setup.run_line().endswith("wraps=[rl.faults.crash(rank=2, round=1)])")

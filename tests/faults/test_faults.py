@@ -66,8 +66,14 @@ def test_two_faults_give_one_verdict_and_name_both():
     assert "also: KILLED: rank 3 was killed" in caught.value.full()
 
 
+@pytest.mark.parametrize("name", [name for name in orders.__all__ if name != "Fault"])
+def test_the_repr_of_a_fault_is_the_call_that_makes_it(name):
+    fault = getattr(orders, name)(2, 1, *[0.5] * (name in ("delay", "slow")))
+    assert vars(eval(f"rl.faults.{fault!r}")) == vars(fault)
+
+
 def test_a_fault_says_what_it_is_and_refuses_nonsense():
-    assert repr(orders.crash(rank=2, round=1)) == "crash(rank=2, round=1, number=9)"
+    assert repr(orders.crash(rank=2, round=1)) == "crash(rank=2, round=1)"
     assert repr(orders.delay(0, 0, 1.5)) == "delay(rank=0, round=0, seconds=1.5)"
     with pytest.raises(verdicts.BadInput, match="rank=-1 is out of range"):
         orders.crash(-1, 0)

@@ -127,8 +127,8 @@ def test_the_last_one_dies_when_all_is_done(tmp_path):
 def test_a_fault_that_has_no_moment_is_told():
     run = train(1, faults={1: rl.faults.crash(0, 0), 2: rl.faults.crash(3, 0)})
     assert repr(run.log).splitlines() == [
-        "step 1  crash(rank=0, round=0, number=9) would never strike: in this run rank 0 sends and receives nothing",
-        "step 2  crash(rank=3, round=0, number=9) would never strike: this run has ranks 0 to 0",
+        "step 1  crash(rank=0, round=0) would never strike: in this run rank 0 sends and receives nothing",
+        "step 2  crash(rank=3, round=0) would never strike: this run has ranks 0 to 0",
     ]
 
 
