@@ -54,6 +54,13 @@ def file(tmp_path):
     return str(tmp_path / "mine.py")
 
 
+def test_a_file_that_checks_itself_is_told_to_use_a_main_guard(file, capsys):
+    with open(file, "a", encoding="utf-8") as text:
+        text.write("import ringlab as rl\nrl.check(my_ring)\n")
+    assert main(["check", f"{file}:my_ring", "--ranks", "2", "--hints", "3"]) == 1
+    assert 'under `if __name__ == "__main__":`' in capsys.readouterr().out
+
+
 def test_a_right_one_passes_with_exit_code_0(file, capsys):
     assert main(["check", f"{file}:my_ring", "--ranks", "2,4"]) == 0
     assert capsys.readouterr().out.splitlines() == [

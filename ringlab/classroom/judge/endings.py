@@ -138,6 +138,8 @@ def mend(kind, text):
         return "Ranks are numbered 0 to P-1: take the rank % p, or skip a partner that does not exist."
     if kind in ("NameError", "UnboundLocalError"):
         return "Check the spelling of that name, and define it before this line or in an earlier cell."
+    if "ranks cannot start ranks" in text:
+        return 'Every rank runs this line. In a file, put rl.run and rl.check under `if __name__ == "__main__":`.'
     if kind == "MemoryError":
         return "Look for an array that keeps growing."
     if kind == "RecursionError":
