@@ -11,7 +11,7 @@ from ..algorithms import ALGORITHMS
 from ..ranks.communicator.reduction import check_array
 from ..trace import source
 from ..verdicts import BadInput, Mismatch, given
-from ..verdicts.wording import listed, plural
+from ..verdicts.wording import listed, plural, with_article
 from ..wires import WIRES
 from ..wires.tensors import to_numpy
 
@@ -41,7 +41,7 @@ def resolve(algorithm, name="algorithm", plain=True):
 def check_function(function, name, advice, plain=True):
     """`function`, when it is one that a rank can call and wait for; `name` is the argument that it came as."""
     if not callable(function):
-        raise BadInput(f"{name} is a {type(function).__name__}, not a function", advice)
+        raise BadInput(f"{name} is {with_article(type(function).__name__)}, not a function", advice)
     if isinstance(function, type):
         raise BadInput(f"{name} is the class {function.__name__}, not a function", advice)
     if plain:
@@ -84,7 +84,7 @@ def check_call(function, count, takes):
             ) from None
         raise BadInput(
             f"{source.name_of(function)} takes ({', '.join(signature.parameters)}); it is called with {takes}",
-            "change its first line, or what it is given",
+            "change its parameters, or the arguments that you pass",
         ) from None
 
 
@@ -97,7 +97,7 @@ def check_inputs(inputs, ranks, size, virtual=False):
     inputs = given.by_values(to_numpy(inputs))
     unordered = isinstance(inputs, (str, bytes, Mapping, set, frozenset))
     if unordered or not hasattr(inputs, "__len__") or (isinstance(inputs, np.ndarray) and not inputs.ndim):
-        raise BadInput(f"inputs is a {type(inputs).__name__}", "give a list with one array per rank")
+        raise BadInput(f"inputs is {with_article(type(inputs).__name__)}", "give a list with one array per rank")
     arrays = [check_array(x, rank) for rank, x in enumerate(inputs)]
     if not arrays:
         raise BadInput("inputs is empty", "give a list with one array per rank")

@@ -42,6 +42,11 @@ def plural(count, word):
     return f"{count} {word}{'' if count == 1 else 's'}"
 
 
+def with_article(noun: str) -> str:
+    """'a list', 'an int'."""
+    return f"{'an' if noun[:1] in 'aeiouAEIOU' else 'a'} {noun}"
+
+
 def ordinal(number):
     """'1st', '2nd', '3rd', '11th'.
 

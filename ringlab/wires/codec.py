@@ -21,6 +21,7 @@ from fractions import Fraction
 import numpy as np
 
 from ..algorithms.chunks import Chunks, Row, has_mask
+from ..verdicts.wording import with_article
 from .dtypes import dtype_of, name_of
 from .tensors import is_tensor, to_numpy, to_tensor
 
@@ -144,7 +145,7 @@ def base(array):
     if getattr(array, "__dict__", None) and not isinstance(array, (np.memmap, np.matrix)):
         name = type(array).__name__
         raise NotPlain(
-            _a(name), f"only its numbers would arrive, without its {next(iter(vars(array)))}; use np.array(x)"
+            with_article(name), f"only its numbers would arrive, without its {next(iter(vars(array)))}; use np.array(x)"
         )
     return array.view(np.ndarray)
 
@@ -238,19 +239,19 @@ def _to_json(value, buffers, depth):
     if is_tensor(value):
         return {"T": _to_json(to_numpy(value), buffers, depth)}
     if hasattr(kind, "state_dict"):
-        raise NotPlain(_a(kind.__name__), "use its state_dict()")
+        raise NotPlain(with_article(kind.__name__), "use its state_dict()")
     if hasattr(kind, "to_numpy"):
-        raise NotPlain(_a(kind.__name__), "use its to_numpy() or to_dict()")
+        raise NotPlain(with_article(kind.__name__), "use its to_numpy() or to_dict()")
     if isinstance(value, Chunks):
         raise NotPlain("a Chunks", "chunks[:] sends all of them, chunks[4:8] some, chunks[i] one")
     if isinstance(value, Coroutine):
         value.close()  # or Python warns that nobody awaited it
         raise NotPlain("a coroutine", "write `def`, not `async def`")
     if isinstance(value, Iterator):
-        raise NotPlain(_a(kind.__name__), "make a list of it; a function with `yield` gives a generator")
+        raise NotPlain(with_article(kind.__name__), "make a list of it; a function with `yield` gives a generator")
     if isinstance(value, (set, frozenset)):
-        raise NotPlain(_a(kind.__name__), "make a list of it, sorted if its order matters")
-    raise NotPlain(_a(kind.__name__))
+        raise NotPlain(with_article(kind.__name__), "make a list of it, sorted if its order matters")
+    raise NotPlain(with_article(kind.__name__))
 
 
 def _parts_to_json(value, buffers, depth):
@@ -317,9 +318,4 @@ def _from_json(node, reader):
 
 def _check_depth(value, depth):
     if depth == DEEPEST:
-        raise NotPlain(_a(type(value).__name__), f"it is {DEEPEST} levels deep in others, or contains itself")
-
-
-def _a(name):
-    """'a list', 'an object'."""
-    return f"{'an' if name[:1] in 'aeiouAEIOU' else 'a'} {name}"
+        raise NotPlain(with_article(type(value).__name__), f"it is {DEEPEST} levels deep in others, or contains itself")

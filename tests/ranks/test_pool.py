@@ -296,7 +296,7 @@ def test_a_rank_that_finishes_while_another_waits_for_it_is_a_deadlock():
 @pytest.mark.parametrize(
     ("arguments", "says"),
     [
-        ({"program": 3}, "program is a int, not a function"),
+        ({"program": 3}, "program is an int, not a function"),
         ({"program": print, "ranks": 0}, "ranks=0 is out of range"),
         ({"program": print, "timeout": -1}, "timeout=-1 is not a valid time"),
     ],

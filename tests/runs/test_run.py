@@ -246,7 +246,7 @@ def test_large_chunks_cross_each_other(megabytes):
     ("arguments", "says"),
     [
         ({"algorithm": "rong"}, "algorithm 'rong' is not known"),
-        ({"algorithm": 3}, "algorithm is a int, not a function"),
+        ({"algorithm": 3}, "algorithm is an int, not a function"),
         ({"ranks": 0}, "ranks=0 is out of range"),
         ({"ranks": 65}, "ranks=65 is out of range"),
         ({"ranks": 2.5}, "ranks=2.5 is not an integer"),

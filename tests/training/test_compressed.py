@@ -178,7 +178,7 @@ def test_a_slope_must_be_as_long_as_the_point():
     ("change", "said"),
     [
         ({"slopes": []}, "slopes is empty"),
-        ({"slopes": [3]}, "a slope is a int, not a function"),
+        ({"slopes": [3]}, "a slope is an int, not a function"),
         ({"start": [[1.0]]}, r"start has shape \(1, 1\)"),
         ({"rate": None}, "rate=None is not a valid number"),
         ({"compress": compression.top_k(k=3)}, "k=3 of 2 elements"),

@@ -9,7 +9,7 @@ import time
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from ...verdicts import NoResource, StartupFailed, shadows
+from ...verdicts import NoResource, StartupFailed, machine, shadows
 from ...verdicts.interrupts import held_back
 from ...wires.record import Block, Record
 from ..channel import Channel, pump
@@ -19,7 +19,7 @@ from .process import Spawned, Worker, environment, pair
 
 STARTUP_SECONDS = 60
 MAX_RESTARTS = 5  # workers that may die while starting before the launcher gives up
-DOCTOR = "run `python3 lab.py doctor`: it says what this machine lacks"
+DOCTOR = f"run `{machine.lab_command()} doctor`: it says what this machine lacks"
 
 
 class Launcher:

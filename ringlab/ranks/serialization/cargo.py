@@ -12,6 +12,7 @@ import cloudpickle
 
 from ...verdicts import BadInput
 from ...verdicts.units import in_mib
+from ...verdicts.wording import with_article
 from . import namespaces
 
 NOTEBOOK = {"get_ipython", "display"}
@@ -37,7 +38,7 @@ def why_not(named, culprit, error):
     reason = str(error).splitlines()[0][:120] if str(error) else type(error).__name__
     for name, part in named:
         path, found = _path_to(culprit, part)
-        kind = f"{_a(type(found).__name__)}, which cannot be sent to another process"
+        kind = f"{with_article(type(found).__name__)}, which cannot be sent to another process"
         if type(found).__name__ == "World":
             return f"{name} uses {path!r}, and ranks cannot start ranks", "use comm.allreduce there, or rl.run here"
         if path == "":
@@ -152,7 +153,3 @@ def _variables(function):
 def _globals(code):
     names = {one.argval for one in dis.get_instructions(code) if one.opname == "LOAD_GLOBAL"}
     return names.union(*(_globals(const) for const in code.co_consts if isinstance(const, types.CodeType)))
-
-
-def _a(noun):
-    return f"an {noun}" if noun[:1].lower() in "aeiou" else f"a {noun}"
