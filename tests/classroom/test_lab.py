@@ -482,7 +482,8 @@ def test_a_busy_port(taken, spoken, monkeypatch, tmp_path):
     what, todo = spoken()
     assert what == f"Port {taken} is taken, perhaps by a lab that runs already."
     other = int(todo.rsplit(" ", 1)[1])
-    assert f"another port: {start.typed()} --port" in todo
+    command = start.typed().replace("py lab.py", "python3 lab.py")  # as `spoken` does
+    assert f"another port: {command} --port" in todo
     assert other != taken
     assert not start.is_busy(other)
 
