@@ -2,13 +2,12 @@
 
 import functools
 import inspect
-import linecache
-import os
 import re
 
 from ..ranks.backend import backend_of
 from ..ranks.remarks import Heard
 from ..ranks.serialization.shipping import ship
+from ..ranks.supervision.reports import Story, source_text
 from ..ranks.supervision.supervisor import Supervisor
 from ..ranks.worker.alone import by_reference
 from ..runs import recording
@@ -17,15 +16,15 @@ from ..runs.post_mortem import failure_of
 from ..runs.real import check_clocks, emulation
 from ..runs.warm import shared_world
 from ..trace.source import name_of
-from ..verdicts import Deadlock, Mismatch, RinglabError, given
+from ..verdicts import Deadlock, Mismatch, RinglabError, given, locations
 from ..verdicts.door import door
+from ..verdicts.waits import SHOWN_PLACES
 from ..verdicts.wording import harmless, plural
 from ..wires.mismatches import explain_unread
 from ..wires.network import of
 from . import on_a_rank, program_trace
 from .program_trace import ProgramRecord
 from .simulation import launch_virtual
-from .story import ProgramStory
 
 
 class Returned(list):
@@ -121,7 +120,9 @@ def launch(
             returned, programs, seconds = launch_virtual(program, args, ranks, network, limits, labels, world, progress)
         except RinglabError as error:
             if error.left:
-                _keep_trace(error, functools.partial(ProgramRecord.of_simulation, error.left[1], *labels), about)
+                simulated = functools.partial(ProgramRecord.of_simulation, error.left[1], *labels)
+                _keep_trace(error, simulated, about)
+                _quote_lines(error, simulated)
             raise
         return Returned(returned, seconds, functools.partial(ProgramRecord.of_simulation, programs, *labels), **about)
     world = world or shared_world(ranks, wire, hosts, exact=True)
@@ -134,7 +135,7 @@ def launch(
     }
     check_clocks(world, network)
     command |= emulation(network, eager, ranks)
-    supervisor = Supervisor(world, ranks, limits, ProgramStory(program), bar=progress)
+    supervisor = Supervisor(world, ranks, limits, Story(None, program), bar=progress)
 
     def commands(group):
         backend.prepare(group.connect(wire), ranks)
@@ -151,8 +152,7 @@ def launch(
     except RinglabError as error:
         if supervisor.events:
             _keep_trace(error, record(), about)
-            if isinstance(error, (Mismatch, Deadlock)):
-                _quote_lines(error, record()().logs)
+            _quote_lines(error, record(), supervisor.lines)
         raise
     heard.warn()
     begin = min(reply["start"] for reply in replies)
@@ -168,16 +168,19 @@ def _used_by(program):
     return filter(inspect.isfunction, map(program.__globals__.get, program.__code__.co_names))
 
 
-def _quote_lines(error, logs):
-    """Add the file and text of the source lines that an error names, where the ranks have recorded their files."""
-    named, quotes = set(map(int, re.findall(r"at line (\d+)", str(error)))), []
-    for file, line in sorted({site for log in logs for site in log.sites if site[1] in named}):
-        linecache.checkcache(file)
-        code = harmless(linecache.getline(file, line).strip(), 100)
-        if code not in str(error):
-            where = f"{os.path.basename(file)}, " if os.path.isfile(file) else ""  # a cell has no useful file name
-            quotes.append(f"{where}line {line}: {code}")
-    if quotes:
+def _quote_lines(error, record, last=()):
+    """Add the text of the source lines that a mismatch or deadlock names. last: each rank's latest line."""
+    if not isinstance(error, (Mismatch, Deadlock)):
+        return
+    if isinstance(error, Deadlock):
+        lines = [wait.line for wait in error.waits if (wait.rank, wait.peer) in error.cycle[:SHOWN_PLACES]]
+    else:
+        called = [*(call.line for log in record().logs for call in log.calls), *last]
+        known = {locations.describe(line): line for line in called}
+        lines = [line for words, line in known.items() if re.search(rf"at {re.escape(words)}(?![\w.])", str(error))]
+    lines = sorted({(line.file, int(line)): line for line in lines if isinstance(line, locations.Line)}.items())
+    texts = {locations.describe(line): harmless(source_text(*place), 100) for place, line in lines}
+    if quotes := [f"{words}: {text}" for words, text in texts.items() if text.removesuffix(" ...") not in str(error)]:
         error.lines = (*error.lines, "; ".join(quotes))
 
 

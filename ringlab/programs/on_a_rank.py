@@ -6,6 +6,7 @@ from typing import Any
 from ..ranks.serialization.arrivals import load
 from ..ranks.serialization.shipping import ANY
 from ..ranks.worker.pristine import guarded
+from ..trace.source import record_sites
 from ..wires.endpoint import RealEndpoint
 from .communicator.comm import Comm, run_program
 
@@ -15,4 +16,5 @@ def play(rank: int, call: dict[str, Any], endpoint: RealEndpoint) -> Callable[[]
     program, args = load(call["function"])
     comm = Comm(rank, call["ranks"], endpoint)
     program = guarded(program, call["code"] < ANY)
+    record_sites(endpoint._block.add_site)
     return lambda: run_program(program, comm, args)

@@ -4,12 +4,14 @@ import numpy as np
 
 from ..ranks.serialization.arrivals import load
 from ..ranks.serialization.shipping import ship
+from ..ranks.supervision.reports import Story
 from ..ranks.supervision.supervisor import Supervisor
 from ..ranks.worker.alone import alone
 from ..ranks.worker.pristine import guarded
 from ..runs.sandbox import _packed, _there
 from ..runs.simulate import _for_each, _watched, _wire
 from ..runs.warm import single_world
+from ..trace.source import record_sites
 from ..verdicts import Deadlock
 from ..wires.call_log import CallLog
 from ..wires.codec import encode
@@ -17,14 +19,13 @@ from ..wires.mismatches import TagMismatch, explain_hang, explain_unread
 from ..wires.virtual.endpoint import Marks, VirtualEndpoint
 from ..wires.virtual.failure import RankFailed
 from .communicator.comm import Comm, run_program
-from .story import ProgramStory
 
 
 def launch_virtual(program, args, ranks, network, limits, labels, world=None, progress=True):
     """As `run_virtual`, for `program(comm, *args)`; the list `labels` gets the tags and logs, even if it fails."""
     shipped = ship((program, network, tuple(args)), ("the function", "the network", "argument"), ranks)
     command = alone(play_virtual_launch, shipped, ranks=ranks)
-    story = ProgramStory(program)
+    story = Story(None, program)
     return _there(Supervisor(world or single_world(), 1, limits, story, virtual=ranks, bar=progress), command, labels)
 
 
@@ -32,6 +33,7 @@ def play_virtual_launch(call, block):
     """For `alone`: all ranks of any program."""
     program, network, args = load(call["function"])
     marks = Marks(call["ranks"])
+    record_sites(block.add_site)
 
     def play():
         outcome = _packed(block, simulate_program, program, args, call["ranks"], network, marks)

@@ -18,7 +18,6 @@ from ..wires import codec
 from ..wires.pipe import ready
 
 FRAME = struct.Struct("<IQ")  # length of the header, length of the payload
-SMALL = 1 << 16
 
 
 def frame(value):

@@ -1,9 +1,12 @@
 """From what ranks recorded and the probe foretold to a Trace."""
 
+import functools
+
 import numpy as np
 
 from ..trace.events import Event
 from ..trace.trace import Trace
+from ..verdicts import locations
 from ..wires.record import RECV, SEND, More
 from ..wires.virtual.rounds import connected, rounds_of
 
@@ -44,7 +47,7 @@ def build(probe, programs, more=(), ended=None, **about):
         starts, rounds = probe.starts, probe.rounds
     else:
         starts, rounds = rounds_of(kinds, peers)
-    built = []
+    built, decode = [], functools.cache(locations.decode)
     for rank, program in enumerate(programs):
         rows = []
         for i, (kind, peer, line, nbytes, start, end) in enumerate(program):
@@ -52,7 +55,7 @@ def build(probe, programs, more=(), ended=None, **about):
             if foretold:
                 chunks, terms = _flat(probe.messages[rank][i])
                 changes = _own(probe.changes[rank][i + 1])
-            event = Event(rank, KINDS[kind], peer, chunks, terms, nbytes, starts[rank][i], line, start, end)
+            event = Event(rank, KINDS[kind], peer, chunks, terms, nbytes, starts[rank][i], decode(line), start, end)
             rows.append((event, changes))
         built.append(rows)
     if missing:

@@ -23,6 +23,7 @@ from ..ranks.worker.pristine import guarded
 from ..trace.provenance import Contents, Provenance
 from ..trace.source import calling_line, is_algorithm
 from ..verdicts import Deadlock
+from ..verdicts.locations import decode
 from ..wires.network import ROUNDS
 from ..wires.record import EVENTS, LINE, MOVED
 from ..wires.virtual.failure import RankFailed
@@ -222,7 +223,7 @@ class _RankTracer:
                 builtin = {frame.f_code.co_name}  # the outermost is the one that was called
             frame = frame.f_back
         self.borrowed |= builtin
-        return frame.f_lineno if frame else int(calling_line())
+        return frame.f_lineno if frame else int(decode(calling_line()))
 
     def _after_call(self, line: int, message: Any, sent: bool) -> None:
         parts = message if isinstance(message, (list, tuple)) else [message]

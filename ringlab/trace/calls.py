@@ -22,7 +22,7 @@ class Collective(NamedTuple):
     algorithm, detail
         The name of its algorithm, and its arguments in words.
     line
-        The source line that issued it, on the lowest of those ranks.
+        The source line that issued it, on the lowest of those ranks. It has the attributes `file` and `function`.
     nbytes
         Bytes sent by all ranks together.
     start, end

@@ -27,7 +27,7 @@ class Event(_Fields):
     In the trace of a program: collective, number: the name of its collective and that one's position in its group, or
     "" and 0 for a point-to-point message.  group: the world ranks of its group.  tag: the tag given to `send`.
     call: the index of its collective in `trace.collectives`, or None. These five are attributes only, so an event still
-    unpacks into its ten fields.
+    unpacks into its ten fields. There `line` also has the attributes `file` and `function`.
     """
 
     collective: str = ""

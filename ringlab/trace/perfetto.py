@@ -8,7 +8,7 @@ message, metadata ("M") for names and order, an instant ("i") where a run failed
 so sends that do get tracks of their own.
 """
 
-from ..verdicts import BadInput
+from ..verdicts import BadInput, locations
 from .calls import calls_by_rank
 from .critical_path import critical_path
 from .events import slots
@@ -93,7 +93,7 @@ def _calls(trace, tracks):
         yield _complete(tracks.of(rank, REGIONS), name, Span(rank, "region", start, end, None), args={})
     for rank, index, start, end in calls_by_rank(trace):
         one = trace.collectives[index]
-        about = {"index": index, "call": one.detail, "algorithm": one.algorithm, "line": one.line}
+        about = {"index": index, "call": one.detail, "algorithm": one.algorithm, **_location(one.line)}
         yield _complete(tracks.of(rank, COLLECTIVES), one.name, Span(rank, "collective", start, end, None), args=about)
 
 
@@ -122,7 +122,12 @@ def _about(trace, event, side):
     about = {side: event.peer, "bytes": event.nbytes, "round": event.round}
     for chunk, terms in zip(event.chunks, event.terms or ()):
         about[trace.name_of(chunk)] = slots(terms, trace.ranks)
-    return about | ({"line": event.line} if event.line else {})
+    return about | (_location(event.line) if event.line else {})
+
+
+def _location(line):
+    known = {"file": locations.file_name(getattr(line, "file", "")), "function": getattr(line, "function", "")}
+    return {"line": line} | {key: name for key, name in known.items() if name}
 
 
 def _send(trace, span, track, arrows, critical):

@@ -1,10 +1,11 @@
-"""The "calls" field of a saved trace: collectives, regions and the labels of events.
+"""The "calls" field of a saved trace: collectives, regions, the labels of events and the sites of their lines.
 
 The field is optional and leaves the others as they were, so traces with and without it have the same format version.
 """
 
 from typing import Any
 
+from ..verdicts.locations import Line, file_name
 from .calls import Collective, Region
 from .saved import _below, _is_list, _list, _need, _time
 
@@ -23,13 +24,44 @@ def to_data(trace: Any) -> dict[str, Any]:
         "labels": labels,
         "schedules": [schedule.to_dict() for schedule in schedules],
         "uses": uses,
+        **_sites_to_data(programs, trace.collectives),
     }
+
+
+def _sites_to_data(programs: list[list[Any]], collectives: Any) -> dict[str, Any]:
+    """Files are saved without their folders, so that a trace tells nothing about the machine."""
+    sites: dict[tuple[str, str], int] = {}
+
+    def indexes(rows: Any) -> list[int]:
+        lines = (row.line if isinstance(row.line, Line) else Line(0) for row in rows)
+        return [sites.setdefault((file_name(line.file), line.function), len(sites)) for line in lines]
+
+    uses = {"event_sites": [indexes(program) for program in programs], "collective_sites": indexes(collectives)}
+    return {"sites": [list(site) for site in sites], **uses}
+
+
+def restore_sites(programs: list[list[Any]], data: Any) -> None:
+    """Give the lines of (event, changes) pairs their files and functions, if the field has any."""
+    _need(isinstance(data, dict), "its calls are not an object")
+    if "sites" in data:
+        _need(_is_list(data.get("event_sites"), len(programs)), "it needs sites for every rank")
+        for program, indexes in zip(programs, data["event_sites"], strict=True):
+            events = _with_sites([event for event, _ in program], indexes, data["sites"])
+            program[:] = [(event, changes) for event, (_, changes) in zip(events, program, strict=True)]
+
+
+def _with_sites(rows: list[Any], indexes: Any, sites: Any) -> list[Any]:
+    _need(_is_list(indexes, len(rows)), "it needs a site for every event and collective")
+    used = [sites[_below(index, len(_list(sites)), "site")] for index in indexes]
+    _need(all(_is_list(site, 2) and all(isinstance(name, str) for name in site) for site in used), "a site is damaged")
+    return [row._replace(line=Line(row.line, *site)) for row, site in zip(rows, used, strict=True)]
 
 
 def attach(trace: Any, data: Any) -> None:
     """Validate the field and add its contents to `trace`."""
-    _need(isinstance(data, dict), "its calls are not an object")
     collectives = [_collective(row, trace.ranks) for row in _list(data.get("collectives"))]
+    if "sites" in data:
+        collectives = _with_sites(collectives, data.get("collective_sites"), data["sites"])
     groups = [_group(group, trace.ranks) for group in _list(data.get("groups"))]
     _need(_is_list(data.get("labels"), trace.ranks), "it needs labels for every rank")
     labels = []

@@ -6,6 +6,8 @@ import os
 import sys
 import types
 
+from ..verdicts import locations
+
 PACKAGE = os.path.dirname(os.path.dirname(os.path.abspath(__file__))) + os.sep
 ALGORITHMS, CHUNKS = PACKAGE + "algorithms" + os.sep, PACKAGE + os.path.join("algorithms", "chunks.py")
 RANKS = PACKAGE + os.path.join("ranks", "worker", "rank.py"), PACKAGE + os.path.join("backends", "mpi", "engine.py")
@@ -15,16 +17,48 @@ MEASURED = PACKAGE + os.path.join("timing", "bench", "ours.py")  # what runs the
 # the code that called last, where in it, and which line that is
 _last: tuple[types.CodeType | None, int, int] = None, 0, 0
 _home: str | None = None
+_record_site = None  # writes a new site to the record of this rank, while a program runs
+_site_keys: dict[tuple[str, str], int] = {}
 
 
 def lines_in(function):
     """Until called with None, take lines from the file of `function`: a helper elsewhere counts where it is called."""
     global _home, _last
-    _home, _last = function and (getattr(function, "path", None) or file_of(function)), (None, 0, 0)
+    _home, _last = function and home_of(function), (None, 0, 0)
+
+
+def home_of(function):
+    """The user's file that a function, a partial or a callable object comes from, or None."""
+    inner = inspect.unwrap(function)
+    if isinstance(inner, functools.partial):
+        return home_of(inner.func)
+    file = getattr(function, "path", None) or file_of(inner) or file_of(type(inner).__call__)
+    return file if isinstance(file, str) and not file.startswith(PACKAGE) else None
+
+
+def record_sites(record):
+    """Until called with None, `calling_line` gives locations in any file, and passes each new site to `record`."""
+    global _record_site, _last
+    _record_site, _last = record, (None, 0, 0)
+    _site_keys.clear()
+
+
+def _location(frame):
+    if _record_site is None:
+        return frame.f_lineno
+    place = frame.f_code.co_filename, frame.f_code.co_name
+    if place not in _site_keys:
+        site = locations.site_of(*place)
+        _record_site(site)
+        _site_keys[place] = locations.learn(site)
+    return _site_keys[place] | frame.f_lineno
 
 
 def calling_line():
-    """Line number of the nearest frame outside ringlab; of the algorithm's own file when all frames are ours."""
+    """Line number of the nearest frame outside ringlab; of the algorithm's own file when all frames are ours.
+
+    In a program, the user's line comes with its site: see `locations`.
+    """
     global _last
     try:
         frame = sys._getframe(2)
@@ -46,7 +80,7 @@ def _calling_line(frame):
         if whose is None:
             whose = _WHOSE[name] = _whose(name)
         if whose == THEIRS and (_home is None or name == _home):
-            return frame.f_lineno
+            return _location(frame)
         if whose == THEIRS or (whose == ALGORITHM and not ours):
             ours = frame.f_lineno
         elif whose == BOTTOM:
@@ -152,4 +186,4 @@ def file_of(function):
 
 def of_file(file):
     """' of ring.py', to follow a line number; '' for a notebook cell, whose file name says nothing."""
-    return f" of {os.path.basename(file)}" if os.path.isfile(file) and "ipykernel_" not in file else ""
+    return f" of {name}" if (name := locations.file_name(file)) else ""

@@ -294,7 +294,10 @@ class Trace:
         """Build a trace from the result of `to_dict`. Raises `BadInput` if the data is not a valid trace."""
         from . import saved, saved_calls
 
-        trace = cls(**saved.fields(data))
+        fields = saved.fields(data)
+        if data.get("calls") is not None:
+            saved_calls.restore_sites(fields["programs"], data["calls"])
+        trace = cls(**fields)
         if data.get("calls") is not None:
             saved_calls.attach(trace, data["calls"])
         return trace

@@ -5,15 +5,15 @@ Each entry is three integers and a text, so that real ranks can keep it in share
     wire tag   number in its group   source line       `doings.Call.text`
     GROUP      context               rank in the group
     REGION     start                 end               name
-    SITE       source line                             its file
 """
 
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
+from ..verdicts import locations
 from .matching import context_of
 
-GROUP, REGION, SITE = -2, -4, -8
+GROUP, REGION = -2, -4
 GAP = -6  # stands for the entries that a full log has dropped
 Entry = tuple[int, Any, Any, bytes]
 
@@ -39,7 +39,7 @@ class Doing(NamedTuple):
             return None
         tag, number, line, text = entry
         kind, way, detail, name, *_ = *text.decode("utf-8", "ignore").split("\n", 3), "", "", ""
-        return cls(tag, number, line, kind, way, detail, name)
+        return cls(tag, number, locations.decode(line), kind, way, detail, name)
 
     @property
     def what(self) -> str:
@@ -65,8 +65,6 @@ class CallLog:
         The number of collectives it has started, for each context where that is known.
     regions
         (name, start, end) on the rank's clock.
-    sites
-        (file, line) of the calls that the user made through a library.
     """
 
     def __init__(self, entries: Iterable[Entry]) -> None:
@@ -74,15 +72,12 @@ class CallLog:
         self.groups: dict[int, int] = {}
         self.counts = {0: 0}
         self.regions: list[tuple[str, Any, Any]] = []
-        self.sites: list[tuple[str, int]] = []
         for entry in entries:
             tag, first, second, text = entry
             if tag == GROUP:
                 self.groups[first], self.counts[first] = second, 0
             elif tag == REGION:
                 self.regions.append((text.decode("utf-8", "ignore"), first, second))
-            elif tag == SITE:
-                self.sites.append((text.decode("utf-8", "ignore"), first))
             elif tag == GAP:
                 self.counts.clear()
             elif call := Doing.read(entry):

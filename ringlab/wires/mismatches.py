@@ -4,6 +4,7 @@ import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
+from ..verdicts import locations
 from ..verdicts.waits import Wait, hopeless
 from ..verdicts.wording import ordinal, plural
 from .call_log import CallLog, Doing
@@ -156,5 +157,5 @@ def _named(doing: Doing | None, with_algorithm: bool = False, again: bool = Fals
 
 def places(lines: Mapping[int, int]) -> str:
     """Return the last line of a message, with the source line of each rank where it is known."""
-    known = [f"rank {rank} at line {line}" for rank, line in lines.items() if line]
+    known = [f"rank {rank} at {locations.describe(line)}" for rank, line in lines.items() if line]
     return f"\ncalled by {' and by '.join(known)}" if known else ""

@@ -11,7 +11,8 @@ from typing import NamedTuple
 
 import numpy as np
 
-from ..verdicts import NoResource
+from ..trace.source import record_sites
+from ..verdicts import NoResource, locations
 from ..verdicts.units import in_mib
 from .call_log import GAP, REGION
 from .matching import NO_TAG
@@ -20,6 +21,7 @@ from .segment import Segment
 MAX_EVENTS = 4096  # per rank and call; further events are counted, not kept
 MAX_PRINT = 64 * 1024  # bytes of prints per rank; whoever prints makes room when they are full
 MAX_REMARKS = 4 * 1024  # bytes of what a rank has to say about its numbers, per call
+MAX_SITES = 16 * 1024  # bytes of the functions and files that its lines are in, per call; see `locations`
 
 # Phases. SENDING: until PEER begins to receive message NTH; LENDING: until it has read it; BLOCKED: the pipe is full.
 IDLE, RUNNING, RECEIVING, SENDING, DONE, LENDING, BLOCKED = range(7)
@@ -29,14 +31,14 @@ EVENT = np.dtype(
     [
         ("kind", "i2"),
         ("peer", "i2"),
-        ("line", "i4"),
+        ("line", "i8"),
         ("tag", "i8"),
         ("nbytes", "i8"),
         ("start", "i8"),
         ("end", "i8"),
     ]
 )
-EVENT_SIZE, PACK_EVENT = EVENT.itemsize, struct.Struct("<hhiqqqq").pack_into
+EVENT_SIZE, PACK_EVENT = EVENT.itemsize, struct.Struct("<hhqqqqq").pack_into
 
 # The words of a rank's state. PEER and NTH (from 1) say whom it waits for and for the how manieth message. EVENTS
 # counts all, also what was not kept; MOVED grows with every step that is no event: no change of both means no progress.
@@ -46,9 +48,11 @@ EVENT_SIZE, PACK_EVENT = EVENT.itemsize, struct.Struct("<hhiqqqq").pack_into
 # LOGGED counts the entries of its call log, INSIDE is the tag of the collective it is in, or 0. REMARKED: bytes of
 # its remarks. THREADED: whether another thread of a rank that waits may still send. BACKGROUND: whether its
 # program is running beside an asynchronous collective. WANTED, HELD: as in `mismatches.Position`.
+# SITES: bytes of its sites.
 PHASE, PEER, NTH, MOVED, LINE, EVENTS, PRINTED, CURRENT, CHECKS, CALL = range(10)
 SENDS_MORE, SENT_MORE, RECEIVED_MORE, LOGGED, INSIDE, REMARKED, THREADED, BACKGROUND, WANTED, HELD = range(10, 20)
-WORDS = 20
+SITES = 20
+WORDS = 21
 
 # The call log (see `call_log`) keeps its first entries for the trace and its latest for diagnoses. Long texts are cut.
 FIRST_CALLS, LATEST_CALLS = 1024, 32
@@ -61,9 +65,8 @@ BALANCES = 16  # of sums of integers, see `wrapping`
 
 def block_size(ranks):
     """Bytes of one rank's block in a world of `ranks`."""
-    return (
-        8 * (WORDS + BALANCES + 2 * ranks) + DOINGS * DOING.size + MAX_EVENTS * EVENT.itemsize + MAX_PRINT + MAX_REMARKS
-    )
+    texts = MAX_PRINT + MAX_REMARKS + MAX_SITES
+    return 8 * (WORDS + BALANCES + 2 * ranks) + DOINGS * DOING.size + MAX_EVENTS * EVENT.itemsize + texts
 
 
 def log_offset(index):
@@ -117,11 +120,13 @@ class Block:
         self._prints = area(MAX_PRINT)
         self.doings = area(DOINGS * DOING.size)
         self._remarks = area(MAX_REMARKS)
+        self._sites = area(MAX_SITES)
 
     def clear(self, call=0):
         """Ready for the call of this number, on the rank that this process is."""
         global _own
         _own = self
+        record_sites(None)
         for word in range(SENDS_MORE, WORDS):
             self.state[word] = 0
         for i in range(BALANCES):
@@ -178,6 +183,7 @@ class Block:
     def copy_events(self):
         """A copy of the events so far, and the More that was not kept."""
         count = self.state[EVENTS]
+        self._learn_sites()
         kept = min(count, MAX_EVENTS)
         more = More(count - kept, *(self.state[word] for word in (SENDS_MORE, SENT_MORE, RECEIVED_MORE)))
         return np.frombuffer(bytes(self.events[: kept * EVENT.itemsize]), EVENT), more
@@ -203,7 +209,25 @@ class Block:
     def copy_log(self):
         """A copy of the call log, for `log_entries`."""
         count = self.state[LOGGED]
+        self._learn_sites()
         return bytes(self.doings[: count * DOING.size]), count
+
+    def add_site(self, site):
+        """Keep the function and file of the lines that follow, if there is room."""
+        used = self.state[SITES]
+        if (end := used + len(site) + 1) <= MAX_SITES:
+            self._sites[used:end] = site + b"\0"
+            self.state[SITES] = end
+
+    def _learn_sites(self):
+        for site in bytes(self._sites[: self.state[SITES]]).split(b"\0")[:-1]:
+            locations.learn(site)
+
+    def last_line(self):
+        """The source line of the rank's latest call, or 0."""
+        location = self.state[LINE]
+        self._learn_sites()
+        return locations.decode(location)
 
     def add_remark(self, category, text):
         """Keep a remark for the kernel, if it is new and there is room."""
@@ -223,7 +247,7 @@ class Block:
 
     def release(self):
         """Let go of the memory."""
-        areas = self.whole, self.events, self._prints, self.doings, self._remarks
+        areas = self.whole, self.events, self._prints, self.doings, self._remarks, self._sites
         for view in (self.state, self.begun, self.taken, self.balances, *areas):
             view.release()
 

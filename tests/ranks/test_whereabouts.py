@@ -40,18 +40,18 @@ class Played:
 
 
 def test_who_was_at_it_when_the_call_was_given_up():
-    ranks = [Played([["cell", 3, "wait"]]), Played(None), Played([["cell", 9, "outer"], ["cell", 4, "spin"]])]
+    ranks = [Played([["<cell>", 3, "wait"]]), Played(None), Played([["<cell>", 9, "outer"], ["<cell>", 4, "spin"]])]
     assert were_doing(ranks, ranks, [0, 1, 2], {0: None}) == "rank 2 was at line 4 in spin, rank 0 waited"
     assert were_doing(ranks, ranks, [1], {}) == ""
     assert were_doing(ranks, ranks, [0, 1], {0: None, 1: None}) == "ranks 0 and 1 waited"
-    alone = [Played([["cell", 7, "ring"]], current=5)]
+    alone = [Played([["<cell>", 7, "ring"]], current=5)]
     assert were_doing(alone, alone, [0], {}) == "rank 5 was at line 7 in ring", "one process plays all ranks"
 
 
 @pytest.mark.parametrize(
     ("stack", "lines", "who", "text"),
     [
-        ([["cell", 4, "spin"]], {1: 7, 2: 9}, 2, "rank 2 is at line 4 in spin"),
+        ([["<cell>", 4, "spin"]], {1: 7, 2: 9}, 2, "rank 2 is at line 4 in spin"),
         (None, {1: 7, 2: 9}, 1, "rank 1 last sent or received at line 7"),
         (None, {1: 0, 2: 9}, 2, "rank 2 last sent or received at line 9"),
         (None, {1: 0, 2: 0}, 0, "no rank says where it is"),

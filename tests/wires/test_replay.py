@@ -23,7 +23,7 @@ from ringlab.programs.communicator.comm import Comm
 from ringlab.programs.communicator.repeats import KEPT, MOST
 from ringlab.wires.doings import Call
 from ringlab.wires.endpoint import RealEndpoint
-from ringlab.wires.record import LINE, RECV, SEND, Record, own_block
+from ringlab.wires.record import RECV, SEND, Record, own_block
 
 pytestmark = pytest.mark.skipif(os.name == "nt", reason="the shm wire is not for Windows")
 REPLAYED = [  # a new algorithm is tried here, too
@@ -761,7 +761,7 @@ def test_a_stall_names_the_line_of_the_last_replay():
         for _ in range(3):
             comm.allreduce(x, out=x)
         comm.allreduce(x, out=x)
-        return own_block().state[LINE]
+        return int(own_block().last_line())
 
     line = program.__code__.co_firstlineno + 4
     assert rl.launch(program, 2, wire="shm") == [line] * 2

@@ -23,11 +23,12 @@ from ...wires.record import (
     LOGGED,
     MAX_EVENTS,
     MAX_PRINT,
+    MAX_REMARKS,
     MOVED,
     PRINTED,
     REMARKED,
+    SITES,
     WORDS,
-    block_size,
 )
 
 HEAD = struct.Struct("<IQ")  # checksum, size
@@ -139,5 +140,7 @@ def news(before, now, ranks):
         first, last = min(old[LOGGED], FIRST_CALLS), min(new[LOGGED], DOINGS)
         parts.append((doings + first * DOING.size, doings + last * DOING.size))
     if new[REMARKED] != old[REMARKED]:
-        parts.append((remarks, block_size(ranks)))
+        parts.append((remarks, remarks + MAX_REMARKS))
+    if new[SITES] > old[SITES]:
+        parts.append((remarks + MAX_REMARKS + old[SITES], remarks + MAX_REMARKS + new[SITES]))
     return parts

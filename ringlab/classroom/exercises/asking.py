@@ -10,7 +10,9 @@ import numpy as np
 
 from ...programs.launch import launch
 from ...ranks.worker.traces_left import is_learners
+from ...trace.source import home_of
 from ...verdicts import RankException, RinglabError
+from ...verdicts.locations import Line, describe
 from .outcome import Outcome
 from .playing import takes
 
@@ -20,10 +22,10 @@ LONGEST = 1000  # characters of a text: no exercise asks for one
 
 
 class Raised(NamedTuple):
-    """The answer of a function that raised: what, and at which line of its source."""
+    """The answer of a function that raised: what, and where ('line 3', or 'line 3 of util.py' in a helper)."""
 
     text: str
-    line: int
+    where: str
 
 
 def ask(function, questions, timeout=10.0):
@@ -52,15 +54,18 @@ def _tell(comm, function, questions):
         try:
             answers.append(_told(function(*question)))
         except Exception as error:
-            answers.append({"raised": (f"{type(error).__name__}: {error}"[:LONGEST], _line_of(error))})
+            answers.append({"raised": (f"{type(error).__name__}: {error}"[:LONGEST], _where(error, function))})
             break
     return answers
 
 
-def _line_of(error):
-    """The last line of the learner's own code that led to an error, and not one of a library; 0 without any."""
-    lines = [(frame.f_code.co_filename, line) for frame, line in traceback.walk_tb(error.__traceback__)]
-    return next((line for file, line in reversed(lines) if is_learners(file)), 0)
+def _where(error, function):
+    """The last line of the learner's own code that led to an error, and not one of a library; line 0 without any."""
+    steps = [(frame.f_code, line) for frame, line in traceback.walk_tb(error.__traceback__)]
+    own = [Line(line, code.co_filename, code.co_name) for code, line in steps if is_learners(code.co_filename)]
+    if not own:
+        return "line 0"
+    return describe(int(own[-1]) if own[-1].file == (home_of(function) or own[0].file) else own[-1])
 
 
 def _told(answer):

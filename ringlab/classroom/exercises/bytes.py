@@ -55,7 +55,7 @@ def check(sent, questions=None):
         return not_written(f"sent{asked[0]} gives None", sent)
     for question, said in zip(asked, answers):
         if isinstance(said, Raised):
-            text = f"not right yet: sent{question} raised {said.text}, at line {said.line}"
+            text = f"not right yet: sent{question} raised {said.text}, at {said.where}"
             return Outcome(False, f"{text}\n{MODULO}" if said.text.startswith("IndexError") else text)
         if said is True or said != counted(*question):
             return Outcome(False, _wrong(sent, question, said, answers, asked))

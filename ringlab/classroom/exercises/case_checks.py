@@ -32,7 +32,7 @@ def results_of(
     for index, result in enumerate(results):
         if isinstance(result, Raised):
             label = labels[index] if labels else f"{signature.partition('(')[0]}{cases[index]}"
-            raise Failed(Outcome(False, f"not right yet: {label} raised {result.text}, at line {result.line}"))
+            raise Failed(Outcome(False, f"not right yet: {label} raised {result.text}, at {result.where}"))
         yield result
 
 

@@ -53,7 +53,7 @@ def graph_from(said, links, ranks, *more):
     """The Graph of a learner's links, or the Outcome that says why they make none."""
     called = f"links({', '.join(map(str, (ranks, *more)))})"
     if isinstance(said, Raised):
-        return Outcome(False, f"not right yet: {called} raised {said.text}, at line {said.line}")
+        return Outcome(False, f"not right yet: {called} raised {said.text}, at {said.where}")
     if said is None or said == []:
         return not_written(f"{called} gives {said}", links)
     pairs = isinstance(said, list) and all(isinstance(pair, list) and len(pair) == 2 for pair in said)

@@ -54,7 +54,7 @@ def check(limited_schedule: Callable[..., Any], questions: Sequence[Case] = CASE
 
 def _stage_problem(order: Any, m: int, limit: int) -> str | None:
     if isinstance(order, Raised):
-        return f"raised {order.text}, at line {order.line}"
+        return f"raised {order.text}, at {order.where}"
     passes, form = (
         [[kind, i] for kind in "FB" for i in range(m)],
         f'Return a list of `("F", i)` and `("B", i)` for i < {m}.',

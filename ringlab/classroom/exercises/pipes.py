@@ -58,7 +58,7 @@ def check(ring_allgather: Callable[..., object], questions: list[Lengths] | None
         (mistake,) = answers
         if isinstance(mistake, Raised):
             hint = "\nA rank is waiting for more messages than were sent." if "EOFError" in mistake.text else ""
-            return Outcome(False, f"{case} a rank raised {mistake.text}, at line {mistake.line}{hint}")
+            return Outcome(False, f"{case} a rank raised {mistake.text}, at {mistake.where}{hint}")
         if mistake == RETURNED_NONE:
             stub: Outcome = not_written(mistake, ring_allgather)
             return stub

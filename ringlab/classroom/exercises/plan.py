@@ -67,7 +67,7 @@ def check(plan, questions=SMALL):
             else f"the plan of {NETWORKS[number - len(small_ones)]}"
         )
         if isinstance(said, Raised):
-            return Outcome(False, f"not right yet: {name} raised {said.text}, at line {said.line}")
+            return Outcome(False, f"not right yet: {name} raised {said.text}, at {said.where}")
         if said != wanted(*question):
             return Outcome(
                 False, f"not right yet: {name} {_difference(said, wanted(*question))}{_hint(said, *question)}"

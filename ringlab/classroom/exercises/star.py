@@ -60,7 +60,7 @@ def check(door, questions=None):
         return not_written(f"door{asked[0]} gives None", door)
     for question, said in zip(asked, answers):
         if isinstance(said, Raised):
-            return Outcome(False, f"not right yet: door{question} raised {said.text}, at line {said.line}")
+            return Outcome(False, f"not right yet: door{question} raised {said.text}, at {said.where}")
         if isinstance(said, bool) or not isinstance(said, (int, float)):
             return Outcome(False, f"not right yet: door{question} gives {said}, but should return a multiple of S")
         if not _right(said, *question):

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from ...verdicts import BadInput, NoResource, RinglabError, StartupFailed, machine
+from ...verdicts.locations import Line
 from .. import exercises
 from ..exercises.outcome import STUB
 from ..judge.verdict import Verdict
@@ -28,7 +29,7 @@ BORROWED = re.compile(r"\bBorrowed: (it uses ringlab's own [\w.]+)")
 
 
 class Result(NamedTuple):
-    """What the checks say. `share` is the credit from 0 to 1, and `line` is in the answer's cell."""
+    """What the checks say. `share` is the credit from 0 to 1, and a plain `line` is in the answer's cell."""
 
     share: float
     verdict: str
@@ -209,7 +210,7 @@ def _of_error(error: BaseException, source: str) -> Result:
 def _of_outcome(name: str, outcome: Any) -> Result:
     """Interpret what a check returned: a verdict, an outcome, a share of the credit, a truth value or None."""
     if isinstance(outcome, Verdict):
-        line = (outcome.finding.line or 0) if outcome.finding else 0
+        line = Line(outcome.finding.line or 0, outcome.finding.file or "") if outcome.finding else 0
         if outcome.borrowed:
             return Result(0.0, "BORROWED", f"it uses ringlab's own {outcome.borrowed[0]}", line)
         result = Result(outcome.credit, outcome.verdict or "PASSED", outcome.lines[0], line)
@@ -234,5 +235,5 @@ def _of_outcome(name: str, outcome: Any) -> Result:
 
 
 def _line(text: str) -> int:
-    found = re.search(r"\bline (\d{1,6})", text)
-    return int(found[1]) if found else 0
+    found = re.search(r"\bline (\d{1,6})(?:(?: in \S+)? of (cell \d+|\S+))?", text)
+    return Line(int(found[1]), found[2] or "") if found else 0

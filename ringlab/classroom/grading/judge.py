@@ -194,8 +194,13 @@ def _mark(exercise: Exercise, share: float, verdict: str, text: str, line: str =
 
 
 def _line(notebook: Notebook, cell: int, number: int) -> str:
+    """Quote a line of `cell`, or of the other cell that the line names as its file."""
+    where = f"line {number}"
+    if (file := getattr(number, "file", "")) and file != f"cell {cell}":
+        where += f" of {file}"
+        cell = next((other for other in range(1, len(notebook.cells) + 1) if file == f"cell {other}"), 0)
     lines = notebook.cells[cell - 1].source.split("\n") if cell else []
-    return short(f"line {number}: {lines[number - 1].strip()}") if 0 < number <= len(lines) else ""
+    return short(f"{where}: {lines[number - 1].strip()}") if 0 < number <= len(lines) else ""
 
 
 def main() -> None:

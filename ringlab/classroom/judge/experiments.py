@@ -42,7 +42,7 @@ def _wrong(card, answer, found, function):
     """What keeps the experiment from telling, or ''."""
     if isinstance(answer, Raised):
         alone = "ranks cannot start ranks" in answer.text
-        return 'it runs on a rank: keep wire="virtual"' if alone else f"it raised {answer.text}, at line {answer.line}"
+        return 'it runs on a rank: keep wire="virtual"' if alone else f"it raised {answer.text}, at {answer.where}"
     if not _runs_something(function):
         return f"it gives {answer} without running anything"
     shown = f"{answer:g}" if isinstance(answer, (int, float)) else answer

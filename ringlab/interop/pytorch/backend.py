@@ -180,12 +180,10 @@ class RinglabGroup(GroupBase):
 
     def send(self, tensors: Tensors, dst: int, tag: int) -> Any:
         """Start a send."""
-        self._observer.note_site()
         return self._messages.send(tensors[0], dst, tag)
 
     def recv(self, tensors: Tensors, src: int, tag: int) -> Any:
         """Post a receive."""
-        self._observer.note_site()
         return self._messages.recv(tensors[0], src, tag)
 
     def recv_anysource(self, tensors: Tensors, tag: int) -> Any:
@@ -193,7 +191,6 @@ class RinglabGroup(GroupBase):
         return self._messages.recv_any(tensors[0], tag)
 
     def _issue(self, collective: Callable[[], object], outputs: Tensors, opts: Any) -> Any:
-        self._observer.note_site()
         with profiled(f"{NAME}:{sys._getframe(1).f_code.co_name}"):
             return self._scheduler.run(collective, outputs, getattr(opts, "asyncOp", True))
 

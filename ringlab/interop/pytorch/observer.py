@@ -1,8 +1,6 @@
-"""What the trace records about a PyTorch program besides its messages: phases, bucket numbers and call sites."""
+"""What the trace records about a PyTorch program besides its messages: phases and bucket numbers."""
 
 import functools
-import os
-import sys
 from types import FrameType
 from typing import Any
 
@@ -11,11 +9,9 @@ import torch.distributed as dist
 from torch.nn.modules.module import register_module_forward_hook, register_module_forward_pre_hook
 from torch.optim.optimizer import register_optimizer_step_post_hook, register_optimizer_step_pre_hook
 
-from ...trace.source import user_frame
 from ...wires import Endpoint
-from ...wires.call_log import REGION, SITE
+from ...wires.call_log import REGION
 from ...wires.doings import Label
-from ...wires.record import LONGEST_ENTRY
 from . import private
 
 
@@ -24,7 +20,6 @@ class Observer:
 
     def __init__(self, endpoint: Endpoint) -> None:
         self._endpoint = endpoint
-        self._sites: set[tuple[str, int]] = set()
         self._open: tuple[object, bytes, int] | None = None  # owner, name and start of the outermost region
         self._buckets: int | None = None  # how many this backward pass has issued, if passes are watched
 
@@ -71,13 +66,6 @@ class Observer:
                     return Label(f"bucket {bucket.index()}")
             caller = caller.f_back
         return ""
-
-    def note_site(self) -> None:
-        """Record the file of the user's current line, so that an error can quote that line."""
-        frame = user_frame(sys._getframe())
-        if frame is not None and (site := (frame.f_code.co_filename, frame.f_lineno)) not in self._sites:
-            self._sites.add(site)
-            self._endpoint.log((SITE, site[1], 0, os.fsencode(site[0])[-LONGEST_ENTRY:]))
 
     def _before_forward(self, module: Any, _: object) -> None:
         # Loss functions and transforms are modules too, but they have no parameters.

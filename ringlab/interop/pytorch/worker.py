@@ -80,7 +80,6 @@ def _register(world: Comm, config: TorchConfig, algorithm: Algorithm, scheduler:
         ranks, name = private.group_options(options)
         generation += not ranks
         if len(ranks) > 1:
-            observer.note_site()
             _claim_name(os.path.join(config.folder, f"group-{generation}-{name}"), ranks, world.rank)
         # As with Gloo, groups meet by name, so a rank that has skipped a `new_group` call is in a different group.
         created[key := f"{name} {ranks}"] += 1

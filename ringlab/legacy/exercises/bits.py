@@ -42,7 +42,7 @@ def check(order, questions=None):
     for question, said in zip(asked, answers):
         chunk, p = question
         if isinstance(said, Raised):
-            return Outcome(False, f"not right yet: order{question} raised {said.text}, at line {said.line}")
+            return Outcome(False, f"not right yet: order{question} raised {said.text}, at {said.where}")
         if not isinstance(said, list) or sorted(map(repr, said)) != sorted(map(repr, range(p))):
             return Outcome(False, f"not right yet: order{question} says {said}; each of the {p} ranks must appear once")
         if swapped(_as_added(said)) != swapped(traced(p)[chunk]):

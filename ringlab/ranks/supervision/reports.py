@@ -15,6 +15,7 @@ from ...verdicts import (
     RankKilled,
     Stall,
     WrongResult,
+    locations,
     waits,
 )
 from ...verdicts.wording import harmless, plural
@@ -53,8 +54,10 @@ class Story:
 
     def code(self, line):
         """The text of a source line of the function; "" when it is not to be had."""
+        if isinstance(line, locations.Line):
+            return source_text(line.file, line)
         known = dict(source.source_of(self.function) or ()) if self.function is not None else {}
-        text = known.get(line, "").strip()
+        text = known.get(line, "").strip() or source_text(source.home_of(self.function) or "", line)
         if source.is_builtin(self.function) and "send" not in text and "recv" not in text:
             return ""  # a line of another file: one algorithm may call the next
         return text
@@ -79,6 +82,18 @@ class Story:
         """' in round 1 of 6' or ''."""
         current = self.round(rank, events)
         return "" if current is None else f" in round {current} of {self.rounds}"
+
+
+def source_text(file, line):
+    """The text of a line of a file or a notebook cell, for a sentence; "" when it is not to be had."""
+    linecache.checkcache(file)
+    return _first_line(linecache.getline(file, line))
+
+
+def frame_in_words(frame):
+    """'line 4 in swap of util.py', for a (file, line, function) of a stack."""
+    file, line, function = frame
+    return f"line {line} in {function}{source.of_file(file)}"
 
 
 def waits_in_words(waiting, shown=4):
@@ -190,9 +205,9 @@ def raised(rank, message, story, events, *, waiting, seconds, ranks):
         who = "" if f"rank {rank}" in head else f"rank {rank}: "
         return WrongResult(f"{who}{head}{where}", *ways, _fresh(ranks), details=message["traceback"], **fields)
     did, *ways = message["instead"] or _what_was_raised(message)
-    linecache.checkcache(message["file"])
-    code = _first_line(linecache.getline(message["file"], message["line"]))  # in the kernel cells have their source
-    where = f"line {message['line']}: {code}" if code else f"line {message['line']}"
+    code = source_text(message["file"], message["line"])  # in the kernel cells have their source
+    elsewhere = "" if message["file"] == source.file_of(story.function) else source.of_file(message["file"])
+    where = f"line {message['line']}{elsewhere}" + (f": {code}" if code else "")
     return RankException(
         f"rank {rank} {did}{place}",
         *([f"in {message['where']}, {where}"] if message["line"] else []),
@@ -237,9 +252,9 @@ def deadlock(stuck, done, story, shut=None, seconds=None):
     """DEADLOCK for the `stuck` (dict rank -> Wait), told with rounds and source lines; None when they can still end."""
     told = {}
     for rank, wait in stuck.items():
-        foretold = story.round(rank, wait.events)
+        foretold, line = story.round(rank, wait.events), locations.decode(wait.line)
         told[rank] = wait._replace(
-            round=wait.round if foretold is None else foretold, code=story.code(wait.line) if wait.line else ""
+            line=line, round=wait.round if foretold is None else foretold, code=story.code(line) if line else ""
         )
     return waits.deadlock(told, done, story.place, shut=shut and tuple(shut), seconds=seconds)
 
@@ -276,9 +291,10 @@ def stall(rank, where, timeout, *, loading=0, line, round, waiting, seconds):
     """
     more = f" and {loading:g} s to load its function" if loading else ""
     if where:
-        doing = f"it is at line {where[-1][1]} in {where[-1][2]}"
+        doing = f"it is at {frame_in_words(where[-1])}"
     else:
-        doing = "it does not answer: it is stopped, or busy in C code" + (f" after line {line}" if line else "")
+        doing = "it does not answer: it is stopped, or busy in C code"
+        doing += f" after {locations.describe(line)}" if line else ""
     who_waited = _chain(rank, waiting)
     return Stall(
         f"rank {rank} made no progress for {timeout + loading:g} s, its time limit{more}",
@@ -299,8 +315,9 @@ def too_long(where, deadline, *, virtual, seconds, waiting, lines=None):
     lines: rank -> the line of its last event, or 0. A loop that lets go of the GIL often and briefly, as numpy does,
     can keep the thread that would tell the stack waiting for seconds.
     """
-    known = [(rank, f"is at line {stack[-1][1]} in {stack[-1][2]}") for rank, stack in where.items() if stack]
-    known += [(rank, f"last sent or received at line {line}") for rank, line in (lines or {}).items() if line]
+    known = [(rank, f"is at {frame_in_words(stack[-1])}") for rank, stack in where.items() if stack]
+    last = {rank: locations.describe(line) for rank, line in (lines or {}).items() if line}
+    known += [(rank, f"last sent or received at {line}") for rank, line in last.items()]
     rank, place = known[0] if known else (0, None)
     who = "it" if virtual or len(where) == 1 else f"rank {rank}"
     return Stall(

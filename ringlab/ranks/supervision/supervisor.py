@@ -11,7 +11,7 @@ import time
 from ...verdicts import Closed, Interrupted
 from ...verdicts.given import Limits
 from ...verdicts.waits import hopeless
-from ...wires.record import BACKGROUND, CALL, CURRENT, EVENTS, INSIDE, LENDING, LINE, MOVED, RECEIVING, THREADED
+from ...wires.record import BACKGROUND, CALL, CURRENT, EVENTS, INSIDE, LENDING, MOVED, RECEIVING, THREADED
 from ...wires.virtual.rounds import clocks_of
 from ..interfaces import FailurePolicy
 from ..launching.forked import load_libraries
@@ -52,6 +52,7 @@ class Supervisor:
         self.raised: dict = {}
         self.events: list = []  # per rank (events, how many more were not kept), once the call is over
         self.logs: list = []  # per rank a copy of its call log, likewise
+        self.lines: list = []  # per rank the source line of its last call, likewise
         self.begin = time.monotonic()
         self._last_states = None
         self._bar, self._shows_bar = None, bar and not quiet
@@ -121,6 +122,7 @@ class Supervisor:
     def _copy_records(self):
         self.events = [block.copy_events() for block in self.blocks]
         self.logs = [block.copy_log() for block in self.blocks]
+        self.lines = [block.last_line() for block in self.blocks]
 
     def _await(self, word, limit, longest):
         self._limit, self._longest, self._began = limit, longest, self._watch.seconds
@@ -244,7 +246,7 @@ class Supervisor:
             where,
             self.timeout,
             loading=self._limit - self.timeout,
-            line=self.blocks[rank].state[LINE],
+            line=self.blocks[rank].last_line(),
             round=self._round(rank),
             waiting=self._waiting(stuck),
             seconds=self.seconds,
@@ -263,7 +265,7 @@ class Supervisor:
         busy = [rank for rank in moving if rank not in stuck] or moving
         where = {rank: self.ranks[rank].where() for rank in busy}
         facts = {"virtual": self.virtual, "seconds": self.seconds, "waiting": self._waiting(stuck)}
-        lines = {rank: self.blocks[rank].state[LINE] for rank in busy}
+        lines = {rank: self.blocks[rank].last_line() for rank in busy}
         self._report(reports.too_long(where, self.deadline, lines=lines, **facts))
 
     def _report(self, verdict):

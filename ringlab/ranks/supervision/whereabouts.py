@@ -2,6 +2,7 @@
 
 from ...verdicts.wording import ranks_of
 from ...wires.record import CURRENT
+from .reports import frame_in_words
 
 
 def awaited(pending, stuck):
@@ -20,6 +21,6 @@ def were_doing(ranks, blocks, pending, stuck):
         where = ranks[rank].where()
         if where:
             current = blocks[rank].state[CURRENT]
-            who = f"rank {current if current >= 0 else rank} was at line {where[-1][1]} in {where[-1][2]}"
+            who = f"rank {current if current >= 0 else rank} was at {frame_in_words(where[-1])}"
             return f"{who}, {ranks_of(sorted(stuck))} waited" if stuck else who
     return f"{ranks_of(sorted(stuck))} waited" if stuck else ""

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 from ...trace.calls import calls_by_rank
 from ...trace.spans import lanes_of
 from ...trace.trace import Trace
-from ...verdicts import BadInput
+from ...verdicts import BadInput, locations
 from ...verdicts.units import unit_for
 from ...verdicts.wording import plural
 from ..palette import GREY
@@ -141,7 +141,8 @@ def _bars(trace: Trace) -> list[Bar]:
     ]
     for rank, index, start, end in calls_by_rank(trace):
         one = trace.collectives[index]
-        words = f"collective {index}, {one.name}: {one.detail}" + f", line {one.line}" * bool(one.line)
+        words = f"collective {index}, {one.name}: {one.detail}"
+        words += f", {locations.describe(one.line)}" * bool(one.line)
         bars.append(Bar(rank, False, one.kind, one.name, words, float(start), float(end)))
     for event in trace.events:
         if event.call is None:

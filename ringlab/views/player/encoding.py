@@ -88,12 +88,19 @@ def _pair_messages(trace, number, times):
     def micros(seconds):
         return max(0, round((seconds - origin) * 1e6, 3 if trace.clock == "virtual" else None))
 
+    source = "\n".join(text for _, text in trace.source or ())
+
+    def line_of(event):
+        """A line of a helper is not among the source lines that the player shows, whatever its number."""
+        function = getattr(event.line, "function", "")
+        return 0 if function and f"def {function}(" not in source else event.line
+
     arrivals, edits = {}, []  # (src, dst) -> receives in order
     for rank in range(trace.ranks):
         for landed, place, event, changes in in_program_order(trace, rank):
             changed = [[chunk, number(terms)] for chunk, terms in changes]
             if event.kind == "recv":
-                landing = [landed, place, event.line, changed]
+                landing = [landed, place, line_of(event), changed]
                 arrivals.setdefault((event.peer, rank), []).append((event, landing))
             else:
                 edits += [[landed, rank, chunk, terms] for chunk, terms in changed]
@@ -111,7 +118,7 @@ def _pair_messages(trace, number, times):
         if event.kind == "send":
             waiting = arrivals.get((event.rank, event.peer))
             received, landing = waiting.pop(0) if waiting else (None, None)
-            moves.append(message(event.rank, event.peer, event.line, event, landing, received))
+            moves.append(message(event.rank, event.peer, line_of(event), event, landing, received))
     # What a killed rank sent may be known only from its receiver.
     for (src, dst), rest in arrivals.items():
         moves += [message(src, dst, 0, event, landing, event) for event, landing in rest]

@@ -125,6 +125,11 @@ def test_each_mark_says_why(mark, answer, share, verdict, says, line):
         assert found.line == (f"line {line}: {answer.splitlines()[line - 1].strip()}" if line else "")
 
 
+def test_a_fault_in_a_helper_is_quoted_from_the_helpers_cell(mark):
+    found = mark("def half(p, k):\n    return p / (k - k)", "def door(p, k):\n    innocent = 2\n    return half(p, k)")
+    assert found.line == f"line 2 of cell {len(LESSON) + 1}: return p / (k - k)"
+
+
 def test_borrowing_that_gets_past_the_screen_is_caught_as_it_runs(mark, monkeypatch):
     monkeypatch.setattr(honest.Screen, "doubt", lambda *_: None)
     assert mark("def door(p, k): return sum(rl.exercises.star.counted(p, k))").verdict == "BORROWED"
