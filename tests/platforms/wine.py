@@ -10,6 +10,7 @@ It needs Wine (Debian: wine, wine64), GNU ld and micromamba. The first run puts 
 prefix in ~/.cache/ringlab/wine, or in $RINGLAB_WINE_CACHE. All checkouts share them.
 """
 
+import contextlib
 import fcntl
 import hashlib
 import os
@@ -29,6 +30,7 @@ PACKAGES = PYTHON / "Lib/site-packages"
 VENV = CACHE / f"venv-{hashlib.sha256(bytes(ROOT)).hexdigest()[:8]}"
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
 WINE = shutil.which("/usr/lib/wine/wine64") or "wine"  # Debian's wrapper script asks for 32-bit Wine
+SERVER = shutil.which("/usr/lib/wine/wineserver64") or "wineserver"
 
 
 def windows_path(path):
@@ -65,6 +67,20 @@ def wine(*command, utf8=False):
     code = process.wait()
     reader.join(1)  # Wine's own services keep the pipe open
     return code
+
+
+@contextlib.contextmanager
+def using_prefix():
+    """The last user of the prefix stops its server, which ends any Windows process that is still running there."""
+    CACHE.mkdir(parents=True, exist_ok=True)
+    with open(CACHE / "users", "w") as users:
+        fcntl.flock(users, fcntl.LOCK_SH)
+        try:
+            yield
+        finally:
+            with contextlib.suppress(BlockingIOError):
+                fcntl.flock(users, fcntl.LOCK_EX | fcntl.LOCK_NB)
+                subprocess.run([SERVER, "-k"], env=os.environ | {"WINEPREFIX": str(PREFIX)}, check=False)
 
 
 def create_prefix():
@@ -105,7 +121,6 @@ def link_checkout():
 
 def set_up():
     """Run each set-up step unless it has already succeeded with the same inputs."""
-    CACHE.mkdir(parents=True, exist_ok=True)
     inputs = repr(PROJECT) + (ROOT / "constraints.txt").read_text()
     with open(CACHE / "lock", "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
@@ -138,12 +153,13 @@ def main(action="--help", *arguments):
     if platform.machine() != "x86_64":
         print("Windows CPython runs under Wine only on x86-64.")
         return NOT_APPLICABLE
-    require(WINE, "micromamba", "ld")
-    set_up()
-    if action != "python":
-        os.chdir(ROOT)
-    # As in lab.py test, the tests run in UTF-8 mode. Everything else gets the code page, as users do.
-    return max(abs(wine(VENV / "Scripts/python.exe", *run, utf8=action == "tests")) for run in runs)
+    require(WINE, SERVER, "micromamba", "ld")
+    with using_prefix():
+        set_up()
+        if action != "python":
+            os.chdir(ROOT)
+        # As in lab.py test, the tests run in UTF-8 mode. Everything else gets the code page, as users do.
+        return max(abs(wine(VENV / "Scripts/python.exe", *run, utf8=action == "tests")) for run in runs)
 
 
 if __name__ == "__main__":
