@@ -178,8 +178,12 @@ def _quote_lines(error, record, last=()):
         called = [*(call.line for log in record().logs for call in log.calls), *last]
         known = {locations.describe(line): line for line in called}
         lines = [line for words, line in known.items() if re.search(rf"at {re.escape(words)}(?![\w.])", str(error))]
-    lines = sorted({(line.file, int(line)): line for line in lines if isinstance(line, locations.Line)}.items())
-    texts = {locations.describe(line): harmless(source_text(*place), 100) for place, line in lines}
+    places = {(line.file, int(line)): line for line in lines if isinstance(line, locations.Line)}
+    several_files = len({file for file, _ in places}) > 1
+    texts = {
+        locations.describe(line if several_files else int(line)): harmless(source_text(*place), 100)
+        for place, line in sorted(places.items())
+    }
     if quotes := [f"{words}: {text}" for words, text in texts.items() if text.removesuffix(" ...") not in str(error)]:
         error.lines = (*error.lines, "; ".join(quotes))
 

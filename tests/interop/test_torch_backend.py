@@ -381,7 +381,7 @@ def test_torchrun_runs_a_script_and_saves_its_trace(tmp_path, monkeypatch, capfd
     events = json.loads((tmp_path / "p.json").read_text(encoding="utf-8"))["traceEvents"]
     assert [event["name"] for event in events if event["cat"] == "collective"] == ["allreduce"] * 3
     assert main(["torchrun", "--ranks", "2", "code/train.py", "hang"]) == 1
-    assert "train.py, line 13: dist.barrier()" in capfd.readouterr().err
+    assert "at line 13 of train.py\nline 13: dist.barrier()" in capfd.readouterr().err
     assert rl.load("train.trace.json").failure["verdict"] == "MISMATCH"
 
 
