@@ -2,12 +2,11 @@
 
 import functools
 import inspect
-import re
 
 from ..ranks.backend import backend_of
 from ..ranks.remarks import Heard
 from ..ranks.serialization.shipping import ship
-from ..ranks.supervision.reports import Story, source_text
+from ..ranks.supervision.reports import Story
 from ..ranks.supervision.supervisor import Supervisor
 from ..ranks.worker.alone import by_reference
 from ..runs import recording
@@ -16,14 +15,14 @@ from ..runs.post_mortem import failure_of
 from ..runs.real import check_clocks, emulation
 from ..runs.warm import shared_world
 from ..trace.source import name_of
-from ..verdicts import Deadlock, Mismatch, RinglabError, given, locations
+from ..verdicts import Deadlock, Mismatch, RinglabError, given
 from ..verdicts.door import door
-from ..verdicts.waits import SHOWN_PLACES
-from ..verdicts.wording import harmless, plural
+from ..verdicts.wording import plural
 from ..wires.mismatches import explain_unread
 from ..wires.network import of
 from . import on_a_rank, program_trace
 from .program_trace import ProgramRecord
+from .quoting import quote_lines
 from .simulation import launch_virtual
 
 
@@ -120,9 +119,7 @@ def launch(
             returned, programs, seconds = launch_virtual(program, args, ranks, network, limits, labels, world, progress)
         except RinglabError as error:
             if error.left:
-                simulated = functools.partial(ProgramRecord.of_simulation, error.left[1], *labels)
-                _keep_trace(error, simulated, about)
-                _quote_lines(error, simulated)
+                _keep_trace(error, functools.partial(ProgramRecord.of_simulation, error.left[1], *labels), about)
             raise
         return Returned(returned, seconds, functools.partial(ProgramRecord.of_simulation, programs, *labels), **about)
     world = world or shared_world(ranks, wire, hosts, exact=True)
@@ -152,7 +149,8 @@ def launch(
     except RinglabError as error:
         if supervisor.events:
             _keep_trace(error, record(), about)
-            _quote_lines(error, record(), supervisor.lines)
+            if isinstance(error, (Mismatch, Deadlock)):
+                quote_lines(error, record()().logs, supervisor.lines)
         raise
     heard.warn()
     begin = min(reply["start"] for reply in replies)
@@ -166,26 +164,6 @@ def _used_by(program):
     if not inspect.isfunction(program):
         return []
     return filter(inspect.isfunction, map(program.__globals__.get, program.__code__.co_names))
-
-
-def _quote_lines(error, record, last=()):
-    """Add the text of the source lines that a mismatch or deadlock names. last: each rank's latest line."""
-    if not isinstance(error, (Mismatch, Deadlock)):
-        return
-    if isinstance(error, Deadlock):
-        lines = [wait.line for wait in error.waits if (wait.rank, wait.peer) in error.cycle[:SHOWN_PLACES]]
-    else:
-        called = [*(call.line for log in record().logs for call in log.calls), *last]
-        known = {locations.describe(line): line for line in called}
-        lines = [line for words, line in known.items() if re.search(rf"at {re.escape(words)}(?![\w.])", str(error))]
-    places = {(line.file, int(line)): line for line in lines if isinstance(line, locations.Line)}
-    several_files = len({file for file, _ in places}) > 1
-    texts = {
-        locations.describe(line if several_files else int(line)): harmless(source_text(*place), 100)
-        for place, line in sorted(places.items())
-    }
-    if quotes := [f"{words}: {text}" for words, text in texts.items() if text.removesuffix(" ...") not in str(error)]:
-        error.lines = (*error.lines, "; ".join(quotes))
 
 
 def _keep_trace(error, record, about):

@@ -12,21 +12,27 @@ from ..runs.sandbox import _packed, _there
 from ..runs.simulate import _for_each, _watched, _wire
 from ..runs.warm import single_world
 from ..trace.source import record_sites
-from ..verdicts import Deadlock
+from ..verdicts import Deadlock, Mismatch
 from ..wires.call_log import CallLog
 from ..wires.codec import encode
 from ..wires.mismatches import TagMismatch, explain_hang, explain_unread
 from ..wires.virtual.endpoint import Marks, VirtualEndpoint
 from ..wires.virtual.failure import RankFailed
 from .communicator.comm import Comm, run_program
+from .quoting import quote_lines
 
 
 def launch_virtual(program, args, ranks, network, limits, labels, world=None, progress=True):
     """As `run_virtual`, for `program(comm, *args)`; the list `labels` gets the tags and logs, even if it fails."""
     shipped = ship((program, network, tuple(args)), ("the function", "the network", "argument"), ranks)
     command = alone(play_virtual_launch, shipped, ranks=ranks)
-    story = Story(None, program)
-    return _there(Supervisor(world or single_world(), 1, limits, story, virtual=ranks, bar=progress), command, labels)
+    supervisor = Supervisor(world or single_world(), 1, limits, Story(None, program), virtual=ranks, bar=progress)
+    try:
+        return _there(supervisor, command, labels)
+    except (Mismatch, Deadlock) as error:
+        if labels:
+            quote_lines(error, map(CallLog, labels[1]), supervisor.lines)
+        raise
 
 
 def play_virtual_launch(call, block):

@@ -20,6 +20,8 @@ from ..ranks.worker.alone import alone, noting
 from ..ranks.worker.failures import describe_exception
 from ..trace import source
 from ..verdicts import Deadlock, Interrupted
+from ..verdicts.locations import decode
+from ..verdicts.waits import Wait
 from ..wires.virtual.failure import RankFailed
 from . import in_step
 from .simulate import simulate
@@ -44,6 +46,7 @@ def _there(supervisor, command, labels=None):
         reply["value"], *labels[:] = reply["value"]
     if isinstance(reply["value"], dict):
         verdict = reports.failed(reply["value"]["failed"], supervisor.story, supervisor.seconds)
+        supervisor.lines = [decode(Wait(*wait).line) for wait in reply["value"]["failed"]["waits"]]
         verdict.left = supervisor.story.probe, [unpack(program) for program in reply["value"]["programs"]]
         raise verdict
     heard.warn()

@@ -11,9 +11,12 @@ import os
 import zlib
 from typing import Self
 
+from .wording import harmless
+
 LINE_BITS, HASH_BITS = 24, 28  # together they fit a float64
 LINE_MASK = 2**LINE_BITS - 1
 CELL_MARKS = ("ipykernel_", "ipython-input-")  # in the names of the temporary files that stand for notebook cells
+LONGEST_NAME = 255
 
 _sites: dict[int, bytes] = {}
 
@@ -61,7 +64,9 @@ def file_name(file: str) -> str:
     >>> file_name("/course/ring.py"), file_name("/tmp/ipykernel_7/123.py"), file_name("<stdin>")
     ('ring.py', '', '')
     """
-    return "" if file.startswith("<") or any(mark in file for mark in CELL_MARKS) else os.path.basename(file)
+    if file.startswith("<") or any(mark in file for mark in CELL_MARKS):
+        return ""
+    return str(harmless(os.path.basename(file), LONGEST_NAME))
 
 
 def describe(location: int, function: str = "") -> str:

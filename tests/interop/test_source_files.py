@@ -66,6 +66,9 @@ def fail_in(comm, name):
     getattr(helpers_elsewhere, name)(comm)
 def door(p, k):
     return helpers_elsewhere.door(p, k)
+def wrong_tag(comm):
+    comm.send(1, 1 - comm.rank, tag=5)
+    helpers_elsewhere.exchange(comm, 0)
 import helpers_elsewhere, numpy
 """
 WIRES = ["pipe", "virtual", "shm", pytest.param("mpi", marks=[pytest.mark.slow, pytest.mark.posix])]
@@ -125,6 +128,11 @@ def test_a_mismatch_tells_equal_line_numbers_apart(main, wire):
         "line 13 of helpers_elsewhere.py: comm.barrier()",
         "line 13 of main_file.py: return comm.allreduce(numpy.ones(4))",
     ]
+
+
+def test_a_receive_with_the_wrong_tag_is_quoted(main, wire):
+    with pytest.raises(Mismatch, match=r"at line 6 of helpers_elsewhere\.py\nline 6: return comm\.recv\(peer\)"):
+        rl.launch(main.wrong_tag, 2, wire)
 
 
 def test_a_line_in_another_cell_is_named_by_its_function(monkeypatch):
