@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import NamedTuple
 
 from ...verdicts import BadInput
 from . import statements, submission
@@ -16,6 +17,16 @@ EXERCISES = "ringlab.exercises."
 ADAPTERS = "ringlab.interop.from_"
 ASSERTION = re.compile(r"assert(_\w+|[A-Z]\w*)|raises|warns|test(_\w+)?")  # as in NumPy, unittest and pytest
 DISPLAYS = frozenset({"print", "display", "ringlab", "matplotlib", "plotly", "IPython"})
+SEEDING = re.compile(r"\w*seed|set_?state")
+
+
+class Setup(NamedTuple):
+    """A teacher's exercise as it applies to one answer."""
+
+    program: str  # the tests, and the statements that are known to set them or the answer up
+    shared: frozenset[str]  # the global names whose value in the master holds for the answer too
+    whole: str  # `program` with all other statements above the last test that could have an effect
+    drawn: frozenset[str]  # the master's random data of which the answer keeps a copy from the student's own replay
 
 
 @dataclass(frozen=True)
@@ -30,7 +41,7 @@ class Exercise:
     id: str = ""  # of the cell with the stub
     stub: str = ""  # the source of that cell
     # For a teacher's exercise: `_Master.with_setup`, given the names that an answer uses and the student's statements.
-    with_setup: Callable[..., tuple[str, frozenset[str]]] | None = field(default=None, compare=False, repr=False)
+    with_setup: Callable[..., Setup] | None = field(default=None, compare=False, repr=False)
 
     @functools.cached_property
     def steps(self) -> list[Statement]:
@@ -208,14 +219,38 @@ class _Master:
     def _answers_used(self, statement: Statement) -> tuple[Statement, ...]:
         return tuple(one for one in self._needed([statement]) if one in self._answers)
 
+    @functools.cached_property
+    def _settings(self) -> set[Statement]:
+        """The statements that seed a generator or declare a global, directly or through a function of the notebook."""
+        helpers: set[str] = set()
+
+        def sets(node: ast.AST) -> bool:
+            return isinstance(node, ast.Global) or _called(node) in helpers or bool(SEEDING.fullmatch(_called(node)))
+
+        # Figures and loops are more likely to belong to a demonstration, which is too slow to repeat for each student.
+        quick = [
+            one
+            for one in self._every
+            if not self._displays(one)
+            and not any(isinstance(node, (ast.For, ast.While)) for node in ast.walk(one.node))
+        ]
+        pending = [one for one in quick if isinstance(one.node, ast.FunctionDef) and one not in self._answers]
+        while found := [one for one in pending if any(map(sets, ast.walk(one.node)))]:
+            helpers.update(*(one.binds for one in found))
+            pending = [one for one in pending if one not in found]
+        code = (one for one in quick if not isinstance(one.node, statements.DEFINITIONS))
+        acting = {one for one in code if any(map(sets, statements.executed_nodes(one.node)))}
+        # One that uses an answer is a test, or prepares one, and belongs to that exercise alone.
+        return {one for one in acting if one not in self._tests and not self._answers_used(one)}
+
     def _before(self, test: Statement) -> list[Statement]:
-        """The earlier statements that may act on what a test sees without assigning it: its cell's, and seeds."""
+        """The earlier statements that may act on what a test sees without assigning it: its cell's, and settings."""
         if test in self._checks and all(name.startswith("ringlab.") for name in self._checks[test]):
             return []
         found = []
         for one in self._every[: self._every.index(test)]:
             call = one.node.value if isinstance(one.node, ast.Expr) else None
-            if call is not None and _called(call).endswith("seed"):
+            if one in self._settings or (call is not None and _called(call).endswith("seed")):
                 found.append(one)
             elif one.cell == test.cell and not isinstance(one.node, statements.DEFINITIONS):
                 shown = isinstance(call, ast.Call) and (
@@ -260,8 +295,8 @@ class _Master:
 
     def with_setup(
         self, steps: Sequence[Statement], tested: Sequence[Statement], used: frozenset[str], theirs: Sequence[Statement]
-    ) -> tuple[str, frozenset[str]]:
-        """Return the program `steps` with what sets up the names that an answer uses, and the names to share with it.
+    ) -> Setup:
+        """Add to the program `steps` what sets up the names that an answer uses, and choose the names to share with it.
 
         As in a notebook, the student's own value of a name holds unless the master changes it below the answer.
         A name that first appears below the answer is not shared, or it could read the value that a test expects.
@@ -279,7 +314,32 @@ class _Master:
                 names |= written & public
                 writers += [one] * (one in steps or one not in self._tests)
         needed = self._needed([*steps, *writers])
-        return "\n".join(ast.unparse(one.node) for one in needed if one not in self._answers), frozenset(names)
+        acting = [one for one in self._every[:last] if one in self._graded and self._may_act(one, used)]
+        replaced = {one for one in self._every[:first] if (one.binds | one.modifies) & (own | tested[0].binds)}
+        whole = [one for one in self._needed([*needed, *acting]) if one in needed or one not in replaced]
+        return Setup(self._program(needed), frozenset(names), self._program(whole), self._drawn(tested, theirs) - own)
+
+    def _drawn(self, tested: Sequence[Statement], theirs: Sequence[Statement]) -> frozenset[str]:
+        """The random variables that the student's code reads before any test, as in ``def f(x=DATA)``."""
+        answers, mine = {name for one in tested for name in one.binds}, {one.fingerprint for one in self._every}
+        needed = statements.with_dependencies(theirs, [one for one in theirs if one.binds & answers])
+        read = {name for one in needed if one.fingerprint not in mine for name in one.uses & {*one.code.co_names}}
+        above = self._every[: self._every.index(tested[0])]
+        writers = (one for one in above if one.binds & read and not isinstance(one.node, statements.DEFINITIONS))
+        random = (one for one in writers if "random" in self._program(self._needed([one])))
+        return frozenset(name for one in random for name in one.binds & read)
+
+    def _may_act(self, one: Statement, used: frozenset[str]) -> bool:
+        """Whether a statement could matter to an answer that uses these names. Figures and runs of ringlab cannot."""
+        if isinstance(one.node, statements.DEFINITIONS):
+            return bool(one.binds & used)
+        return not self._displays(one)
+
+    def _displays(self, one: Statement) -> bool:
+        return any(dotted.partition(".")[0] in DISPLAYS for name in one.uses for dotted in self._known.get(name, ()))
+
+    def _program(self, steps: Sequence[Statement]) -> str:
+        return "\n".join(ast.unparse(one.node) for one in steps if one not in self._answers)
 
     def errors(self) -> Iterator[str]:
         for cell, error in self._notebook.parsed[1].items():

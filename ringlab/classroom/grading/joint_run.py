@@ -1,38 +1,58 @@
 """A second opinion on a teacher's tests: run them beside the answer, as a notebook does, on a locked rank.
 
 The student's code could tamper with such a run, so it never earns or costs points. If it disagrees with the isolated
-run, the test depends on something that `scope.py` does not carry, and the grade is left for review.
+run, the test depends on something that `scope.py` does not carry, and the grade is left for review. It includes the
+master's other statements, since the isolated run has only those whose effect shows in their text.
 """
 
+import ast
 import contextlib
 import dataclasses
 import io
 import os
+import re
 import sys
-from typing import Any
+from types import ModuleType
+from typing import Any, cast
 
 from ...programs.launch import launch
 from ...verdicts import NoResource, RinglabError, StartupFailed
-from . import checks, lockdown, master_files, scope, statements
+from . import asked, checks, lockdown, master_files, scope, statements
 from .answer import Parcel, Version
 from .asked import Exercise
 from .checks import Result
+
+# An argument such as a queue, or a test that wraps the answer, which then calls the grader's stand-in for itself.
+NOT_CARRIED = re.compile(r"cannot be sent to another process|ringlab's own classroom\.grading\.answer")
 
 
 def evaluate(exercise: Exercise, version: Version, seed: int) -> Result:
     """Like `checks.evaluate`, but for a teacher's exercise the answer shares the notebook's state with the tests."""
     if exercise.with_setup is None:
         return checks.evaluate(exercise, version, seed)
-    program, names = exercise.with_setup(*version.first.refers_to(exercise.answers))
+    program, names, whole, drawn = exercise.with_setup(*version.first.refers_to(exercise.answers))
     exercise = Exercise(exercise.name, exercise.lesson, exercise.answers, program)
     shared = scope.Scope(names)
     start = scope.random_state()
     result = checks.evaluate(exercise, version, seed, shared)
-    if any(name.startswith("ringlab.") for name in exercise.checkers):  # a locked rank cannot start others
-        return result
+    if NOT_CARRIED.search(result.text):
+        return Result(0.0, "LOOK", f"the test needs what isolation does not carry: {result.text}")
     if result.verdict not in ("PASSED", "WRONG", "EXCEPTION"):
         return result
-    share = _joint_share(exercise, version, start)
+    if drawn and result.verdict != "PASSED":
+        return Result(0.0, "LOOK", f"it depends on {min(drawn)}, which the tests draw at random again: {result.text}")
+    known = statements.aliases(exercise.steps)
+    if any(_has_check(step, known) for step in exercise.steps):  # a locked rank cannot start others
+        failed = next(
+            (one.fingerprint for one in exercise.steps if one.fingerprint in exercise.tests - result.passed), ""
+        )
+        program = whole = _without_checks(exercise)
+        exercise = dataclasses.replace(exercise, program=program)
+        if failed not in exercise.tests:
+            return result
+    share = _joint_share(exercise, whole, version, start)
+    if share is None and whole != program:  # one of the other statements takes too long
+        share = _joint_share(exercise, program, version, start)
     if share == result.share or (share is None and result.verdict == "PASSED"):
         return result
     if share is None:
@@ -41,9 +61,24 @@ def evaluate(exercise: Exercise, version: Version, seed: int) -> Result:
     return Result(0.0, "LOOK", f"{earned}, so they depend on shared state: {result.text}")
 
 
-def _joint_share(exercise: Exercise, version: Version, start: list[Any]) -> float | None:
+def _has_check(step: statements.Statement, known: statements.Aliases) -> bool:
+    return any(asked.checker(node, known).startswith("ringlab.") for node in ast.walk(step.node))
+
+
+def _without_checks(exercise: Exercise) -> str:
+    """The program without the statements that call ringlab's checks or use their results."""
+    known, results, kept = statements.aliases(exercise.steps), set[str](), []
+    for step in exercise.steps:
+        if step.uses & results or _has_check(step, known):
+            results |= step.binds
+        else:
+            kept.append(ast.unparse(step.node))
+    return "\n".join(kept)
+
+
+def _joint_share(exercise: Exercise, whole: str, version: Version, start: list[Any]) -> float | None:
     """The credit that the joint run gives, or None if it cannot be done."""
-    args = dataclasses.replace(exercise), version.first.parcel, start, master_files.read_so_far(), os.getcwd()
+    args = dataclasses.replace(exercise), whole, version.first.parcel, start, master_files.read_so_far(), os.getcwd()
     try:
         (share,) = launch(_run, 1, args=args, timeout=2 * checks.patience(), progress=False)
     except (NoResource, StartupFailed):
@@ -57,8 +92,27 @@ class _Unavailable(BaseException):
     """A statement needs what a locked rank lacks."""
 
 
+class _Notebook:
+    """Stands for the module `__main__`, so that ``mock.patch("__main__.name")`` finds the notebook's variables."""
+
+    __spec__ = None
+
+    def __init__(self, namespace: dict[str, Any]) -> None:
+        self.__dict__ = namespace
+
+
 class _JointRun(checks.Run):
+    """Runs the program `whole`. As in a notebook, an error outside the exercise's own statements stops no test."""
+
+    def __init__(self, exercise: Exercise, whole: str) -> None:
+        super().__init__(dataclasses.replace(exercise, program=whole), 0, None, passes=(_Unavailable,))
+        self._own = {step.fingerprint for step in exercise.steps}
+
     def execute(self, step: statements.Statement, namespace: dict[str, Any]) -> None:
+        if step.fingerprint not in self._own:
+            with contextlib.suppress(BaseException):
+                exec(step.code, namespace)  # nosec B102
+            return
         try:
             super().execute(step, namespace)
         except (OSError, ImportError):
@@ -66,7 +120,7 @@ class _JointRun(checks.Run):
 
 
 def _run(
-    comm: object, exercise: Exercise, parcel: Parcel, start: list[Any], files: list[str], folder: str
+    comm: object, exercise: Exercise, whole: str, parcel: Parcel, start: list[Any], files: list[str], folder: str
 ) -> float | None:
     """On the rank: the credit, or None if the tests cannot run here."""
     os.chdir(folder)
@@ -74,12 +128,15 @@ def _run(
     lockdown.allow_reading(files)
     functions = parcel.functions
     scope.set_random_state(start)
-    run = _JointRun(exercise, 0, None, passes=(_Unavailable,))
+    run, namespace, main = _JointRun(exercise, whole), scope.globals_of(functions[0]), sys.modules["__main__"]
+    sys.modules["__main__"] = cast(ModuleType, _Notebook(namespace))
     try:
         with contextlib.redirect_stdout(io.StringIO()), contextlib.redirect_stderr(io.StringIO()):
             answers = dict(zip(exercise.answers, functions, strict=True))
-            return float(run.result(answers, scope.globals_of(functions[0])).share)
+            return float(run.result(answers, namespace).share)
     except _Unavailable:
         return None
     except checks.CheckFailed:  # the same statements ran in isolation, so the answer caused this
         return 0.0
+    finally:
+        sys.modules["__main__"] = main

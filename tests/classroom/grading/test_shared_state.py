@@ -2,6 +2,8 @@
 
 import contextlib
 import io
+import sys
+import types
 
 import pytest
 from bank.handed_in import SETUP, save
@@ -11,13 +13,16 @@ from ringlab.classroom.grading import asked, checks, judge
 
 IN_CI = {"numpy seed", "constant in another cell", "rebinds a global", "data file", "prints", "own state"}
 IN_CI |= {"master's exception", "student's own constant", "forbidden function", "helper is replaced"}
+IN_CI |= {"set by a function", "filled in another cell"}
 CASES = [pytest.param(name, marks=pytest.mark.slow if name in IN_CI else pytest.mark.night) for name in MASTERS]
 
 
 def passes_in_a_notebook(*cells):
-    namespace = {"__name__": "__main__"}
+    main = types.ModuleType("__main__")
+    namespace = vars(main)
     try:
-        with contextlib.redirect_stdout(io.StringIO()):
+        with contextlib.redirect_stdout(io.StringIO()), pytest.MonkeyPatch.context() as patch:
+            patch.setitem(sys.modules, "__main__", main)
             for cell in cells:
                 exec(cell, namespace)
             namespace.get("test_f", lambda: None)()
@@ -63,3 +68,26 @@ def test_a_test_may_delete_one_answer_to_see_that_another_uses_it(tmp_path):
     for body, share in (("g(x)", 1), ("x", 0)):
         (mark,) = judge.judge(save(tmp_path / "ada.ipynb", "def g(x): return x", f"def f(x): return {body}"), known)
         assert (mark.share, mark.ungraded) == (share, False), mark
+
+
+SWAP = """def f(chunks, rank, send, recv):
+    'Swap.'
+    send(chunks[:], 1 - rank)
+    for own, other in zip(chunks, recv(1 - rank)):
+        own += other
+    return chunks"""
+
+
+@pytest.mark.night
+@pytest.mark.parametrize(
+    ("test", "verdict"),
+    [
+        ("def test_q1(f):\n    assert rl.check(f, ranks=2)\ntest_q1(f)", "PASSED"),
+        ("assert rl.check(f, ranks=2)\nassert f.__doc__ == 'Swap.'", "LOOK"),
+        ("assert rl.check(f, ranks=2)\nassert f.__name__ == 'g'", "WRONG"),
+    ],
+)
+def test_only_the_tests_without_a_check_get_a_second_run(tmp_path, test, verdict):
+    known = asked.lessons(save(tmp_path / "master.ipynb", SETUP, "def f(*args): pass", test))
+    (mark,) = judge.judge(save(tmp_path / "ada.ipynb", SETUP, SWAP), known)
+    assert mark.verdict == verdict, mark
