@@ -117,7 +117,10 @@ def _moodle_owner(name: str, number: str, roster: Roster | None, prefixes: Colle
     if roster.system != MOODLE:
         return Owner(unknown, note="the file is from Moodle, but the roster is from Canvas")
     groups = [group for group in roster.groups if name in (group, _moodle_folder(group))]
-    groups = groups or [group for group in roster.groups if "".join(_words(group)) == "".join(_words(name))]
+    written = "".join(_words(name))  # unpacking can decompose accents and replace characters such as "?"
+    groups = groups or [
+        group for group in roster.groups if written in ("".join(_words(one)) for one in (group, _moodle_folder(group)))
+    ]
     if len(groups) > 1 or (groups and sum(other == name for other, _ in prefixes) > 1):
         return Owner(unknown, note="several groups have this name")
     if groups:  # the number is then the group's, and may well equal some participant's
@@ -125,7 +128,7 @@ def _moodle_owner(name: str, number: str, roster: Roster | None, prefixes: Colle
     student = roster.by_id.get(number)
     if student is None:
         return Owner(unknown, note="the roster has no such participant or group")
-    written, listed = "".join(_words(name)), _words(student.name)
+    listed = _words(student.name)
     # Saving as Windows-1252 turns some names into question marks, which leaves no word to compare.
     has_name = bool(listed or not roster.groups) and all(word in written for word in listed)
     # Blind marking hides the name, and some sites add the user name to it.

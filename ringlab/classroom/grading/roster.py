@@ -17,6 +17,7 @@ MOODLE_COLUMNS = ["Identifier", "Full name", "Grade", "Last modified (grade)", "
 CANVAS_COLUMNS = ["Student", "ID", "Section"]
 LOGINS = "SIS User ID", "SIS Login ID", "Integration ID", "ID number", "Email address", "Username"
 POINTS_POSSIBLE = "    Points Possible"
+ASSIGNMENT = re.compile(r"(.*)\((\d+)\)")
 
 
 @dataclass(frozen=True)
@@ -36,7 +37,11 @@ class Roster:
         self.system = MOODLE if table.column("Identifier") is not None else CANVAS
         # The importers are case-sensitive.
         exact = {normalized(name): name for name in (*MOODLE_COLUMNS, *CANVAS_COLUMNS, *LOGINS, *LAYOUTS[2])}
-        table.header = [exact.get(normalized(name), name) for name in table.header]
+        # After Section come the teacher's own columns, which Canvas finds by their exact titles, and the assignments.
+        section = table.column("Section") if self.system == CANVAS else None
+        for index, name in enumerate(table.header):
+            if section is None or index <= section or ASSIGNMENT.fullmatch(name.strip()):
+                table.header[index] = exact.get(normalized(name), name.strip())
         self.column = "Grade" if self.system == MOODLE else self._assignment(column)
         self.rows: dict[Student, list[str]] = {}
         self.by_id: dict[str, Student] = {}
@@ -72,7 +77,7 @@ class Roster:
 
     def _assignment(self, wanted: str | None) -> str:
         header = self.table.header
-        columns = [found for name in header if (found := re.fullmatch(r"(.*)\((\d+)\)", name))]
+        columns = [found for name in header if (found := ASSIGNMENT.fullmatch(name))]
         matches = [name for name in header if wanted and normalized(name) == normalized(wanted)]
         matches = matches or [
             one[0] for one in columns if not wanted or normalized(wanted) in (normalized(one[1]), one[2])
@@ -141,9 +146,9 @@ class Roster:
         return max(0, days), f"submitted {submitted:%Y-%m-%d %H:%M}, due {due:%Y-%m-%d %H:%M}"
 
     def is_locked(self, student: Student) -> bool:
-        """Whether a student is excused, or their grade cannot be changed."""
+        """Whether a student is excused, or their grade cannot be changed. Canvas shows N/A for unassigned work."""
         row = self.rows[student]
-        excused = row[self.table.header.index(self.column)].strip().upper() == "EX"
+        excused = row[self.table.header.index(self.column)].strip().upper() in ("EX", "N/A")
         return excused or self.table.get(row, "Grade can be changed").lower() == "no"
 
     def fill(self, path: str, grades: Mapping[str, tuple[str, str]]) -> list[str]:
@@ -159,7 +164,8 @@ class Roster:
                 continue
             grade, feedback = grades[student.id]
             if self.is_locked(student):
-                notes.append(f"{student.name} is excused or locked in {self.system}, so that row is unchanged.")
+                state = "not assigned this work" if before.upper() == "N/A" else "excused or locked"
+                notes.append(f"{student.name} is {state} in {self.system}, so that row is unchanged.")
                 continue
             if before and not grade:
                 effect = "Moodle skips an empty grade and keeps" if self.system == MOODLE else "importing removes"

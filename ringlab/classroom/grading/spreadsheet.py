@@ -90,7 +90,7 @@ def _table(path: str, header: list[str], lines: Iterable[list[str]], verbatim: b
         if line != header and any(cell.strip() for cell in line):
             cells = (line + [""] * end)[start:end]
             rows.append(cells if verbatim else list(map(_unguarded, cells)))
-    return Table(path, [name.strip() for name in header[start:end]], rows)
+    return Table(path, [name if verbatim else name.strip() for name in header[start:end]], rows)
 
 
 def guarded(cell: object) -> str:

@@ -359,6 +359,15 @@ def test_cells_from_the_lms_go_back_unchanged(grade):
     assert "1 grade out of 20" in said
 
 
+def test_a_teachers_own_columns_keep_their_titles_and_unassigned_work_gets_no_grade(grade):
+    header = "Student,ID,Section,User name,Notes ,Rings (7)"
+    Path("c.csv").write_text(f'{header}\n    Points Possible,,,,,20\n"Park, Ada",104,A,,,N/A\n')
+    said = grade({"parkada_104_9_x.ipynb": ALL}, "--roster c.csv")
+    assert Path("c.csv").read_text(encoding="utf-8-sig").splitlines()[0] == header
+    assert column("c.csv", "Rings (7)")[1:] == ["N/A"]
+    assert "0 grades out of 20" in said
+
+
 def test_a_gradebook_with_separate_names_gets_no_byte_order_mark(grade):
     Path("c.csv").write_text("LastName,FirstName,ID,Section,Rings (7)\n    Points Possible,,,,20\nPark,Ada,104,A,\n")
     grade({"parkada_104_9_x.ipynb": ALL}, "--roster c.csv")
@@ -366,7 +375,13 @@ def test_a_gradebook_with_separate_names_gets_no_byte_order_mark(grade):
 
 
 @pytest.mark.parametrize(
-    ("group", "folder"), [("Ada & Sam", "Ada amp; Sam"), ("a < b", "a lt; b"), ("<b>R&D</b>: 1/2", "Ramp;D 12")]
+    ("group", "folder"),
+    [
+        ("Ada & Sam", "Ada amp; Sam"),
+        ("a < b", "a lt; b"),
+        ("<b>R&D</b>: 1/2", "Ramp;D 12"),
+        ("Zoë & Sam?", "Zoe\u0308 amp; Sam_"),
+    ],
 )
 def test_a_moodle_group_is_found_under_the_folder_name_that_moodle_gives_it(grade, group, folder):
     Path("m.csv").write_text(WORKSHEET.replace("Team_Blue", group), encoding="utf-8")
