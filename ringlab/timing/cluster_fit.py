@@ -17,7 +17,7 @@ from ..wires.network import PRESETS
 from .calibration import LARGE, Sweep, calibrate, late_switches, restricted
 from .cluster import NETWORK_LATENCY, NVLINK_LATENCY, PROTOCOLS, Array, Cluster, Link, fastest
 from .logs import repeats
-from .nccl import Log, read_runs
+from .nccl import SAME_RANKS, Log, read_runs
 
 if TYPE_CHECKING:
     from ..views.figures.plot import Plot
@@ -176,6 +176,8 @@ class ClusterFit:
                     "keep only the runs of the configuration and job size that you mean"
                 )
         for log, sweep, errors in zip(self.logs, self.sweeps, self.errors, strict=True):
+            # A plan shows these warnings, but not the log's notes.
+            yield from (f"in {log.name}, {note}" for note in log.notes if SAME_RANKS in note)
             if errors.poor:
                 yield f"poor fit to {log.name} ({errors}); do not rely on its predictions"
             elif errors.worst > 2:

@@ -20,6 +20,7 @@ from .logs.section import MAX_LOG_BYTES, Section
 
 A100 = Path(__file__).with_name("data") / "a100_allreduce.json"  # 8 A100 in one machine; see data/README.md
 OSU_SIZE_PER_RANK = ("all_gather", "all_to_all", "gather", "scatter")  # nccl-tests gives the total instead
+SAME_RANKS = "all assumed to have"  # in the note on merged runs that do not show their ranks
 SHOWN = 10  # line numbers in a summary
 
 BadLine = tuple[int, str, str]
@@ -205,12 +206,17 @@ def _parse(content: str, name: str) -> list[Section]:
     if not structured.START.match(content):
         return text.parse(content, name)
     try:
-        return structured.parse(content, name)
+        sections = structured.parse(content, name)
     except BadInput:
-        sections = text.parse(content, name)
-        if any(section.records for section in sections):
-            return sections
+        if printed := _printed_runs(content, name):
+            return printed
         raise
+    return sections if any(section.records for section in sections) else _printed_runs(content, name) or sections
+
+
+def _printed_runs(content: str, name: str) -> list[Section]:
+    sections = text.parse(content, name)
+    return sections if any(section.records for section in sections) else []
 
 
 def _times(section: Section) -> list[tuple[int, float]]:
@@ -273,7 +279,7 @@ def _merge(
     if len({(record.dtype, record.redop) for section, _ in runs for record in section.records}) > 1:
         notes.append("the rows mix several data types or reduction operators")
     if len(runs) > 1:
-        assumed = f", all assumed to have {plural(ranks, 'rank')}" * any(section.osu for section, _ in runs)
+        assumed = f", {SAME_RANKS} {plural(ranks, 'rank')}" * any(section.osu for section, _ in runs)
         notes.append(f"{len(runs):,} runs are merged{assumed}")
     if (factor := repeats.spread((row.nbytes, row.seconds) for row in rows)) > repeats.TOLERANCE:
         notes.insert(0, f"repeated measurements disagree by a factor of {factor:.1f}")

@@ -17,7 +17,9 @@ def slower(factor, above=0):
     return run(time=lambda nbytes: seconds(nbytes) * (factor if nbytes > above else 1))
 
 
-@pytest.mark.parametrize("second", [slower(20), slower(5, above=2**24)], ids=["everywhere", "large messages"])
+@pytest.mark.parametrize(
+    "second", [slower(20), slower(5, above=2**24), slower(5, above=2**27)], ids=["everywhere", "large", "largest"]
+)
 def test_runs_that_disagree_are_kept_apart_and_widen_the_range(tmp_path, second):
     path = log(tmp_path, run() + second + run())
     fast, slow = read_runs(path)
@@ -40,7 +42,9 @@ def test_runs_that_agree_are_merged_with_a_note(tmp_path, second):
     assert merged.notes == ("2 runs are merged",)
 
 
-@pytest.mark.parametrize("first", ["[[4021,1],3] no usable port", '{"level":"info"}', "[] starting", "{job 7}"])
+@pytest.mark.parametrize(
+    "first", ["[[4021,1],3] no usable port", '{"level":"info"}', "[] starting", "{job 7}", "numCycle,1"]
+)
 def test_a_text_log_may_begin_with_a_bracket(tmp_path, first):
     found, clean = rl.read_nccl(log(tmp_path, f"{first}\n{run()}")), rl.read_nccl(log(tmp_path, run(), "clean"))
     assert [row[:2] for row in found.rows] == [row[:2] for row in clean.rows]
@@ -55,3 +59,10 @@ def test_each_osu_log_can_be_given_its_ranks(tmp_path, capsys):
     assert main([*command, "--against-ranks", "64"]) == 0
     printed = capsys.readouterr().out
     assert all(f"{ranks} ranks" in printed for ranks in (16, 32, 64))
+
+
+def test_a_plan_says_when_runs_are_assumed_to_have_one_size(tmp_path):
+    rows = "".join(f"{2**power:<12}{20 + 2**power / 5e3:14.2f}\n" for power in range(2, 21))
+    path = log(tmp_path, 2 * ("# OSU MPI Allreduce Latency Test v7.0\n# Size       Avg Latency(us)\n" + rows))
+    plan = rl.plan(16, 2**18, network=rl.read_nccl(path, ranks=16, per_host=4))
+    assert any("2 runs are merged, all assumed to have 16 ranks" in note for note in plan.notes)

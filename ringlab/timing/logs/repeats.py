@@ -5,16 +5,18 @@ from statistics import median
 
 Times = Iterable[tuple[int, float]]  # (bytes, seconds)
 TOLERANCE = 1.5  # repeats that differ by more than this factor disagree
+LARGEST_SIZES = 2
 MAX_GROUPS = 8  # more than these are scatter rather than different configurations
 
 
 def spread(times: Times) -> float:
     """Return the factor between the slowest and the fastest repeat that a quarter of the repeated sizes reach.
 
-    A spike at a single size therefore does not count.
+    A spike at a single size therefore does not count. The largest sizes do if they all reach a higher factor: runs
+    with the same latency but different bandwidths differ only there, and those are the sizes that a plan uses.
     """
-    factors = sorted(max(some) / min(some) for some in _by_size(times).values() if len(some) > 1)
-    return factors[len(factors) * 3 // 4] if factors else 1.0
+    factors = [max(some) / min(some) for _, some in sorted(_by_size(times).items()) if len(some) > 1]
+    return max(sorted(factors)[len(factors) * 3 // 4], min(factors[-LARGEST_SIZES:])) if factors else 1.0
 
 
 def agreeing(runs: Sequence[Times]) -> list[Sequence[int]]:
