@@ -273,6 +273,10 @@ def test_report_gives_the_step_with_default_buckets_if_it_differs():
         {"block_configs": [{"ffn": {"ffn_mult": 1.3}}]},
         {"attn_type_list": [0, 1]},
         {"intermediate_size": [1024, 2048]},
+        {"model_type": "ernie4_5_moe", "moe_num_experts": 64},
+        {"model_type": "longcat_flash", "n_routed_experts": 512, "expert_ffn_hidden_size": 2048},
+        {"model_type": "arcee", "hidden_act": "relu2", "rms_norm_eps": 1e-5},
+        {"model_type": "albert", "embedding_size": 128},
     ],
 )
 def test_a_layout_that_cannot_be_counted_is_refused(layout):

@@ -24,6 +24,12 @@ OTHER_LAYOUTS = re.compile(
     r"mamba|ssm_|^state_size$|^d_state$|conv_kernel|^conv_L|^linear_|^lru_|rwkv|^attention_hidden_size$|hybrid_override"
     r"|block_type|^block_configs$|^attn_layer|^full_attn_idxs$|^hidden_size_per_layer|^moe_latent|multipliers$"
 )
+# Keys that size a model of an unknown family in a way that the count ignores.
+UNREAD_SIZES = re.compile(
+    r"moe_num_|num_moe_|expert_(?:ffn|hidden|num|dim)|^num_routed_experts$|^n_experts$|^moe_k$|^moe_top_?k$|^ffn_config$"
+    r"|^d_ff$|^dim_ff$|^d_inner$|^ffn_\w*(?:factor|multiplier)$|_dense_intermediate_size$|_per_stack$|^num_hidden_groups$"
+    r"|^num_codebooks$"
+)
 PER_LAYER = {"intermediate_size", "moe_intermediate_size", "num_attention_heads", "num_key_value_heads", "num_experts"}
 ASK_FOR_SIZE = 'give its parameter count instead, such as "11B"'
 
@@ -73,6 +79,9 @@ def from_config(values: object, source: str) -> ModelSize:
     tied = family in TIED_BY_DEFAULT or family not in PLAIN | GATED  # the default of transformers' base class
     if family not in PLAIN | GATED:
         activation = str(values.get("hidden_act", values.get("activation_function")))
+        if key := _ambiguous(values, activation):
+            family = f"model_type {given.shown(family)} with {given.shown(key)}"
+            raise BadInput(f"{source} has {family}, a layout whose parameters cannot be counted", ASK_FOR_SIZE)
         is_plain = activation.startswith(("gelu", "relu")) and "rms_norm_eps" not in values
         note = f"model_type {given.shown(family)} is counted as if it were {'BERT' if is_plain else 'Llama'}"
         notes.append(f"{note}; check the parameter count")
@@ -118,6 +127,17 @@ def _uncountable(values: Mapping[str, Any]) -> str | None:
         if value and (OTHER_LAYOUTS.search(str(key)) or (isinstance(value, list) and key in PER_LAYER)):
             return str(key)
     return None
+
+
+def _ambiguous(values: Mapping[str, Any], activation: str) -> str | None:
+    """The first setting that keeps an unknown family from being counted like BERT or Llama."""
+    if activation in ("relu2", "xielu") and "rms_norm_eps" in values:  # gated in some such families, not in others
+        return activation
+    if values.get("is_moe") is False and values.get("num_experts"):
+        return "is_moe"
+    if values.get("embedding_size") not in (None, values.get("hidden_size")):
+        return "embedding_size"
+    return next((str(key) for key, value in values.items() if value and UNREAD_SIZES.search(str(key))), None)
 
 
 def _attention(config: _Config, width: int) -> tuple[int, int]:
