@@ -250,8 +250,21 @@ def test_changing_a_buffer_before_the_wait_fails(mpi):
 
 def test_lowercase_irecv_has_the_buffer_of_mpi4py(mpi):
     exchange = "r = comm.irecv(BUFFER, left); comm.send(out, right); got = r.wait()"
-    assert "irecv has room for 32768 bytes" in repr(rl.check(mpi(exchange.replace("BUFFER", "None")), ranks=2))
+    assert "the buffer has 32768 bytes" in repr(rl.check(mpi(exchange.replace("BUFFER", "None")), ranks=2))
     assert rl.check(mpi(exchange.replace("BUFFER", "bytearray(10**5)")), ranks=2)
+
+
+def test_the_buffer_of_a_lowercase_receive_must_hold_the_pickle(mpi):
+    verdict = rl.check(mpi("got = comm.sendrecv(out, right, 0, got, left)"), ranks=2)
+    assert not verdict and "message truncated" in repr(verdict)
+
+
+@pytest.mark.parametrize(
+    ("rank", "size"), [("proc_id", "num_processes"), ("workerId", "comm_size"), ("node_rank", "ws")]
+)
+def test_other_usual_names_for_the_rank_and_size_are_filled_in(rank, size):
+    ring = in_a_cell(f"def ring(send, recv, {rank}=0, {size}=1, group_size=5): recv[:] = {rank}, {size}, group_size")
+    assert rl.interop.from_mpi4py(ring).homework((np.zeros(3), np.zeros(3)), 2, 4).tolist() == [2, 4, 5]
 
 
 def test_optional_parameters_are_filled_in_or_named():
@@ -335,6 +348,8 @@ class TestTorch:
             ("isend(out, right); dist.recv(got, left)", "drops the handle of its send"),
             (ISEND + "; w.wait()", "wait() was called twice"),
             ("w = isend(out, right); any(iter(w.is_completed, True))", "is_completed() stays False"),
+            ("isend(out, right, k)", "the third argument is the group"),
+            ("isend(out, right).wait(5)", "wait() takes a timedelta"),
             ("isend(out, rank)", "no connection from a rank to itself"),
             ("dist.all_reduce(tensor)", "torch.distributed.all_reduce is not supported"),
         ],

@@ -252,6 +252,26 @@ def test_a_handle_may_be_dropped_once_its_message_is_received():
     assert rl.interop.launch_torch(misuses_a_handle, 2, args=("kept",)).sent[0] >= 16
 
 
+def test_a_dropped_send_is_reported_even_if_it_is_received_before_the_next_call(tmp_path):
+    def drops_early(rank, size, path):
+        import torch
+        import torch.distributed as dist
+
+        store, x = dist.FileStore(path, 2), torch.ones(4)
+        if rank == 0:
+            dist.isend(x, 1)
+            store.set("dropped", "")
+            store.wait(["received"])
+        else:
+            store.wait(["dropped"])
+            dist.recv(x, 0)
+            store.set("received", "")
+        dist.barrier()
+
+    with pytest.raises(RankException, match="was dropped without wait"):
+        rl.interop.launch_torch(drops_early, 2, args=(str(tmp_path / "store"),))
+
+
 def test_every_rank_must_create_every_group():
     def own_pair(rank, size):
         import torch.distributed as dist

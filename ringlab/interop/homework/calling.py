@@ -2,6 +2,7 @@
 
 import copy
 import inspect
+import re
 from collections.abc import Callable
 from typing import Any
 
@@ -15,9 +16,14 @@ from .mailbox import Array
 FORMS = {"torch": "f(tensor) or f(send, recv)", "mpi4py": "f(send, recv, comm) or f(send, recv, comm, op)"}
 POSITIONS = {"torch": ("input", "output"), "mpi4py": ("input", "output", "comm", "op")}
 # Parameter names, in lower case and without underscores.
-ROLES = {"comm": "comm", "communicator": "comm", "op": "op", "group": "group"}
-ROLES |= dict.fromkeys(("rank", "rankid", "myrank", "localrank", "globalrank", "worldrank", "myid", "me"), "rank")
-ROLES |= dict.fromkeys(("size", "worldsize", "world", "nprocs", "numprocs", "nranks", "numranks", "numworkers"), "size")
+ROLES = {
+    "comm": "comm|communicator",
+    "op": "op",
+    "group": "group",
+    "rank": "(my|local|global|world|comm|node|proc|process|worker|cur|current|this)?rank(id|idx|index)?"
+    "|(my|proc|process|worker)(id|idx|index)|me",
+    "size": "(world|comm)?size|world|ws|(n|num|total)(proc|process|rank|worker)(s|es)?",
+}
 
 
 def arrays_for(data: Array) -> tuple[Array, Array]:
@@ -66,14 +72,22 @@ class Homework:
 
 def _roles(library: str, function: Callable[..., Any]) -> tuple[list[str], dict[str, str], list[str]]:
     """Decide what each parameter gets: by its name if that is a known one, otherwise by its position."""
-    advice = f"from_{library} takes {FORMS[library]}; fix further arguments with functools.partial"
+    advice = (
+        f"from_{library} takes {FORMS[library]}, and fills in parameters called rank and world_size; "
+        "fix further arguments with functools.partial"
+    )
     try:
         parameters = list(inspect.signature(function).parameters.values())
     except (TypeError, ValueError):
         raise BadInput(f"the signature of {name_of(function)} cannot be read", advice) from None
     names = [one.name for one in parameters]
     unusable = BadInput(f"{name_of(function)} takes ({', '.join(names)})", advice)
-    named = {name: role for name in names if (role := ROLES.get(name.lower().replace("_", "")))}
+    named = {
+        name: role
+        for name in names
+        for role, pattern in ROLES.items()
+        if re.fullmatch(pattern, name.lower().replace("_", ""))
+    }
     known = {name: role for name, role in named.items() if library == "mpi4py" or role not in ("comm", "op")}
     free = [role for role in POSITIONS[library] if role not in known.values()]
     positional: list[str] = []

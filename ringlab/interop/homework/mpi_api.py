@@ -86,8 +86,8 @@ class Request(_Object):
         value = current().wait(transfer)
         self._buffer = None
         if self.room is not None and (needed := len(pickle.dumps(value, pickle.HIGHEST_PROTOCOL))) > self.room:
-            advice = "use recv or Irecv, or give irecv a larger buffer"
-            raise ValueError(f"message truncated: irecv has room for {self.room} bytes, but {needed} arrived; {advice}")
+            advice = "use recv(source=...), which needs no buffer, or Irecv, or give a larger buffer"
+            raise ValueError(f"message truncated: the buffer has {self.room} bytes, but {needed} arrived; {advice}")
         if status is not None:
             status.source, status.tag, status.count = transfer.peer, transfer.tag or 0, getattr(value, "nbytes", 0)
         return None if transfer.sending or transfer.buffer is not None else value
@@ -145,9 +145,7 @@ class Comm(_Object):
         return _send(_array(buf), dest, tag)
 
     def irecv(self, buf: Any = None, source: int = ANY_SOURCE, tag: int = ANY_TAG) -> Request:
-        request = _receive(None, source, tag)
-        request.room = IRECV_BYTES if buf is None else buf if isinstance(buf, int) else memoryview(buf).nbytes
-        return request
+        return _receive_pickled(IRECV_BYTES if buf is None else buf, source, tag)
 
     def Irecv(self, buf: Any, source: int = ANY_SOURCE, tag: int = ANY_TAG) -> Request:
         return _receive(_array(buf), source, tag)
@@ -159,7 +157,7 @@ class Comm(_Object):
         self.Isend(buf, dest, tag).wait()
 
     def recv(self, buf: Any = None, source: int = ANY_SOURCE, tag: int = ANY_TAG, status: Any = None) -> Any:
-        return _receive(None, source, tag).wait(status)
+        return _receive_pickled(buf, source, tag).wait(status)
 
     def Recv(self, buf: Any, source: int = ANY_SOURCE, tag: int = ANY_TAG, status: Any = None) -> None:
         self.Irecv(buf, source, tag).wait(status)
@@ -167,12 +165,12 @@ class Comm(_Object):
     def sendrecv(
         self, sendobj: Any, dest: int, sendtag: int = 0, recvbuf: Any = None, *args: Any, **options: Any
     ) -> Any:
-        return _exchange(self.isend(sendobj, dest, sendtag), None, *args, **options)
+        return _exchange(self.isend(sendobj, dest, sendtag), _receive_pickled, recvbuf, *args, **options)
 
     def Sendrecv(
         self, sendbuf: Any, dest: int, sendtag: int = 0, recvbuf: Any = None, *args: Any, **options: Any
     ) -> None:
-        _exchange(self.Isend(sendbuf, dest, sendtag), _array(recvbuf), *args, **options)
+        _exchange(self.Isend(sendbuf, dest, sendtag), _receive, _array(recvbuf), *args, **options)
 
     def Sendrecv_replace(self, buf: Any, dest: int, sendtag: int = 0, *args: Any, **options: Any) -> None:
         self.Sendrecv(_array(buf).copy(), dest, sendtag, buf, *args, **options)
@@ -193,6 +191,13 @@ def _receive(buffer: Array | None, source: int, tag: int) -> Request:
     return Request(current().irecv(buffer, None if source == ANY_SOURCE else source, None if tag == ANY_TAG else tag))
 
 
+def _receive_pickled(buf: Any, source: int, tag: int) -> Request:
+    """`buf`, a buffer or its size, is only the room for the pickle. None takes any message."""
+    request = _receive(None, source, tag)
+    request.room = buf if buf is None or isinstance(buf, int) else memoryview(buf).nbytes
+    return request
+
+
 def _check_envelope(peer: int, tag: int) -> None:
     if peer in (-1, -2):
         advice = "take the rank % size, or write MPI.ANY_SOURCE or MPI.PROC_NULL"
@@ -209,9 +214,14 @@ def replace_constants(names: dict[str, Any]) -> None:
 
 
 def _exchange(
-    sending: Request, buffer: Array | None, source: int = ANY_SOURCE, recvtag: int = ANY_TAG, status: Any = None
+    sending: Request,
+    receive: Callable[[Any, int, int], Request],
+    buffer: Any,
+    source: int = ANY_SOURCE,
+    recvtag: int = ANY_TAG,
+    status: Any = None,
 ) -> Any:
-    value = _receive(buffer, source, recvtag).wait(status)
+    value = receive(buffer, source, recvtag).wait(status)
     sending.wait()
     return value
 

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from ...wires.tensors import is_tensor, to_numpy
+from ..pytorch.config import check_timeout
 from .mailbox import CURRENT, Array, Transfer, UnsupportedCall, current
 
 MAX_POLLS = 200  # of one handle, after which the loop is taken to be endless
@@ -18,6 +19,7 @@ class Work:
         self.transfer, self._mailbox, self._waited, self._polls = transfer, current(), False, 0
 
     def wait(self, timeout: object = None) -> bool:
+        check_timeout(timeout)
         if self._waited:
             raise RuntimeError("wait() was called twice on one send or receive; on Gloo the second call never returns")
         self._waited = True
@@ -47,18 +49,20 @@ def _array(tensor: Any) -> Array:
     return array
 
 
-def _peer(rank: Any, group_rank: Any) -> Any:
+def _peer(rank: Any, group_rank: Any, group: object) -> Any:
+    if isinstance(group, int):  # mpi4py has the tag in this position
+        raise ValueError(f"{group} is not a process group: the third argument is the group, so write tag={group}")
     if (peer := group_rank if rank is None else rank) == current().rank:
         raise ValueError(f"rank {peer} names itself as the peer, but Gloo has no connection from a rank to itself")
     return peer
 
 
 def isend(tensor: Any, dst: Any = None, group: object = None, tag: int = 0, group_dst: Any = None) -> Work:
-    return Work(current().isend(_array(tensor), _peer(dst, group_dst), tag))
+    return Work(current().isend(_array(tensor), _peer(dst, group_dst, group), tag))
 
 
 def irecv(tensor: Any, src: Any = None, group: object = None, tag: int = 0, group_src: Any = None) -> Work:
-    return Work(current().irecv(_array(tensor), _peer(src, group_src), tag))
+    return Work(current().irecv(_array(tensor), _peer(src, group_src, group), tag))
 
 
 def send(*args: Any, **options: Any) -> None:

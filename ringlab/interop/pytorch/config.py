@@ -14,3 +14,9 @@ class TorchConfig:
     regions: bool
     initialize: bool  # whether to create the default group; a script does that itself
     folder: str = ""  # temporary, for the rendezvous files
+
+
+def check_timeout(timeout: object) -> None:
+    """Refuse an integer as the argument of a handle's `wait`, as PyTorch does."""
+    if isinstance(timeout, int):
+        raise TypeError(f"wait() takes a timedelta, as in wait(datetime.timedelta(seconds={timeout}))")

@@ -1,9 +1,10 @@
 """Point-to-point calls with Gloo's semantics: a send of any size completes only once its receive has been posted.
 
 Without that rule, a program that deadlocks under PyTorch would run here. The data is sent at once; the receiver sends
-an untraced notice when it posts the receive, and the sender waits for that.
+an untraced notice with the time when it posts the receive, and the sender waits for that.
 """
 
+import functools
 import os
 import sys
 import time
@@ -43,23 +44,25 @@ class Messages:
             while notice in unseen and not self._wildcards:
                 unseen.popleft().wait()
 
-        def is_posted() -> bool:
+        def was_posted(moment: float) -> bool:
             comm = self._comm
             endpoint: Any = comm._endpoint
             comm._stream.drain()
             while notice in unseen and endpoint.probe(comm.members[dst], wire_tag(self._notices._context, tag)):
                 unseen.popleft().wait()
-            return notice not in unseen
+            return notice not in unseen and bool(notice.wait() <= moment)
 
         def dropped() -> None:
-            self._scheduler.dropped.append((is_posted, f"the isend to rank {dst}{site}"))
+            self._scheduler.dropped.append(
+                (functools.partial(was_posted, time.time()), f"the isend to rank {dst}{site}")
+            )
 
         return MessageWork(complete, dropped if self._can_probe else None)
 
     def recv(self, tensor: Any, src: int, tag: int) -> MessageWork:
         """Post a receive."""
         buffer, request = self._buffer(tensor, src), self._comm.irecv(src, tag)
-        self._notices.isend(None, src, tag)
+        self._notices.isend(time.time(), src, tag)
 
         def complete() -> int:
             message = request.wait()

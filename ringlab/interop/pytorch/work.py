@@ -6,6 +6,7 @@ from typing import Any
 import torch
 
 from ...programs.communicator.stream import Request, Stream
+from .config import check_timeout
 from .private import WorkBase
 
 
@@ -17,8 +18,8 @@ class Scheduler:
     error
         The first exception of a collective. PyTorch turns it into an opaque RuntimeError on its way through C++.
     dropped
-        For each send whose handle was destroyed without a wait: a test of whether its receive has been posted, and its
-        description. A destructor can neither communicate nor raise, so the rank's next call looks at these.
+        For each send whose handle was destroyed without a wait: a test of whether its receive was posted by then, and
+        its description. A destructor can neither communicate nor raise, so the rank's next call looks at these.
     """
 
     def __init__(self, stream: Stream) -> None:
@@ -77,6 +78,7 @@ class CollectiveWork(WorkBase):
 
     def wait(self, timeout: object = None) -> bool:
         """Block until the collective has finished. The time limits are those of the launch."""
+        check_timeout(timeout)
         if self.request is not None and not self._future.done():
             self.request.wait()
         if self._error is not None:
@@ -114,6 +116,7 @@ class MessageWork(WorkBase):
 
     def wait(self, timeout: object = None) -> bool:
         """Block until the message has arrived, or for a send, until its receive has been posted."""
+        check_timeout(timeout)
         if self._complete is None:
             raise RuntimeError("wait() was called twice on one send or receive; on Gloo the second call never returns")
         self._dropped = None
