@@ -110,8 +110,10 @@ class _JointRun(checks.Run):
 
     def execute(self, step: statements.Statement, namespace: dict[str, Any]) -> None:
         if step.fingerprint not in self._own:
+            last = self._last  # which another exercise's checker would replace
             with contextlib.suppress(BaseException):
-                exec(step.code, namespace)  # nosec B102
+                super().execute(step, namespace)
+            self._last = last
             return
         try:
             super().execute(step, namespace)

@@ -91,3 +91,11 @@ def test_only_the_tests_without_a_check_get_a_second_run(tmp_path, test, verdict
     known = asked.lessons(save(tmp_path / "master.ipynb", SETUP, "def f(*args): pass", test))
     (mark,) = judge.judge(save(tmp_path / "ada.ipynb", SETUP, SWAP), known)
     assert mark.verdict == verdict, mark
+
+
+@pytest.mark.night
+def test_the_checker_of_another_exercise_does_not_affect_the_second_run(tmp_path):
+    other = "def g(x): pass", "def check(h):\n    return 1 > 2", "check(lambda: g(1))"
+    known = asked.lessons(save(tmp_path / "master.ipynb", SETUP, *other, "def f(x): pass", "assert f(3) == 6"))
+    marks = judge.judge(save(tmp_path / "ada.ipynb", SETUP, "def f(x): return 2 * x"), known)
+    assert {mark.exercise: mark.verdict for mark in marks}["f"] == "PASSED"
