@@ -22,7 +22,7 @@ from .question_ids import guesses_by_id, question_id
 
 __all__ = ["Prediction", "claims", "guess", "predict"]
 
-FIRST = "Your guess first: choose above, and the answer appears here. (Or run this cell once more, to see it without.)"
+FIRST = "Make a guess above, and the answer will appear here. To skip the question, run this cell again."
 
 # A question that was answered stays answered when its cell runs again: (question, choices) -> Prediction
 _answered: dict = {}
@@ -314,10 +314,10 @@ class Said(Prediction):
     def status(self):
         """What is to be said of the guess now."""
         if self.guess is None:
-            return "Your guess first: then the answer appears." if self.urged else ""
+            return "Make a guess to see the answer." if self.urged else ""
         said = f"You said {self.labels[self.guessed]}."
         if self.answer is None:
-            return f"{said} Now run on and see; until then you may change it."
+            return f"{said} You can change your guess until you run the answer cell."
         return f"{said} The answer: {self.answer}. {self._judged()}".strip()
 
     def still(self):

@@ -249,7 +249,7 @@ def test_who_has_not_guessed_is_asked_once_and_the_click_brings_the_answer(capsy
     g._widget._handle_custom_msg("again", [])  # a page is there, and the kernel had time to hear it
     g.reveal(384)
     waiting = g._held[2]
-    assert waiting.text.startswith("Your guess first: choose above, and the answer appears here.")
+    assert waiting.text.startswith("Make a guess above, and the answer will appear here.")
     assert (g.answer, g._widget.urged) == (None, True)
     g._widget.clicked = 0
     assert waiting.text == "Answer: 384"
@@ -575,7 +575,7 @@ def test_a_number_that_is_far_off_is_told_without_an_exponent():
 def test_a_number_says_how_far_it_was_off():
     g = predict("How many?", number="")
     g.guess = 300
-    assert g.status() == "You said 300. Now run on and see; until then you may change it."
+    assert g.status() == "You said 300. You can change your guess until you run the answer cell."
     g.reveal(2149)
     assert g.status() == "You said 300. The answer: 2149. Yours was 7.2 times too low."
     assert how_far(1, 2149) == "2,149 times too low"
@@ -631,7 +631,7 @@ def test_what_is_typed_in_the_page_is_a_guess_and_is_there_again(tmp_path):
     assert "rl.guess('How many?', 100)" in g._output.html
     g._widget._handle_custom_msg("again", [])
     g.reveal(2149)
-    assert g._widget.status == "Your guess first: then the answer appears."
+    assert g._widget.status == "Make a guess to see the answer."
     g._widget.typed = "lots"
     assert g.guess is None
     g._widget.typed = "300"

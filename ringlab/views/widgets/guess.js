@@ -59,8 +59,8 @@ function render({ model, el }) {
     });
     const said = guess >= 0 ? `You said ${labels[guess]}` : "No guess this time";
     if (answer) status.textContent = guess >= 0 && guess === right ? `${said}, and that is the answer.` : `${said}. The answer: ${answer}.`;
-    else if (guess >= 0) status.textContent = `${said}. Now run on and see; until then you may change it.`;
-    else status.textContent = model.get("urged") ? "Your guess first: then the answer appears." : "";
+    else if (guess >= 0) status.textContent = `${said}. You can change your guess until you run the answer cell.`;
+    else status.textContent = model.get("urged") ? "Make a guess to see the answer." : "";
   }
 
   row.addEventListener("keydown", (event) => {

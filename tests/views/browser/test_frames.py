@@ -53,7 +53,7 @@ def plain(opened):
 def test_predictions(notebook):
     asked = notebook.run("first = rl.predict('How many?', ['one', 'two'])")
     asked.view.get_by_role("button", name="one").click()
-    shows(asked.view, "You said one. Now run on")
+    shows(asked.view, "You said one. You can change")
     expect(asked.copy.get_by_text("You said one.")).to_be_attached()
     expect(asked.copy.get_by_text("How many?")).to_be_hidden()  # the static copy is folded
     revealed = notebook.run("first.reveal('two')")
@@ -63,7 +63,7 @@ def test_predictions(notebook):
     asked = notebook.run("far = rl.predict('How far?', number='rounds')")
     shows(asked.copy, "Static copy")
     revealed = notebook.run("far.reveal(600)")
-    shows(revealed[0], "Your guess first")
+    shows(revealed[0], "Make a guess above")
     asked.view.get_by_role("textbox").fill("1200")
     asked.view.get_by_role("textbox").press("Enter")
     shows(revealed[0], "Answer: 600")
