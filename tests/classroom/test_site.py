@@ -195,6 +195,11 @@ LAB = instructions.LABEL
             "Four ranks. Run the next cell and press <b>Start</b>.",
             f"Four ranks. {LAB}Run the next cell and press <b>Start</b>.",
         ),
+        ("Run <code>rl.show(run)</code> to watch it.", f"{LAB}Run <code>rl.show(run)</code> to watch it."),
+        ("Run several rings in parallel.", "Run several rings in parallel."),
+        ("Try <code>beta=1e-5</code>.", f"{LAB}Try <code>beta=1e-5</code>."),
+        ("Try it with <code>play(run)</code>.", f"{LAB}Try it with <code>play(run)</code>."),
+        ("Try to derive it (on paper).", "Try to derive it (on paper)."),
         ("<strong>1.</strong> Add it, and rerun that cell.", f"<strong>1.</strong> {LAB}Add it, and rerun that cell."),
         (
             "<em>One. Two.</em> Press <b>Play</b>. Run time grows.",

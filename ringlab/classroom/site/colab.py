@@ -18,7 +18,10 @@ SETUP = Path(__file__).with_name("colab_setup.py.j2")
 EDITION = "colab"  # in a notebook's metadata
 INDEX, MARK = "README.md", "<!-- Written by ringlab export --colab -->"
 CODE_OR_LINK = re.compile(r"```.*?```|`[^`\n]*`|\$\$.*?\$\$|\$[^$\n]*\$|(?<!!)\[([^\[\]]*)\]\(([^\s()]+)\)", re.DOTALL)
-SAVING = "Keep your work with *File > Save a copy in Drive*. To hand it in, use *File > Download > Download .ipynb*."
+SAVING = (
+    "**Run the set-up cell below first**: it installs ringlab, which every new runtime needs.\n\n"
+    "Keep your work with *File > Save a copy in Drive*. To hand it in, use *File > Download > Download .ipynb*."
+)
 
 
 def export(paths: Sequence[Path], folder: Path, source: Source, published: GitHubFolder | None) -> list[Path]:

@@ -15,7 +15,8 @@ OPERATING = re.compile(
     re.IGNORECASE,
 )
 NEEDS_KERNEL = re.compile(
-    r"^(?:Run|Re-?run|Execute|Edit|Uncomment)\b(?! times?\b)|\b(?:[Pp]ress|[Cc]lick) Start\b"
+    r"^(?:Re-?run|Execute|Edit|Uncomment)\b|^Run (?:(?:the|this|that|these|it|them|your)\b|[\w.]+\()"
+    r"|^Try\b.*\w[(=]|^Afterwards, try\b|\b(?:[Pp]ress|[Cc]lick) Start\b"
     r"|\b(?:[Rr]e-?)?[Rr]un (?:the|this|that|these|both|each|all)\b[\w ]{0,20} cells?\b|[Rr]estart the kernel"
     r"|^(?:Add|Change|Set|Try|Replace|Remove|Call)\b.*\b(?:re-?run|run (?:it )?again)\b"
 )
