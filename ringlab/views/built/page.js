@@ -20,7 +20,8 @@ let{data:e,layout:n,frames:s}=JSON.parse(t.querySelector("script").textContent),
 config:mt}).then(()=>t.classList.add("drawn"))}function _(){if(!("Plotly"in window))return;K();let t=new IntersectionObserver(
 e=>{for(let{isIntersecting:n,target:s}of e)n&&(t.unobserve(s),vt(s))},{rootMargin:"800px"});for(let e of document.querySelectorAll(
 ".figure"))t.observe(e)}function F(){let{katex:t}=window;if(t)for(let e of document.querySelectorAll("[data-tex]")){let n={displayMode:e.classList.
-contains("display"),strict:!1,maxSize:50};try{e.innerHTML=t.renderToString(e.getAttribute("data-tex"),n)}catch{continue}}}async function M(t){let e=await t.widget_manager?.get_model(t.get("own"));if(!e?.comm)return null;let n=Object.getPrototypeOf(
+contains("display"),strict:!1,maxSize:50},s=e.getAttribute("data-tex"),a=n.displayMode&&!s.includes("\\tag")?[s.split(/\\qquad\b/)]:
+[];for(let o of[...a,[s]])try{e.innerHTML=o.map(r=>t.renderToString(r,n)).join("");break}catch{continue}}}async function M(t){let e=await t.widget_manager?.get_model(t.get("own"));if(!e?.comm)return null;let n=Object.getPrototypeOf(
 Object.getPrototypeOf(e));return e.comm.on_msg(n._handle_comm_msg.bind(e)),t.send("again"),e}var Et=0;function $t({model:t,el:e}){e.classList.add("ringlab-guess");let n=k(e),s=document.createElement("p");s.id=`rin\
 glab-asked-${Et+=1}`,s.textContent=t.get("question");let a=document.createElement("div");a.className="ringlab-choices",a.
 setAttribute("role","group"),a.setAttribute("aria-labelledby",s.id);let o=t.get("labels").map((m,w)=>{let h=document.createElement(
@@ -31,35 +32,35 @@ licked",m),t.save_changes(),c())}function c(){let[m,w,h,g]=[u(),t.get("right"),t
 (f,d)=>{f.setAttribute("aria-disabled",h!==""),f.setAttribute("aria-pressed",d===m),f.classList.toggle("ringlab-right",d===
 w),f.classList.toggle("ringlab-wrong",h!==""&&d===m&&d!==w);let y=d===w?"✓ ":d!==m?"":h?"✗ ":"● ";f.firstChild.textContent=
 y});let i=m>=0?`You said ${g[m]}`:"No guess this time";h?r.textContent=m>=0&&m===w?`${i}, and that is the answer.`:`${i}\
-. The answer: ${h}.`:m>=0?r.textContent=`${i}. Now run on and see; until then you may change it.`:r.textContent=t.get("u\
-rged")?"Your guess first: then the answer appears.":""}a.addEventListener("keydown",m=>{let w=o.indexOf(document.activeElement),
+. The answer: ${h}.`:m>=0?r.textContent=`${i}. You can change your guess until you run the answer cell.`:r.textContent=t.
+get("urged")?"Make a guess to see the answer.":""}a.addEventListener("keydown",m=>{let w=o.indexOf(document.activeElement),
 h={ArrowRight:1,ArrowDown:1,ArrowLeft:-1,ArrowUp:-1}[m.key];h&&w>=0&&(o[(w+h+o.length)%o.length].focus(),m.preventDefault())});
 let b=()=>(l=-1,c());return t.on("change:guess",b),t.on("change:right change:answer change:urged",c),c(),()=>{n(),t.off(
 "change:guess",b),t.off("change:right change:answer change:urged",c)}}var W={initialize:({model:t})=>{M(t)},render:$t};var B=new Map;function L(t){try{return localStorage.getItem(`ringlab ${t}`)??B.get(t)??null}catch{return B.get(t)??null}}
-function A(t,e){B.set(t,e);try{e===null?localStorage.removeItem(`ringlab ${t}`):localStorage.setItem(`ringlab ${t}`,e)}catch{}}function C(t,e){let n=[];return{model:{get:o=>t[o],set:(o,r)=>t[o]=r,on:(o,r)=>n.push(r),off:()=>{},save_changes:()=>e()},
+function A(t,e){B.set(t,e);try{e===null?localStorage.removeItem(`ringlab ${t}`):localStorage.setItem(`ringlab ${t}`,e)}catch{}}function S(t,e){let n=[];return{model:{get:o=>t[o],set:(o,r)=>t[o]=r,on:(o,r)=>n.push(r),off:()=>{},save_changes:()=>e()},
 change:o=>{Object.assign(t,o),n.forEach(r=>r())}}}var G=(t,e)=>e?t.setAttribute("hidden","until-found"):t.removeAttribute("hidden");function kt(t,{question:e,labels:n,right:s,
-answer:a},o){let r={question:e,labels:n,clicked:-1,guess:-1,right:-1,answer:"",urged:!1},{model:l,change:u}=C(r,()=>o(n[r.
+answer:a},o){let r={question:e,labels:n,clicked:-1,guess:-1,right:-1,answer:"",urged:!1},{model:l,change:u}=S(r,()=>o(n[r.
 clicked]));return W.render({model:l,el:t}),p=>u({guess:n.indexOf(p),right:s,answer:a})}function At(t,{question:e,typed:n,
 answer:s},a){let[o,r,l]=["form","label","p"].map(c=>document.createElement(c)),u=document.createElement("input"),p=document.
 createElement("button");return o.className="ringlab-guess typed",u.className="ringlab-number",r.textContent=e,Object.assign(
 u,{autocomplete:"off",placeholder:n}),p.textContent="That is my guess",l.setAttribute("role","status"),r.append(u),o.append(
 r,p,l),t.append(o),o.addEventListener("submit",c=>{c.preventDefault(),u.value.trim()&&!p.disabled&&a(u.value.trim())}),c=>{
 Object.assign(u,{value:c,readOnly:!0}),p.disabled=!0,l.textContent=`${c?`You said ${c}`:"No guess this time"}. The answe\
-r: ${s}.`}}function Y(t){let e=[...t.querySelectorAll(":scope > .cell")],n=new Map,s=[],a=new Map,o=new Set,r=!1,l=i=>[...i.
+r: ${s}.`}}function z(t){let e=[...t.querySelectorAll(":scope > .cell")],n=new Map,s=[],a=new Map,o=new Set,r=!1,l=i=>[...i.
 querySelectorAll("[data-question]")].map(f=>f.dataset.number).filter(f=>n.has(f));function u(i){if(a.has(i))return a.get(
 i);let f=Object.assign(document.createElement("div"),{className:"gate"}),d=Object.assign(document.createElement("button"),
-{type:"button",textContent:"Go on without a guess"});return f.append("Your guess first: answer above, and the lesson goe\
-s on.",d),d.addEventListener("click",()=>{let y=t.querySelector(`[data-number="${i}"]`);c(i,""),p(),y.tabIndex=-1,y.focus()}),
-a.set(i,f).get(i)}function p(){let i=!1;for(let f of a.values())f.remove();for(let f of e)if(i&&=!o.has(f),G(f,i),!i)for(let d of f.
-querySelectorAll(":scope > .outputs > *"))G(d,i),!(i||r||!n.has(d.dataset.number))&&(f.append(u(d.dataset.number)),i=!0)}
-function c(i,f){n.get(i)(f),n.delete(i)}function b(){r=!0,p()}function m(i){let f=i.closest(".cell");if(!f)return;let d=e.
-indexOf(f),y=e.slice(d).flatMap(v=>v.dataset.answers?.split(" ")??[]);for(let v of e.slice(0,d).flatMap(l))y.includes(v)&&
-c(v,"");o.add(f),r=!1,p()}for(let i of t.querySelectorAll("[data-question]")){let f=JSON.parse(i.dataset.question),d=i.dataset.
-number,y=x=>{A(f.question,x),c(d,x),p()};i.replaceChildren(),n.set(d,(f.typed?At:kt)(i,f,y)),s.push(f.question);let v=L(
-f.question);v!==null&&(f.typed||f.labels.includes(v))&&c(d,v)}let w=document.getElementById("again");w.hidden=s.length===
-0,w.addEventListener("click",()=>{for(let i of s)A(i,null);location.reload()});let h=()=>location.hash.length>1&&document.
-getElementById(decodeURIComponent(location.hash.slice(1)));function g(){let i=h();!i||!i.closest("[hidden]")||(m(i),i.scrollIntoView())}
-return document.addEventListener("beforematch",i=>m(i.target)),addEventListener("hashchange",g),p(),g(),{open:b,readFrom:m}}var Lt=["ArrowRight","PageDown","Enter"," "],Mt=["ArrowLeft","PageUp"];function z(t,{open:e,readFrom:n}){let s=document.
+{type:"button",textContent:"Skip this question"});return f.append("Answer the question above to continue.",d),d.addEventListener(
+"click",()=>{let y=t.querySelector(`[data-number="${i}"]`);c(i,""),p(),y.tabIndex=-1,y.focus()}),a.set(i,f).get(i)}function p(){
+let i=!1;for(let f of a.values())f.remove();for(let f of e)if(i&&=!o.has(f),G(f,i),!i)for(let d of f.querySelectorAll(":\
+scope > .outputs > *"))G(d,i),!(i||r||!n.has(d.dataset.number))&&(f.append(u(d.dataset.number)),i=!0)}function c(i,f){n.
+get(i)(f),n.delete(i)}function b(){r=!0,p()}function m(i){let f=i.closest(".cell");if(!f)return;let d=e.indexOf(f),y=e.slice(
+d).flatMap(v=>v.dataset.answers?.split(" ")??[]);for(let v of e.slice(0,d).flatMap(l))y.includes(v)&&c(v,"");o.add(f),r=
+!1,p()}for(let i of t.querySelectorAll("[data-question]")){let f=JSON.parse(i.dataset.question),d=i.dataset.number,y=x=>{
+A(f.question,x),c(d,x),p()};i.replaceChildren(),n.set(d,(f.typed?At:kt)(i,f,y)),s.push(f.question);let v=L(f.question);v!==
+null&&(f.typed||f.labels.includes(v))&&c(d,v)}let w=document.getElementById("again");w.hidden=s.length===0,w.addEventListener(
+"click",()=>{for(let i of s)A(i,null);location.reload()});let h=()=>location.hash.length>1&&document.getElementById(decodeURIComponent(
+location.hash.slice(1)));function g(){let i=h();!i||!i.closest("[hidden]")||(m(i),i.scrollIntoView())}return document.addEventListener(
+"beforematch",i=>m(i.target)),addEventListener("hashchange",g),p(),g(),{open:b,readFrom:m}}var Lt=["ArrowRight","PageDown","Enter"," "],Mt=["ArrowLeft","PageUp"];function U(t,{open:e,readFrom:n}){let s=document.
 getElementById("projector"),a=document.getElementById("steps"),[o,r,l]=a.querySelectorAll("button"),u=a.querySelector("s\
 pan"),p=[...t.querySelectorAll(":scope > .text, :scope > .code > :not(.gate)")],c=-1;function b(g){c=Math.max(0,Math.min(
 g,p.length-1)),p.forEach((y,v)=>{y.classList.toggle("later",v>c),y.classList.toggle("now",v===c)}),u.textContent=`${c+1}\
@@ -71,23 +72,23 @@ hidden=!0;for(let g of p)g.classList.remove("later","now");n(p[c]),p[c].scrollIn
 s.addEventListener("click",w),o.addEventListener("click",()=>b(c-1)),r.addEventListener("click",m),l.addEventListener("c\
 lick",h),addEventListener("keydown",g=>{let{key:i,target:f}=g,d=f instanceof Element&&f.closest("button, input, summary,\
  a, select");if(!(c<0||g.ctrlKey||g.metaKey||g.altKey)){if(i==="Escape")h();else if(Mt.includes(i))b(c-1);else if(Lt.includes(
-i)&&!(d&&["Enter"," "].includes(i)))m();else return;g.preventDefault()}})}var[j,T]=[420,260],[S,O,V,X]=[52,20,16,42],[Q,Z]=[360,260];function tt(t,e){let n=2*Math.PI*t/e-Math.PI/2;return[50+34*Math.
-cos(n),50+36*Math.sin(n)]}function U(t){let e=10**Math.floor(Math.log10(t/6)),n=[1,2,5,10].map(s=>s*e).find(s=>t/s<=6);return Array.
+i)&&!(d&&["Enter"," "].includes(i)))m();else return;g.preventDefault()}})}var[j,T]=[420,260],[C,O,V,X]=[52,20,16,42],[Q,Z]=[360,260];function tt(t,e){let n=2*Math.PI*t/e-Math.PI/2;return[50+34*Math.
+cos(n),50+36*Math.sin(n)]}function Y(t){let e=10**Math.floor(Math.log10(t/6)),n=[1,2,5,10].map(s=>s*e).find(s=>t/s<=6);return Array.
 from({length:Math.ceil(t/n)+1},(s,a)=>+(a*n).toPrecision(6))}function q({rank:t,original:e}){return`rank ${t}${e===t?"":
-e===null?" (new)":` (was ${e})`}`}function Ct(t){let e=t.filter(n=>n.alive).sort((n,s)=>n.rank-s.rank).map(n=>t.indexOf(
-n));return e.length<2?[]:e.map((n,s)=>[n,e[(s+1)%e.length]])}function St(t,e){let[[n,s],[a,o]]=t.map(u=>tt(u,e)).map(([u,
+e===null?" (new)":` (was ${e})`}`}function St(t){let e=t.filter(n=>n.alive).sort((n,s)=>n.rank-s.rank).map(n=>t.indexOf(
+n));return e.length<2?[]:e.map((n,s)=>[n,e[(s+1)%e.length]])}function Ct(t,e){let[[n,s],[a,o]]=t.map(u=>tt(u,e)).map(([u,
 p])=>[u*Q/100,p*Z/100]),[r,l]=[Math.hypot(a-n,o-s),180/Math.PI*Math.atan2(o-s,a-n)];return`<path class="ringlab-link" tr\
 ansform="translate(${n} ${s}) rotate(${l})" d="M0 -7H${r}M${r/2-4} -12l9 5l-9 5"/>`}function Ot(t,e){let n=t.filter(([,u])=>Number.
-isFinite(u)),s=U(e>1?Math.max(e,5):100),a=U(Math.max(0,...n.map(([,u])=>u))||2.5),o=u=>S+(j-S-V)*u/s.at(-1),r=u=>O+(T-O-
+isFinite(u)),s=Y(e>1?Math.max(e,5):100),a=Y(Math.max(0,...n.map(([,u])=>u))||2.5),o=u=>C+(j-C-V)*u/s.at(-1),r=u=>O+(T-O-
 X)*(1-u/a.at(-1));return{path:n.map(([u,p],c)=>`${c?"L":"M"}${o(u).toFixed(1)} ${r(p).toFixed(1)}`).join(""),x:o,y:r,across:s,
 up:a}}function It(t,e,n){let{path:s,x:a,y:o,across:r,up:l}=Ot(t,n),[u,p]=[T-X,j-V];return[...l.map(c=>`<path class="ring\
-lab-grid" d="M${S} ${o(c)}H${p}"/>
-      <text x="${S-6}" y="${o(c)+4}" text-anchor="end">${c}</text>`),...r.map(c=>`<path class="ringlab-axis" d="M${a(c)}\
+lab-grid" d="M${C} ${o(c)}H${p}"/>
+      <text x="${C-6}" y="${o(c)+4}" text-anchor="end">${c}</text>`),...r.map(c=>`<path class="ringlab-axis" d="M${a(c)}\
  ${u}v4"/>
       <text x="${a(c)}" y="${u+17}" text-anchor="middle">${c}</text>`),...e.map(c=>`<path class="ringlab-death" d="M${a(
-c)} ${O}V${u}"/><text x="${a(c)}" y="${O-4}">✗</text>`),`<path class="ringlab-axis" fill="none" d="M${S} ${O}V${u}H${p}\
+c)} ${O}V${u}"/><text x="${a(c)}" y="${O-4}">✗</text>`),`<path class="ringlab-axis" fill="none" d="M${C} ${O}V${u}H${p}\
 "/>
-    <text x="${(S+p)/2}" y="${T-6}" text-anchor="middle">training step</text>
+    <text x="${(C+p)/2}" y="${T-6}" text-anchor="middle">training step</text>
     <text transform="translate(14 ${(O+u)/2}) rotate(-90)" text-anchor="middle">training loss</text>
     <path class="ringlab-loss" d="${s}"/>`].join("")}function J(t,e,n){let s=document.createElementNS("http://www.w3.org\
 /2000/svg","svg");return s.setAttribute("viewBox",`0 0 ${t} ${e}`),n.append(s),s}function $(t,e,n){let s=document.createElement(
@@ -103,7 +104,7 @@ isabled","true"),t.set("kill",[d,t.get("kill")[1]+1]),t.save_changes())}),m.set(
 ds"),t.get("running")];for(let[x,N]of m)N.hidden=!d.some(E=>E.process===x);d.forEach((x,N)=>{let E=w(x.process),[dt,pt]=tt(
 N,d.length);E.style.left=`${dt}%`,E.style.top=`${pt}%`,E.replaceChildren(),$("strong","",E).textContent=q(x),$("small","",
 E).textContent=x.alive?y?"kill":"":"✗ dead",E.classList.toggle("ringlab-dead",!x.alive),E.setAttribute("aria-label",x.
-alive?y?`Kill ${q(x)}`:q(x):`${q(x)}, dead`),E.setAttribute("aria-disabled",!(y&&x.alive))}),u.innerHTML=Ct(d).map(x=>St(
+alive?y?`Kill ${q(x)}`:q(x):`${q(x)}, dead`),E.setAttribute("aria-disabled",!(y&&x.alive))}),u.innerHTML=St(d).map(x=>Ct(
 x,d.length)).join("");let v=d.filter(x=>x.alive).length;a.setAttribute("aria-disabled",y),o.textContent=y?`Training on ${v}\
  ${v===1?"rank":"ranks"}. Press a rank to kill its process.`:"No processes are running."}function g(){let d=t.get("losse\
 s");p.innerHTML=It(d,t.get("deaths"),t.get("steps"));let[y,v]=d.at(-1)??[0,0];p.setAttribute("aria-label",d.length?`The \
@@ -111,7 +112,7 @@ loss after ${y} steps: ${v.toFixed(3)}`:"No loss yet")}function i(){let d=t.get(
 ...d.map(y=>Object.assign(document.createElement("li"),{textContent:y}))),b.hidden=!d.length,h(),b.scrollTop=b.scrollHeight}
 let f={cards:h,running:h,losses:g,deaths:g,steps:g,lines:i};for(let d in f)t.on(`change:${d}`,f[d]);for(let d of[h,g,i])
 d();return()=>{n();for(let d in f)t.off(`change:${d}`,f[d])}}var et={initialize:({model:t})=>{M(t)},render:qt};var nt=4,ot=100;function st(t){let e=JSON.parse(t.dataset.recording),n=e.at(-1).seconds,s=g=>Object.assign({},e[0],...e.
-filter(i=>i.seconds<=g)),{model:a,change:o}=C({...s(n),running:!1},()=>{}),[r,l,u]=["div","span","div"].map(g=>document.
+filter(i=>i.seconds<=g)),{model:a,change:o}=S({...s(n),running:!1},()=>{}),[r,l,u]=["div","span","div"].map(g=>document.
 createElement(g)),p=document.createElement("button"),c=document.createElement("input"),b=null;function m(g){c.value=`${g}`,
 l.textContent=`${g.toFixed(0)} of ${n.toFixed(0)} s, at ${nt}×`,o(s(g))}function w(g){clearInterval(b),b=g?setInterval(
 h,ot):null,p.textContent=g?"Pause":"Play the recording"}function h(){let g=Math.min(n,c.valueAsNumber+nt*ot/1e3);m(g),g===
@@ -142,7 +143,7 @@ querySelectorAll("table")].find(o=>e.includes(o.querySelector("tbody th")?.textC
 "summary"].map(o=>document.createElement(o));a.textContent="What you said, and what the course found",n.replaceWith(s),s.
 append(a,n)}function it(t){for(let e of t.querySelectorAll("[data-survey]")){let{when:n,title:s,texts:a,choices:o}=JSON.
 parse(e.dataset.survey),r=a.map(c=>`${n} ${c}`),l={title:s,texts:a,choices:o,note:"",picked:r.map(c=>o.indexOf(L(c)))},{
-model:u,change:p}=C(l,()=>{l.picked.forEach((c,b)=>A(r[b],o[c]??null)),p({}),ct(t,a)});e.replaceChildren(),at.render({model:u,
+model:u,change:p}=S(l,()=>{l.picked.forEach((c,b)=>A(r[b],o[c]??null)),p({}),ct(t,a)});e.replaceChildren(),at.render({model:u,
 el:e}),Ht(t,a),ct(t,a),document.getElementById("again").addEventListener("click",()=>r.forEach(c=>A(c,null)))}}var lt=matchMedia("(prefers-color-scheme: dark)"),P=()=>(L("theme")??(lt.matches?"dark":"light"))==="dark";function I(){
 document.body.dataset.jpThemeLight=`${!P()}`;let t=document.getElementById("theme");t&&(t.textContent=P()?"Light":"Dark")}
 function ut(){lt.addEventListener("change",I),document.getElementById("theme").addEventListener("click",()=>{A("theme",P()?
@@ -150,5 +151,5 @@ function ut(){lt.addEventListener("change",I),document.getElementById("theme").a
 t.clientWidth?t.setAttribute("tabindex","0"):t.removeAttribute("tabindex")}function _t(){for(let t of document.querySelectorAll(
 ".outputs pre"))t.classList.toggle("sentences",!/\S {2,}\S/.test(t.textContent))}I();addEventListener("DOMContentLoaded",
 ()=>{ut();let t=document.querySelector("main.lesson"),e=document.querySelector("details.contents");e&&e.toggleAttribute(
-"open",innerWidth>=1200),_t(),F(),document.querySelectorAll("[data-recording]").forEach(st),t&&(it(t),z(t,Y(t)));let{ringlabParts:n}=window;
+"open",innerWidth>=1200),_t(),F(),document.querySelectorAll("[data-recording]").forEach(st),t&&(it(t),U(t,z(t)));let{ringlabParts:n}=window;
 n&&rt(n),new ResizeObserver(Kt).observe(document.body)});addEventListener("load",_);})();

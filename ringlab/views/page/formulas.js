@@ -5,10 +5,17 @@ export function typeset() {
   if (!katex) return;
   for (const place of document.querySelectorAll("[data-tex]")) {
     const options = { displayMode: place.classList.contains("display"), strict: false, maxSize: 50 };
-    try {
-      place.innerHTML = katex.renderToString(place.getAttribute("data-tex"), options);
-    } catch {
-      continue;
+    const tex = place.getAttribute("data-tex");
+    // Equations that stand side by side are set one by one, so that a narrow screen can stack them. A \qquad inside
+    // braces or an environment gives parts that KaTeX refuses, and the formula is then set whole.
+    const apart = options.displayMode && !tex.includes("\\tag") ? [tex.split(/\\qquad\b/)] : [];
+    for (const parts of [...apart, [tex]]) {
+      try {
+        place.innerHTML = parts.map((part) => katex.renderToString(part, options)).join("");
+        break;
+      } catch {
+        continue;
+      }
     }
   }
 }

@@ -58,8 +58,8 @@ export function ask(main) {
   function gateOf(number) {
     if (gates.has(number)) return gates.get(number);
     const gate = Object.assign(document.createElement("div"), { className: "gate" });
-    const button = Object.assign(document.createElement("button"), { type: "button", textContent: "Go on without a guess" });
-    gate.append("Your guess first: answer above, and the lesson goes on.", button);
+    const button = Object.assign(document.createElement("button"), { type: "button", textContent: "Skip this question" });
+    gate.append("Answer the question above to continue.", button);
     button.addEventListener("click", () => {
       const place = main.querySelector(`[data-number="${number}"]`);
       answer(number, "");

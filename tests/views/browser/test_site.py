@@ -175,7 +175,7 @@ def test_no_way_through_a_page_shows_the_answer_to_an_open_question(opened, tmp_
     page.get_by_role("link", name="Between").click()  # this passes over b, which can then no longer be answered
     expect(page.locator(UNANSWERED)).to_have_count(1)
     assert seen() == ["Answer: 2"]
-    page.get_by_role("button", name="Go on without a guess").click()
+    page.get_by_role("button", name="Skip this question").click()
     assert len(seen()) == 4
 
 
@@ -190,6 +190,22 @@ def test_formulas_have_their_own_fonts_and_wide_ones_scroll(opened, tmp_path):
     assert {"KaTeX_Main", "KaTeX_Math"} <= set(loaded)
     expect(page.locator(".formula.display")).to_have_attribute("tabindex", "0")
     assert page.locator(".formula.display").evaluate("(box) => box.scrollWidth > 2 * box.clientWidth")
+
+
+def test_formulas_side_by_side_are_stacked_where_they_do_not_fit(opened, tmp_path):
+    half = " + ".join(["x_i"] * 6)
+    source = rf"$${half}, \qquad {half}$$" + "\n\n" + r"$$\left( a \qquad b \right)$$"
+    book = written(tmp_path / "own.ipynb", text(f"# One\n\n{source}"))
+    (tmp_path / "own.html").write_text(pages.alone(book), encoding="utf-8")
+    page = opened(tmp_path / "own.html")
+    pair, bracketed = page.locator(".formula.display").all()
+    assert bracketed.locator(".katex").count() == 1
+    first, second = (part.bounding_box() for part in pair.locator(".katex").all())
+    assert first["y"] == second["y"] and first["x"] + first["width"] < second["x"]
+    page.set_viewport_size({"width": 375, "height": 700})
+    first, second = (part.bounding_box() for part in pair.locator(".katex").all())
+    assert first["y"] + first["height"] <= second["y"]
+    assert pair.evaluate("(box) => box.scrollWidth == box.clientWidth")
 
 
 def test_the_kill_panel_replays_its_recording(opened, tmp_path):
@@ -246,7 +262,7 @@ def test_a_number_is_typed_kept_and_can_be_forgotten(opened, tmp_path):
     page.reload()
     assert page.get_by_text("You said 300. The answer: 9.").is_visible() and page.get_by_text("The end").is_visible()
     page.get_by_role("button", name="Forget my guesses").click()
-    page.get_by_role("button", name="Go on without a guess").click()
+    page.get_by_role("button", name="Skip this question").click()
     assert page.get_by_text("No guess this time. The answer: 9.").is_visible()
 
 
