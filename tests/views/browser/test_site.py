@@ -192,6 +192,15 @@ def test_formulas_have_their_own_fonts_and_wide_ones_scroll(opened, tmp_path):
     assert page.locator(".formula.display").evaluate("(box) => box.scrollWidth > 2 * box.clientWidth")
 
 
+def test_a_page_without_sections_is_as_wide_as_any_other(opened, tmp_path):
+    widths = []
+    for name, source in (("bare", "# One"), ("divided", "# One\n\n## Two\n\n## Three")):
+        book = written(tmp_path / f"{name}.ipynb", text(source))
+        (tmp_path / f"{name}.html").write_text(pages.alone(book), encoding="utf-8")
+        widths.append(opened(tmp_path / f"{name}.html").locator("main").bounding_box()["width"])
+    assert widths[0] == widths[1]
+
+
 def test_formulas_side_by_side_are_stacked_where_they_do_not_fit(opened, tmp_path):
     half = " + ".join(["x_i"] * 6)
     source = rf"$${half}, \qquad {half}$$" + "\n\n" + r"$$\left( a \qquad b \right)$$"
