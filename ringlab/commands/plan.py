@@ -1,5 +1,6 @@
 """`ringlab plan`: the command line of `rl.plan`."""
 
+import os
 from argparse import ArgumentParser, Namespace
 
 from ..training.planning.interconnect import LinkSource, read_logs
@@ -22,7 +23,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     add("--per-host", type=int, metavar="N", help="GPUs per host (default: as in the log, or 8)")
     add("--nics", type=int, metavar="N", help="NICs per host (default: one per GPU)")
     links = "speed of one NIC, such as 200G or 25GB/s, or all_reduce_perf logs of the cluster (default: 400G)"
-    add("--network", nargs="+", default=["400G"], metavar="LINK", help=links)
+    add("--network", nargs="+", action="append", metavar="LINK", help=links)
     add("--log-ranks", type=int, metavar="P", help="ranks in the logs of --network, if they do not show it")
     add("--inside", metavar="LINK", help="speed or log of the link within a host (default: the chip's NVLink)")
     add("--alpha", type=float, metavar="US", help="latency between hosts in microseconds (default: from --network)")
@@ -41,7 +42,7 @@ def command(options: Namespace) -> int:
     names = ("model", "per_host", "inside", "chip", "tokens", "mfu", "itemsize", "context", "nics")
     found = plan(
         options.ranks,
-        network=_network(options.network, options.log_ranks),
+        network=_network(options.network or [["400G"]], options.log_ranks),
         alpha=None if options.alpha is None else options.alpha / 1e6,
         **{name: getattr(options, name) for name in names},
     )
@@ -50,7 +51,11 @@ def command(options: Namespace) -> int:
     return 0
 
 
-def _network(words: list[str], log_ranks: int | None) -> LinkSource:
+def _network(given: list[list[str]], log_ranks: int | None) -> LinkSource:
+    """If the option is repeated, its logs are all used, whereas a later speed replaces what came before."""
+    words = [word for some in given for word in some]
+    if not all(map(os.path.exists, words)):
+        words = given[-1]
     if log_ranks is not None:
         return read_logs(words, log_ranks)
     text = " ".join(words)  # a speed may come without quotes, as in --network 200 Gbps

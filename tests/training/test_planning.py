@@ -240,6 +240,18 @@ def test_the_command_takes_an_unquoted_speed_and_the_ranks_of_a_log(tmp_path, ca
     assert main([*words, "--log-ranks", "16"]) == 0 and "from 16 measured ranks to 64" in capsys.readouterr().out
 
 
+def test_a_repeated_network_option_keeps_every_log(tmp_path, capsys):
+    def said(*words):
+        assert main(["plan", "--ranks", "1024", *map(str, words)]) == 0
+        return capsys.readouterr().out
+
+    large, small = tmp_path / "64.out", tmp_path / "16.out"
+    large.write_text(run(ranks=64))
+    small.write_text(run(ranks=16))
+    assert said("--network", large, "--network", small) == said("--network", large, small) != said("--network", small)
+    assert said("--network", "100G", "--network", "200G") == said("--network", "200G")
+
+
 def test_the_command(tmp_path, capsys):
     drawing = tmp_path / "plan.html"
     assert main(["plan", "--ranks", "1024", "--model", "13B", "--alpha", "14", "--plot", str(drawing)]) == 0
