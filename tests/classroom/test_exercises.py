@@ -74,7 +74,7 @@ def test_an_answer_is_a_number_of_any_make_and_an_error_has_the_learners_line():
         return random.choice([])  # raises in random.py
 
     (raised,) = ask(unlucky, [()])
-    assert raised.line == unlucky.__code__.co_firstlineno + 1
+    assert raised.where == f"line {unlucky.__code__.co_firstlineno + 1}"
 
 
 def test_a_cost_that_is_nan_is_no_time():

@@ -1569,7 +1569,7 @@ BUGS = [
     Bug(
         "a rank is not told which collective another one is in",
         "backends/mpi/wire.py",
-        'self._record.blocks[src].enter(tag, number, header[4:], int.from_bytes(header[:4], "little"))',
+        'self._record.blocks[src].enter(tag, number, text, int.from_bytes(header[:8], "little"))',
         "return",
         "ranks/test_mpi.py::test_ranks_that_do_not_fit_are_found_though_none_can_look_into_anothers_record",
     ),
