@@ -53,12 +53,13 @@ def test_a_failing_rank_is_reported(capsys, old, new, message):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("daemon", [True, False])
-def test_a_deadlock_leaves_no_process_even_if_the_launcher_hangs(capsys, monkeypatch, tmp_path, daemon):
+@pytest.mark.parametrize("hangs", [False, True])
+def test_a_deadlock_leaves_no_process_even_if_the_launcher_hangs(capsys, monkeypatch, tmp_path, hangs):
     monkeypatch.chdir(tmp_path)
-    lesson = edited("main", "daemon=True", f"daemon={daemon}", definitions("03b", until="run_script"))
-    assert not lesson.run_script(2, 10**6, timeout=2, grace=15 if daemon else 2)
-    assert ("timed out" if daemon else "was stopped") in capsys.readouterr().out
+    ending = "process.join()" if hangs else "process.terminate()"
+    lesson = edited("main", "process.terminate()", ending, definitions("03b", until="run_script"))
+    assert not lesson.run_script(2, 10**6, timeout=2, grace=2 if hangs else 15)
+    assert ("was stopped" if hangs else "timed out") in capsys.readouterr().out
     monkeypatch.undo()
     started = [process for process in psutil.process_iter(["cwd"]) if process.info["cwd"] == str(tmp_path)]
     _, alive = psutil.wait_procs(started, timeout=5)
