@@ -117,18 +117,6 @@ def skip_libraries(prefixes):
     _WHOSE.clear()
 
 
-def user_frame(frame):
-    """The nearest frame, from `frame` outward, that `calling_line` would name as the user's; None if there is none."""
-    while frame is not None:
-        name = frame.f_code.co_filename
-        if name not in _WHOSE:
-            _WHOSE[name] = _whose(name)
-        if _WHOSE[name] == THEIRS:
-            return frame
-        frame = None if _WHOSE[name] == BOTTOM else frame.f_back
-    return None
-
-
 def _whose(file):
     if os.path.normcase(file).startswith(_skipped) and not file.startswith(PACKAGE):
         return OURS

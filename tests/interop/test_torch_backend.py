@@ -268,7 +268,8 @@ def test_a_dropped_send_is_reported_even_if_it_is_received_before_the_next_call(
             store.set("received", "")
         dist.barrier()
 
-    with pytest.raises(RankException, match="was dropped without wait"):
+    send = rf"test_torch_backend\.py, line {drops_early.__code__.co_firstlineno + 6}"
+    with pytest.raises(RankException, match=rf"\({send}\) was dropped without wait"):
         rl.interop.launch_torch(drops_early, 2, args=(str(tmp_path / "store"),))
 
 

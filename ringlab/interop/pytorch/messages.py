@@ -5,8 +5,6 @@ an untraced notice with the time when it posts the receive, and the sender waits
 """
 
 import functools
-import os
-import sys
 import time
 from collections import defaultdict, deque
 from typing import Any
@@ -14,7 +12,8 @@ from typing import Any
 from ...programs.communicator.comm import Comm
 from ...programs.communicator.point_to_point import PointToPoint
 from ...programs.communicator.stream import Request
-from ...trace.source import user_frame
+from ...trace.source import calling_line
+from ...verdicts.locations import decode, file_name
 from ...wires.matching import READY, wire_tag
 from ...wires.tensors import to_numpy
 from .work import MessageWork, Scheduler
@@ -36,8 +35,7 @@ class Messages:
         self._comm.isend(self._buffer(tensor, dst), dst, tag)
         notice, unseen = self._notices.irecv(dst, tag), self._unseen[dst, tag]
         unseen.append(notice)
-        frame = user_frame(sys._getframe())
-        site = f" ({os.path.basename(frame.f_code.co_filename)}, line {frame.f_lineno})" if frame else ""
+        location = calling_line()
 
         def complete() -> None:
             # A wildcard receive sends its notice only in `wait`, so blocking before that could deadlock a program.
@@ -53,9 +51,10 @@ class Messages:
             return notice not in unseen and bool(notice.wait() <= moment)
 
         def dropped() -> None:
-            self._scheduler.dropped.append(
-                (functools.partial(was_posted, time.time()), f"the isend to rank {dst}{site}")
-            )
+            line = decode(location)
+            file = file_name(getattr(line, "file", ""))
+            send = f"the isend to rank {dst}" + f" ({file and f'{file}, '}line {line})" * bool(line)
+            self._scheduler.dropped.append((functools.partial(was_posted, time.time()), send))
 
         return MessageWork(complete, dropped if self._can_probe else None)
 

@@ -78,7 +78,7 @@ SWAP = """def f(chunks, rank, send, recv):
     return chunks"""
 
 
-@pytest.mark.night
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("test", "verdict"),
     [
@@ -93,7 +93,7 @@ def test_only_the_tests_without_a_check_get_a_second_run(tmp_path, test, verdict
     assert mark.verdict == verdict, mark
 
 
-@pytest.mark.night
+@pytest.mark.slow
 def test_the_checker_of_another_exercise_does_not_affect_the_second_run(tmp_path):
     other = "def g(x): pass", "def check(h):\n    return 1 > 2", "check(lambda: g(1))"
     known = asked.lessons(save(tmp_path / "master.ipynb", SETUP, *other, "def f(x): pass", "assert f(3) == 6"))
