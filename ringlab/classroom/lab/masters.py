@@ -153,6 +153,12 @@ def refresh(path):
     return True
 
 
+def _names(word: str, path: Path) -> bool:
+    """Whether `word` is this lesson's number, or part of its name. "03" names neither 03b nor a title with 03 in it."""
+    word = Path(word).stem
+    return word.zfill(2) == path.stem.partition("_")[0] if word.isdigit() else word in path.stem
+
+
 def main(argv=None):
     """Refresh the masters named (all without a name) and check them. Gives the exit code."""
     os.environ.setdefault("JUPYTER_PREFER_ENV_PATH", "1")  # the kernel of this environment
@@ -165,7 +171,7 @@ def main(argv=None):
     if words == ["claims"]:
         return 0
     everything = sorted(copies.masters_folder().glob("*.ipynb"))
-    chosen = [path for path in everything if not words or any(Path(word).stem in path.stem for word in words)]
+    chosen = [path for path in everything if not words or any(_names(word, path) for word in words)]
     if not chosen:
         print(
             f"ringlab: no master is called {' or '.join(words)}" if words else "ringlab: no masters",
