@@ -1,5 +1,6 @@
 """`rl.plot`, `rl.drift_grid`, and user text in the labels of any figure."""
 
+import base64
 import json
 import math
 
@@ -35,6 +36,21 @@ def test_a_marker_can_span_a_gap_or_sit_on_a_point():
     assert (set(point["x"]), set(point["y"]), point["textposition"]) == ({0}, {10}, "bottom right")
     assert figure.still().startswith("<img")
     go.Figure(figure.data, figure.layout)
+
+
+def test_a_labelled_point_is_inside_an_open_ring():
+    figure = rl.plot(points={"y": [1, 2]}, vlines={"here": (1, 2)})
+    point, ring = (trace["marker"] for trace in figure.data)
+    diameter = ring["size"][-1]
+    assert ring["symbol"] == "circle-open" and diameter - ring["line"]["width"] > 2**0.5 * point["size"]
+    svg = base64.b64decode(figure.still().split("base64,")[1].split('"')[0]).decode()
+    (arcs,) = (tag for tag in svg.split("<") if f"a{diameter // 2} {diameter // 2} " in tag)
+    assert 'fill="none"' in arcs
+
+
+def test_every_line_of_a_note_names_its_series():
+    _, _, *note = rl.plot(lines={"a": [1], "b\na note that takes more than one line": [2]}).layout["annotations"]
+    assert [line["name"] for line in note] == ["b", "b"]
 
 
 def test_labels_of_coinciding_curves_do_not_overlap():

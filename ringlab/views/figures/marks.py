@@ -154,6 +154,10 @@ def _markers(trace, points):
             continue
         if symbol == "circle":
             look, path = f' stroke="{colour}" stroke-width="{size}" stroke-linecap="round"', f"M{short(a)} {short(b)}h0"
+        elif symbol == "circle-open":
+            look = ' fill="none"' + stroke({**marker.get("line", {}), "color": colour})
+            arc = f"a{short(size / 2)} {short(size / 2)} 0 0 0"
+            path = f"M{short(a - size / 2)} {short(b)}{arc} {size} 0{arc} -{size} 0"
         else:
             look, path = (
                 f' fill="{colour}"{edge}',

@@ -323,6 +323,7 @@ def _end_labels(data: list[Spec], xaxis: Spec, yaxis: Spec, notes: Mapping[str, 
     annotations = list(labels.values())
     for name, label in labels.items():
         place = {"x": label["x"], "y": label["y"], "xanchor": "left", "xshift": LEADER}
+        place["name"] = name  # a narrow page moves the note to the legend with its label
         annotations += _note(notes.get(name, []), place, label["ay"])
     return annotations
 
@@ -349,8 +350,9 @@ def _vertical(label: Any, at: float, ys: list[float], side: str, row: int, xaxis
         heights, text = [*heights[:2], low, high, low], [*text, "", ""]
         heads: Spec = {"symbol": "arrow", "angleref": "previous", "size": [0, 8, 0, 10, 10]}
         heads["color"] = [INK, "#00000000", INK, INK, INK]  # an unseen marker holds the label off the line
-        marker = heads if low < high else {"size": [0, 18, 0, 0, 10], "color": heads["color"]}
-        marker |= {"opacity": 1, "line": {"width": 0}}  # Plotly fades and outlines markers of several sizes
+        marker = heads if low < high else {"symbol": "circle-open", "size": [0, 20, 0, 0, 16], "color": heads["color"]}
+        # Plotly fades and outlines markers of several sizes.
+        marker |= {"opacity": 1, "line": {"width": 0 if low < high else 1.6}}
         look = {"mode": "lines+markers+text", "line": {"color": INK, "width": 1.6}, "marker": marker}
     y = [10**h if yaxis.get("type") == "log" else h for h in heights]
     where = f"{level} {next((word for word in ('left', 'right') if word in side), 'center')}"
