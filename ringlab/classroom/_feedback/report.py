@@ -8,6 +8,7 @@ from html import escape
 
 from ...verdicts.wording import harmless
 from ...views import palette
+from .example import Example
 from .table import Cell, Table
 
 MAX_PRINTED = 64  # lines, shared among the ranks
@@ -36,6 +37,7 @@ class Report:
     printed: str = ""
     lead: str = ""
     fix: str = ""
+    example: Example | None = None
 
     def paragraphs(self) -> list[str]:
         """Return `lines` for a terminal, where the first begins with `lead` in place of a status banner."""
@@ -45,7 +47,8 @@ class Report:
 
     def details(self) -> list[str]:
         """Return the text that follows the paragraphs."""
-        lines = _table_as_text(self.table, self.legend) if self.table else []
+        lines = [f"{label}: {text}" for label, text in self.example.rows()] if self.example else []
+        lines += _table_as_text(self.table, self.legend) if self.table else []
         printed = bounded(self.printed)
         return [*lines, *(["Your code printed:", *(f"  {line}" for line in printed)] if printed else [])]
 

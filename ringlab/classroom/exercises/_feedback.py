@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Any, TypeVar
 
 from ...programs.simulation import simulate_program
 from ...trace._values import shown
@@ -18,6 +18,7 @@ from ...verdicts import RinglabError
 from ...wires.network import ROUNDS
 from .._feedback import causes, errors, phrases, python_rules, search, waits
 from .._feedback.errors import Account
+from .._feedback.example import Example
 from .._feedback.execution import Execution, Rank, is_array
 from .._feedback.repeat import Job, Repeat, best_effort, repeat
 from .._feedback.report import Report
@@ -26,6 +27,7 @@ from .._feedback.table import Style, build_table
 # The verdicts in an outcome's text are for the grader.
 CODE = re.compile(r"\b(DEADLOCK|EXCEPTION|EXITED|KILLED|MISMATCH|STALL|WRONG_RESULT): | \(STALL\)")
 LEAD = re.compile(r"not right yet(, with \d+ ranks)?: ")
+Cases = TypeVar("Cases")
 Locate = Callable[[Execution, Rank], Account | None]
 
 
@@ -49,24 +51,37 @@ class Attempt:
     unit: str = "pass"
     locate: Locate | None = None
     fix: str = ""
+    example: Example | None = None
+    call: int | None = None
+    event: tuple[str, int] | None = None
 
 
 @dataclass
 class Attempts:
     last: Attempt | None = None
+    small: bool = False  # whether this run is on the small cases
+    has_small: bool = False
 
 
 _attempts: ContextVar[Attempts | None] = ContextVar("attempts", default=None)
 
 
 @contextlib.contextmanager
-def collecting() -> Iterator[Attempts]:
+def collecting(small: bool = False) -> Iterator[Attempts]:
     """Keep the last attempt of a check."""
-    token = _attempts.set(attempts := Attempts())
+    token = _attempts.set(attempts := Attempts(small=small))
     try:
         yield attempts
     finally:
         _attempts.reset(token)
+
+
+def choose(realistic: Cases, small: Cases) -> Cases:
+    """Return the cases that decide the verdict, or the small ones when a failed check runs again for its report."""
+    if (attempts := _attempts.get()) is None:
+        return realistic
+    attempts.has_small = True
+    return small if attempts.small else realistic
 
 
 def register(attempt: Attempt) -> None:
@@ -92,8 +107,8 @@ def report_on(text: str, attempt: Attempt | None, printed: str) -> Report:
     printed = (again and again.printed) or printed
     if attempt and again and again.execution and again.execution.ranks:
         with best_effort():
-            return _explained(lines, attempt, again.execution, printed)
-    return Report(lines, printed=printed)
+            return replace(_explained(lines, attempt, again.execution, printed), example=attempt.example)
+    return Report(lines, printed=printed, example=attempt.example if attempt else None)
 
 
 def _explained(lines: list[str], attempt: Attempt, execution: Execution, printed: str) -> Report:

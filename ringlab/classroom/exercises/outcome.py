@@ -2,8 +2,9 @@
 
 import functools
 import re
+from collections.abc import Callable
 from html import escape
-from typing import cast
+from typing import Any, cast
 
 from ...runs.warm import single_world
 from ...verdicts._autograders import is_grading
@@ -15,6 +16,7 @@ from ..judge.status import Status, banner
 from . import _feedback
 
 STUB = "not written yet"  # how the text of an exercise begins that nobody has tried
+ERRORS = re.compile(r"\w+Error\b")  # a small case must not fail by an exception that the judged one did not raise
 
 
 class Outcome:
@@ -63,20 +65,31 @@ def not_written(what: str, function: object) -> Outcome:
     return Outcome(False, f"{STUB}: {what}")
 
 
+def _run(check: Callable[[], Any], small: bool = False) -> tuple[Any, _feedback.Attempts, str]:
+    """Return the outcome of a check, its attempts and what it printed."""
+    with _feedback.collecting(small) as attempts, capturing_prints() as printed:
+        try:
+            outcome = check()
+        except Failed as failed:
+            outcome = failed.outcome
+    return outcome, attempts, printed.getvalue()
+
+
 def judged(check: Function) -> Function:
     """An exercise's `check`, whose outcome is written into the learner's ledger under the name of its file."""
 
     @functools.wraps(check)
     def noted(*answer, **options):
-        with single_world().keeping(), _feedback.collecting() as attempts:
-            with capturing_prints() as printed:
-                try:
-                    outcome = check(*answer, **options)
-                except Failed as failed:
-                    outcome = failed.outcome
+        run = functools.partial(_run, functools.partial(check, *answer, **options))
+        with single_world().keeping():
+            outcome, attempts, printed = run()
             if isinstance(outcome, Outcome) and not is_grading():
-                failing = None if outcome or outcome.text.startswith(STUB) else attempts.last
-                outcome._report = _feedback.report_on(outcome.text, failing, printed.getvalue())
+                text, failing = outcome.text, None if outcome or outcome.text.startswith(STUB) else attempts.last
+                if failing and attempts.has_small and "STALL" not in text:
+                    small, again, its_prints = run(small=True)
+                    if not small and set(ERRORS.findall(small.text)) <= set(ERRORS.findall(text)):
+                        text, failing, printed = small.text, again.last, its_prints
+                outcome._report = _feedback.report_on(text, failing, printed)
         if outcome or not repr(outcome).startswith(STUB):
             ledger.keep("exercises", check.__module__.rpartition(".")[2], bool(outcome))
         return outcome
