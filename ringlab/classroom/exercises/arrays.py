@@ -15,12 +15,15 @@ def listed(function):
 
     @functools.wraps(function)
     def answer(*question):
-        said = function(*question)
-        if isinstance(said, np.ndarray):
-            return said.tolist()
-        if isinstance(said, AS_THEY_ARE) or not isinstance(said, Iterable):
-            return said
-        found = list(itertools.islice(said, LONGEST + 1))
-        return found if len(found) <= LONGEST else said
+        return _as_list(function(*question))
 
     return answer
+
+
+def _as_list(said):
+    if isinstance(said, np.ndarray):
+        return said.tolist()
+    if isinstance(said, AS_THEY_ARE) or not isinstance(said, Iterable):
+        return said
+    found = list(itertools.islice(said, LONGEST + 1))
+    return found if len(found) <= LONGEST else said

@@ -18,6 +18,7 @@ from ...verdicts import RinglabError
 from ...verdicts.locations import Line, describe
 from .._feedback.recorder import Stopped
 from ._feedback import Attempt, point_to, register
+from .arrays import _as_list
 from .playing import failure, takes
 
 LARGEST = 10**300  # of whole numbers: beyond, a float is none
@@ -112,5 +113,5 @@ def _plain(answer):
     if isinstance(answer, (int, float, Fraction, Decimal, np.floating)):
         return _number(answer)
     if isinstance(answer, (list, tuple, set, frozenset)):
-        return [_plain(part) for part in answer]
+        return [_plain(_as_list(part)) for part in answer]
     return f"<{type(answer).__name__}>"
