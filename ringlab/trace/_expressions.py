@@ -106,10 +106,13 @@ def substituted(node: ast.expr, variables: Variables) -> str:
 
     class Numbers(ast.NodeTransformer):
         def visit(self, node: ast.AST) -> Any:
+            if isinstance(node, ast.NamedExpr):
+                return self.visit(node.value)
             if isinstance(node, (ast.Name, ast.Attribute, ast.Subscript)) or ast.unparse(node).startswith("len("):
                 value = evaluate(node, variables)
                 if is_number(value) and not isinstance(node, (ast.BinOp, ast.Compare)):
-                    return ast.Name(repr(value) if value >= 0 else f"({value!r})")
+                    text = f"{value:.6g}" if type(value) is float and len(repr(value)) > 7 else repr(value)
+                    return ast.Name(text if value >= 0 else f"({text})")
             self.generic_visit(node)
             for argument in node.args if isinstance(node, ast.Call) else ():
                 if isinstance(argument, ast.Name):
@@ -171,6 +174,8 @@ def _evaluate(node: ast.AST, variables: Variables) -> Any:
             return snapshot(value)
         case ast.Name(name):
             return variables[name]
+        case ast.NamedExpr(_, value):
+            return _evaluate(value, variables)
         case ast.Attribute(value, attr):
             return _evaluate(value, variables)["attrs"][attr]
         case ast.UnaryOp(op, operand):
@@ -190,6 +195,16 @@ def _evaluate(node: ast.AST, variables: Variables) -> Any:
             whole = _evaluate(value, variables)
             if kind_of(whole) == "dict":
                 return whole["entries"][shown(_evaluate(index, variables))]
+            if (
+                isinstance(index, ast.Slice)
+                and kind_of(whole) in ("list", "array")
+                and whole["len"] == len(whole["items"])
+            ):
+                items = whole["items"][
+                    slice(*(end and numbers(end)[0] for end in (index.lower, index.upper, index.step)))
+                ]
+                part = {"text": f"[{', '.join(map(shown, items))}]", "len": len(items), "items": items}
+                return whole | part | {"attrs": {}, "fractions": any(is_number(one) and one % 1 for one in items)}
             return whole["items"][range(whole["len"])[numbers(index)[0]]]
         case ast.Call(ast.Name(name), [_, *_] as args, []) if name not in variables:
             if name in ON_NUMBERS:

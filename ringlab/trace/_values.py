@@ -46,7 +46,11 @@ def shown(value: Any) -> str:
     if isinstance(value, dict):
         return str(value["text"])
     if isinstance(value, float):
-        return str(int(value)) if value.is_integer() and abs(value) < 1e15 else f"{value:.4g}"
+        return (
+            str(int(value))
+            if value.is_integer() and abs(value) < 1e10
+            else f"{value:.{max(4, _whole_digits(value) + 1)}g}"
+        )
     return str(value)
 
 
@@ -55,11 +59,17 @@ def kind_of(value: Any) -> str:
     return str(value["kind"]) if isinstance(value, dict) else "None" if value is None else "number"
 
 
+def _whole_digits(value: float) -> int:
+    return len(str(int(abs(value)))) if abs(value) < 1e10 else 0
+
+
 def _snapshot(value: Any, depth: int) -> Any:
     kind = type(value)
     if issubclass(kind, np.generic) and value.dtype.kind in "biuf":
         value = float(value) if value.dtype.kind == "f" else value.item()
         kind = type(value)
+    elif issubclass(kind, np.generic) and kind.__module__ == "ml_dtypes":
+        return float(value)
     if kind in (bool, float) or (kind is int and value.bit_length() < 63):
         return value
     if kind.__module__ == "torch" and kind.__name__ == "Tensor":
@@ -75,11 +85,16 @@ def _snapshot(value: Any, depth: int) -> Any:
     if kind is range:
         items = [snapshot(one) for one in value[:MAX_SHOWN]]
         return {"kind": "range", "text": harmless(repr(value), MAX_TEXT), "len": len(value), "items": items}
+    if kind is slice:
+        ends = (value.start, value.stop, value.step)[: 2 + (value.step is not None)]
+        return {"kind": "slice", "text": f"slice({', '.join(shown(snapshot(one, 0)) for one in ends)})"}
     if kind is dict:
         keys = ", ".join(shown(snapshot(key, 0)) for key in itertools.islice(value, MAX_SHOWN))
         text = f"a dict with the keys {keys}{', ...' * (len(value) > MAX_SHOWN)}" if value else "{}"
-        kept = itertools.islice(value.items(), MAX_ITEMS if depth else 0)
+        kept = itertools.islice(value.items(), MAX_ITEMS if depth > 0 else 0)
         entries = {shown(snapshot(key)): snapshot(one, depth - 1) for key, one in kept if type(key) in (int, str)}
+        whole = "{" + ", ".join(f"{key}: {shown(one)}" for key, one in entries.items()) + "}"
+        text = whole if len(entries) == len(value) and len(whole) <= MAX_TEXT else text
         return {"kind": "dict", "text": harmless(text, MAX_TEXT), "len": len(value), "entries": entries}
     if issubclass(kind, FUNCTIONS):
         return FUNCTION
@@ -112,19 +127,26 @@ def _array(array: Any) -> dict[str, Any]:
     head = [snapshot(x) for x in array.flat[:MAX_SHOWN].tolist()]
     if array.size <= MAX_COMPARED:
         found["digest"] = zlib.crc32(array.tobytes())
+        found["fractions"] = any(type(x) is float and x % 1 > 0 for x in head)
         if array.size and array.ndim == 1 and (array == array[0]).all():
             found["fill"] = head[0]
     if array.ndim == 0:
         found["text"] = shown(head[0])
     elif array.ndim == 1:
         found |= {"text": _listed(head, array.size, "[]", [snapshot(x) for x in array[-1:].tolist()]), "items": head}
+    elif 0 < array.size <= MAX_ITEMS:
+        rows = [_array(row) for row in array]
+        found |= {"text": f"[{', '.join(map(shown, rows))}]", "items": rows}
     return found
 
 
 def _sequence(values: Any, depth: int) -> dict[str, Any]:
     kind = "list" if issubclass(type(values), (list, deque, Chunks)) else type(values).__name__
     parts = vars(values)["_parts"] if issubclass(type(values), Chunks) else values
-    items = [snapshot(one, depth - 1) for one in itertools.islice(parts, MAX_ITEMS if depth else 0)]
+    items = [
+        snapshot(one, depth - 1)
+        for one in itertools.islice(parts, MAX_ITEMS if depth > -1 and (depth or len(parts) <= 4) else 0)
+    ]
     text = _listed(items[:MAX_SHOWN], len(parts), {"list": "[]", "tuple": "()"}.get(kind, "{}"), [])
     if len(text) > MAX_TEXT or parts is not values:
         text = f"a {kind} of {plural(len(parts), 'array' if {*map(kind_of, items)} == {'array'} else 'item')}"

@@ -7,6 +7,7 @@ import sys
 import types
 
 from ..verdicts import locations
+from ._source_text import has_changed, in_its_cell
 
 PACKAGE = os.path.dirname(os.path.dirname(os.path.abspath(__file__))) + os.sep
 ALGORITHMS, CHUNKS = PACKAGE + "algorithms" + os.sep, PACKAGE + os.path.join("algorithms", "chunks.py")
@@ -155,7 +156,15 @@ def source_of(function):
             lines = inspect.getsource(sys.modules[function.__module__]).splitlines()
             first = next(i for i, text in enumerate(lines) if text.startswith("def "))
             return [(i + 1, text) for i, text in enumerate(lines) if i >= first]
-        lines, first = inspect.getsourcelines(function)
+        code = getattr(inspect.unwrap(function), "__code__", None)
+        if code and has_changed(code.co_filename):
+            return None
+        skipped, cell = in_its_cell(code) if code else (0, [])
+        if skipped:
+            first = code.co_firstlineno + skipped
+            lines = inspect.getblock(cell[first - 1 :])
+        else:
+            lines, first = inspect.getsourcelines(function)
         return [(first + i, text.rstrip("\n")) for i, text in enumerate(lines)]
     except (OSError, TypeError, StopIteration):
         return None

@@ -3,35 +3,19 @@
 import ast
 import difflib
 import re
-from dataclasses import dataclass
 from typing import Any
 
 from ...trace._expressions import UNKNOWN, code_of, evaluate, is_modulo, is_number, out_of_range, resolved
 from ...trace._values import kind_of, shown
 from ...verdicts.wording import harmless
 from . import phrases
-from .causes import Focus
+from .account import Account, Focus
 from .execution import Rank, Step, contains, header_of, is_array, names_in, statements_of
 from .phrases import code, line_of, sentence, value
 from .plain_words import in_plain_words, numpy_arguments, value_of
 
 MAX_QUOTED = 50  # characters of a failing expression that is repeated in the sentence
 MAX_MESSAGE = 160  # characters of an exception's text
-
-
-@dataclass(frozen=True)
-class Account:
-    """What went wrong at a step. `why`, `fix` and `guilty` are as in a `Cause`.
-
-    `source` is the step that made the value in question, if that is another one.
-    """
-
-    focus: Focus
-    sentences: list[str]
-    why: str = ""
-    fix: str = ""
-    guilty: int = 0
-    source: Step | None = None
 
 
 def explain_exception(rank: Rank, many_ranks: bool = True) -> Account | None:
@@ -59,8 +43,8 @@ def explain_exception(rank: Rank, many_ranks: bool = True) -> Account | None:
         whole = node.value
         facts = phrases.working(step, [node.slice, *([whole] if _was_built_here(whole, step) else [])])
         wraps = any(is_modulo(one) for _, one in phrases.expressions_behind(step, [node.slice]))
-        fix = "" if wraps else f"Keep the index within {code(whole)}. In a ring, indices wrap around, which `%` does."
-        fix = "Check where that index starts." if any("is told to count" in fact for fact in facts) else fix
+        fix = "" if wraps else f"Compare the index with the length of {code(whole)}."
+        fix += " In a ring, indices wrap around, which `%` does." * (not wraps and "recv" in step.frame.root.parameters)
         if any("has already changed" in fact for fact in facts):
             fix = "Check the order of those two lines."
         if isinstance(held := evaluate(whole, step.before), dict) and held.get("len") == 0:
@@ -69,7 +53,13 @@ def explain_exception(rank: Rank, many_ranks: bool = True) -> Account | None:
         return Account(Focus(step, [node.slice]), [text, *facts], "", fix)
     if error["type"] == "AttributeError" and isinstance(node, ast.Attribute) and error["near"]:
         text = f"{code(node.value)} has no {code(node.attr)}. The closest name that it has is {code(error['near'][0])}."
-        return Account(Focus(step), [raised, text], "", f"Write {code(error['near'][0])}.", step.line)
+        return Account(
+            Focus(step),
+            [raised, text],
+            "",
+            f"Did you mean {code(error['near'][0])}?",
+            step.line * (shown(value_of(node.value, step)) in ("a Comm", "a module")),
+        )
     if "ranks are 0 to" in message and isinstance(node, ast.Call) and len(node.args) == 2:  # the data is not at fault
         operands = [operands[0], operands[-1]]
     if step.frame.caller and (passed := _passed_in(step, operands)):
@@ -105,12 +95,6 @@ def explain_exception(rank: Rank, many_ranks: bool = True) -> Account | None:
         sentence(plain) if plain else f"Python cannot complete {code(node) if node else 'that line'} with those values."
     )
     return Account(Focus(step, suspects), [*lead, *facts, raised] if lead else [raised, *facts], why, fix)
-
-
-def reason(step: Step, message: str) -> str:
-    """Return in plain words why a step raised an exception, or "" if its operands do not show that."""
-    node, message = step.node_at(step.raised), message.replace("'Chunks'", "'chunks'")
-    return in_plain_words(node, _operands(node, step), step, message)[0] if node else ""
 
 
 def _shadowed(step: Step, name: str, lines: list[int]) -> Account | None:

@@ -4,17 +4,18 @@ from __future__ import annotations
 
 import ast
 import functools
-import linecache
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ...trace._expressions import WithResults, evaluate, is_number, span_of
+from ...trace._expressions import UNKNOWN, WithResults, evaluate, is_number, span_of
+from ...trace._source_text import lines_of
 from ...trace._values import kind_of
 
 Data = dict[str, Any]
 Function = ast.FunctionDef
 LOOPS = (ast.For, ast.While)
+JUMPS = (ast.Return, ast.Break, ast.Continue)
 CACHED = 1024  # syntax nodes
 MAX_SOURCE = 300_000  # characters of a file that is parsed
 
@@ -83,6 +84,7 @@ class Step:
     after: Data
     calls: list[Data] = field(default_factory=list)
     notes: list[Data] = field(default_factory=list)
+    changed: set[str] = field(default_factory=set)  # the variables whose snapshots differ afterwards
     raised: list[int] | None = None  # the span of the expression that an exception came from
     error: Sequence[str] = ()  # its type and its message
     entered: bool | None = None  # whether the body of an `if` or a loop followed; None if unknown
@@ -114,6 +116,10 @@ class Step:
                 found = [target]
             case _:
                 found = []
+        found = [
+            *found,
+            *(node.target for node in self.parts if isinstance(node, ast.NamedExpr) and node.target.id in self.after),
+        ]
         return [] if self.raised else [leaf for target in found for leaf in _leaves(target)]
 
     @functools.cached_property
@@ -160,7 +166,7 @@ class Step:
 class Rank:
     """What one rank executed. `end` is "", "blocked" or "cut", and `error` describes an uncaught exception."""
 
-    def __init__(self, number: int, log: Data) -> None:
+    def __init__(self, number: int, log: Data, files: dict[str, list[str]]) -> None:
         self.number, self.end, self.error = number, log["end"], log["error"]
         self.steps: list[Step] = []
         frames: dict[int, Frame | None] = {}
@@ -168,7 +174,7 @@ class Rank:
         for index, line in enumerate(log["steps"]):
             if line["frame"] not in frames:
                 about = log["frames"][line["frame"]]
-                frames[line["frame"]] = _frame(about, merged.get(about["caller"]))
+                frames[line["frame"]] = _frame(about, files[about["file"]], merged.get(about["caller"]))
             if (frame := frames[line["frame"]]) and (step := self._add(frame, line)):
                 merged[index] = step
         self.frames = [frame for frame in frames.values() if frame and frame.steps]
@@ -176,6 +182,7 @@ class Rank:
         for frame in self.frames:
             _find_loops(frame)
         for step in self.steps:
+            _bind_inner_names(step)
             _add_results(step)
 
     @property
@@ -192,10 +199,14 @@ class Rank:
         found = [(step, note) for step in self.steps for note in step.notes if note["kind"] in kinds]
         return sorted(found, key=lambda pair: pair[1].get("number", 0))
 
+    def collectives(self) -> list[tuple[Step, Data]]:
+        return [(step, call) for step in self.steps for call in step.calls if call["collective"]]
+
     def _add(self, frame: Frame, line: Data) -> Step | None:
-        node, last = _statements(frame.node).get(line["line"]), frame.steps[-1] if frame.steps else None
-        if node is None:
+        nodes, last = _statements(frame.node).get(line["line"]), frame.steps[-1] if frame.steps else None
+        if not nodes:
             return None
+        node = next((one for one in reversed(nodes) if _start(one) <= (line["line"], line["column"] or 0)), nodes[0])
         if last is None or last.node is not node:  # a statement over several lines is recorded several times
             before = last.after if last else frame.outer | frame.arguments
             last = Step(self.number, len(self.steps), frame, node, before, before)
@@ -203,6 +214,7 @@ class Rank:
             self.steps.append(last)
         last.after, last.raised = last.after | line["sets"], line.get("raised") or last.raised
         last.error = line.get("error") or last.error
+        last.changed.update(line["sets"])
         last.calls += line["calls"]
         last.notes += line["notes"]
         return last
@@ -212,9 +224,9 @@ class Execution:
     """The recorded ranks of a run of `size` ranks, as far as their code has source."""
 
     def __init__(self, logs: dict[int, Data], size: int) -> None:
-        for file in {frame["file"] for log in logs.values() for frame in log["frames"]}:
-            linecache.checkcache(file)
-        ranks = (Rank(number, log) for number, log in sorted(logs.items()))
+        names = {frame["file"] for log in logs.values() for frame in log["frames"]}
+        self.files = {file: lines_of(file) for file in sorted(names)}
+        ranks = (Rank(number, log, self.files) for number, log in sorted(logs.items()))
         self.size, self.ranks = size, {rank.number: rank for rank in ranks if rank.steps}
 
     @property
@@ -229,11 +241,10 @@ class Execution:
 
 def header_of(node: ast.stmt) -> list[ast.AST]:
     """Return the parts of a statement that run on its own line."""
-    blocks = [part for name in ("body", "orelse", "finalbody", "handlers") for part in getattr(node, name, ())]
+    blocks = [part for name in ("body", "orelse", "finalbody", "handlers", "cases") for part in getattr(node, name, ())]
     if isinstance(node, (ast.FunctionDef, ast.ClassDef)):
         return [node]  # what a nested function reads counts as read here
-    later = [part for part in blocks if part.lineno > node.lineno]
-    return [part for part in ast.iter_child_nodes(node) if part not in later]
+    return [part for part in ast.iter_child_nodes(node) if part not in blocks]
 
 
 @functools.lru_cache(CACHED)
@@ -256,7 +267,22 @@ def names_in(node: ast.AST) -> list[ast.Name]:
 
 
 def contains(outer: ast.stmt, inner: ast.stmt) -> bool:
-    return outer.lineno <= inner.lineno <= (outer.end_lineno or 0)
+    return _start(outer) <= _start(inner) < _end(outer)
+
+
+def _start(node: ast.stmt | ast.expr) -> tuple[int, int]:
+    return node.lineno, node.col_offset
+
+
+def _end(node: ast.stmt | ast.expr) -> tuple[int, int]:
+    return node.end_lineno or 0, node.end_col_offset or 0
+
+
+def statements_after(node: ast.stmt, frame: Frame) -> list[ast.stmt]:
+    """Return the statements that follow one in its block."""
+    owners = (frame.node, *statements_of(frame.node))
+    blocks = (getattr(one, name, []) for one in owners for name in ("body", "orelse", "finalbody"))
+    return next((block[block.index(node) + 1 :] for block in blocks if node in block), [])
 
 
 @functools.lru_cache(CACHED)
@@ -276,11 +302,10 @@ def is_array(value: Any) -> bool:
 def _leaves(target: ast.expr) -> list[ast.expr]:
     if isinstance(target, (ast.Tuple, ast.List)):
         return [leaf for part in target.elts for leaf in _leaves(part)]
-    return [target]
+    return [target.value if isinstance(target, ast.Starred) else target]
 
 
-def _frame(about: Data, caller: Step | None) -> Frame | None:
-    lines = linecache.getlines(about["file"])
+def _frame(about: Data, lines: list[str], caller: Step | None) -> Frame | None:
     node = _functions("".join(lines)).get((about["name"], about["line"]))
     if node is None:
         return None
@@ -312,14 +337,29 @@ def _functions(source: str) -> dict[tuple[str, int], Function]:
 
 
 @functools.lru_cache(64)
-def _statements(function: Function) -> dict[int, ast.stmt]:
-    """The statement that each line belongs to. Of several on one line, the first stands for all."""
-    found: dict[int, ast.stmt] = {}
+def _statements(function: Function) -> dict[int, list[ast.stmt]]:
+    """The statements on each line."""
+    found: dict[int, list[ast.stmt]] = {}
     for node in statements_of(function):
         last = max([node.lineno, *(getattr(part, "end_lineno", None) or 0 for part in header_of(node))])
         for line in range(node.lineno, last + 1):
-            found.setdefault(line, node)
+            found.setdefault(line, []).append(node)
     return found
+
+
+def _bind_inner_names(step: Step) -> None:
+    """A name that a comprehension or `:=` binds does not have its earlier value in the rest of the statement."""
+    for node in step.parts:
+        if isinstance(node, ast.comprehension):
+            step.before = step.before | {name.id: UNKNOWN for name in names_in(node.target)}
+        elif isinstance(node, ast.NamedExpr):
+            name = node.target.id
+            uses = [
+                one for one in step.parts if isinstance(one, ast.Name) and one.id == name and one is not node.target
+            ]
+            if any(one not in names_in(node) for one in uses):
+                later = all(_start(one) >= _end(node) for one in uses) and isinstance(step.node, (ast.Expr, ast.If))
+                step.before = step.before | {name: step.after.get(name, UNKNOWN) if later else UNKNOWN}
 
 
 def _add_results(step: Step) -> None:
@@ -343,7 +383,7 @@ def _find_loops(frame: Frame) -> None:
     for step, following in zip(frame.steps, [*frame.steps[1:], None]):
         node = step.node
         running = [loop for loop in running if contains(loop.node, node)]
-        if isinstance(node, (ast.If, *LOOPS)) and node.body[0].lineno > node.lineno:
+        if isinstance(node, (ast.If, *LOOPS)):
             if following is not None or frame.returned:
                 step.entered = following is not None and any(contains(one, following.node) for one in node.body)
                 step.raised, step.error = None, ()  # an iterator ends with an exception

@@ -5,10 +5,10 @@ import re
 from collections.abc import Iterable
 from typing import Any
 
-from ...trace._expressions import UNKNOWN, code_of, evaluate, is_modulo, is_number, resolved, substituted
+from ...trace._expressions import UNKNOWN, code_of, evaluate, is_number, resolved, substituted
 from ...trace._values import kind_of, shown
 from ...trace.source import of_file
-from ...verdicts.wording import listed, plural, times
+from ...verdicts.wording import listed, times
 from .execution import Loop, Step, contains, names_in, statements_of
 
 MAX_FACTS = 3  # sentences on where a line's values came from
@@ -20,7 +20,11 @@ def code(node: ast.AST | str) -> str:
 
 def value(snapshot: Any) -> str:
     """Return a value for a sentence: a description as it is, and anything else as code."""
-    text = repr(snapshot) if isinstance(snapshot, float) and snapshot.is_integer() else shown(snapshot)
+    text = (
+        repr(snapshot)
+        if isinstance(snapshot, float) and snapshot.is_integer() and abs(snapshot) < 1e6
+        else shown(snapshot)
+    )
     return text if text.startswith(("a ", "an ", "the ")) or is_number(snapshot) else code(text)
 
 
@@ -122,6 +126,8 @@ def condition(step: Step) -> str:
 def provenance(name: str, step: Step) -> str:
     """Return where the value of a name came from; "" for a parameter, or a loop variable in its own loop."""
     origin, held = step.origin(name), step.before.get(name, UNKNOWN)
+    if held is UNKNOWN or any(isinstance(one, ast.NamedExpr) and one.target.id == name for one in step.parts):
+        return ""
     if origin is None and step.frame.caller and name in step.frame.arguments and name not in step.frame.parameters:
         return provenance(name, step.frame.caller)  # of the function around this one
     if origin is None:
@@ -133,24 +139,22 @@ def provenance(name: str, step: Step) -> str:
             )
         return ""
     if isinstance(origin.node, ast.For) and contains(origin.node, step.node) and is_number(held):
-        return _item_of_loop(name, origin)
+        return ""
     counts = any(isinstance(loop.node, ast.While) and name in loop.start.reads for loop, _ in step.loops)
     if counts and is_number(held) and not held and not origin.loops:  # the usual start of a counter
         return ""
     if isinstance(origin.node, ast.For) and is_number(held):
         return f"{code(name)} is still {value(held)}, from the loop on {line_of(origin)}"
     if isinstance(origin.node, ast.For):
-        text = f"{code(name)} is {value(held)}, from the loop on {line_of(origin)} over {code(origin.node.iter)}"
-        second = code_of(origin.node.iter).startswith("enumerate(") and origin.binds[1:2] == [name]
-        return text + f", which gives the position first, to {code(origin.binds[0])}, and then the item" * second
+        return f"{code(name)} is {value(held)}, from the loop on {line_of(origin)} over {code(origin.node.iter)}"
     if origin.after.get(name) != held:  # it has been changed in place since
-        return _growth(name, origin, step) or _changed_in_place(name, origin, step)
-    if carried := _carried_over(name, origin):
-        return carried
+        return _changed_in_place(name, origin, step)
     if is_number(held) and (update := updated_first(name, step)) and name in step.loops[-1][0].start.reads:
         return too_early(name, update, step)  # the loop has tested its counter before that
     source = assigned_to(name, origin)
     text = f"{code(name)} is {value(held)}, from {line_of(origin)}"
+    if isinstance(origin.node, ast.AugAssign):
+        return f"{text}, where {code(origin.node)} starts from {value(origin.before[name])}"
     if isinstance(source, ast.Lambda):
         return f"{code(name)} is {code(source)}, from {line_of(origin)}"
     if source is None or isinstance(source, ast.Constant):
@@ -164,9 +168,7 @@ def spelt_out(node: ast.expr, step: Step) -> str:
     """Return an expression with what its indices or its numeric arguments came to, or what its helper returned."""
     text, plain = code(node), resolved(node, step.before)
     if plain != code_of(node):
-        return f"{text}, which is {code(plain)}{_slice_in_words(node, step)}"
-    if words := _slice_in_words(node, step):
-        return text + words
+        return f"{text}, which is {code(plain)}"
     for last in (frame.steps[-1] for frame in step.callees if frame.file == step.frame.file and len(frame.steps) < 4):
         if isinstance(last.node, ast.Return) and last.node.value:
             return f"{text}, which on {line_of(last)} returns {spelt_out(last.node.value, last)}"
@@ -187,6 +189,9 @@ def unchanged_in_loop(name: str, step: Step) -> list[str]:
 
 def assigned_to(name: str, step: Step) -> ast.expr | None:
     """Return the expression that a plain assignment gives to a name."""
+    for node in step.parts:
+        if isinstance(node, ast.NamedExpr) and node.target.id == name:
+            return node.value
     if not isinstance(step.node, ast.Assign):
         return None
     target, source = step.node.targets[0], step.node.value
@@ -219,7 +224,6 @@ def working(step: Step, nodes: Iterable[ast.expr]) -> list[str]:
         for name in dict.fromkeys(one.id for one in names_in(node)):
             if not _is_plain_length(name, step):
                 near += [provenance(name, step), skipped_assignment(name, step), _branch_of(name, step)]
-                far += [provenance(one, at) for at, one in _lists_behind(name, step)]
             origin = step.origin(name)
             if origin and is_number(step.before.get(name)) and (source := assigned_to(name, origin)):
                 behind = (one.id for one in names_in(source) if one.id != name and not _is_plain_length(one.id, origin))
@@ -229,16 +233,6 @@ def working(step: Step, nodes: Iterable[ast.expr]) -> list[str]:
             else:
                 near.append(default_of(name, step))
     return list(dict.fromkeys(map(sentence, filter(None, near + far))))[:MAX_FACTS]
-
-
-def lines_behind(step: Step) -> list[int]:
-    """Return the lines of a step's function that set or change what the step uses, its own included."""
-    found, names = [step], set(step.reads)
-    for one in (one for one in reversed(step.frame.steps) if one.index < step.index):
-        if any(name in one.binds or one.before.get(name) != one.after.get(name) for name in names):
-            found.append(one)
-            names |= set(one.reads)
-    return sorted({one.line for one in found})
 
 
 def argument_for(name: str, step: Step) -> ast.expr | None:
@@ -256,7 +250,7 @@ def expressions_behind(step: Step, nodes: Iterable[ast.expr]) -> list[tuple[Step
     """Return these expressions, and those that gave their names a number, each with its step."""
     found = [(step, node) for node in nodes]
     for at, node in found:  # grows as it goes
-        found += [entry for entry in (*_dict_entries(node, at), *_returned_by(node, at)) if entry not in found]
+        found += [entry for entry in _returned_by(node, at) if entry not in found]
         for name in names_in(node) if len(found) < 12 else ():
             if (origin := at.origin(name.id)) is not None:
                 at_source, source = origin, assigned_to(name.id, origin)
@@ -267,9 +261,12 @@ def expressions_behind(step: Step, nodes: Iterable[ast.expr]) -> list[tuple[Step
     return found
 
 
-def has_inner_modulo(node: ast.AST) -> bool:
-    """Return whether an expression has the form a + b % p."""
-    return isinstance(node, ast.BinOp) and isinstance(node.op, (ast.Add, ast.Sub)) and is_modulo(node.right)
+def is_self_contained(node: ast.expr, step: Step) -> bool:
+    """Return whether an expression uses only the checker's arguments, their lengths and counters from 0."""
+    counters = [name for loop, number in step.loops for name in loop.start.binds if step.before.get(name) == number]
+    names = (one.id for one in names_in(node) if isinstance(one.ctx, ast.Load) and one.id in step.before)
+    given = [name for name in step.frame.parameters if not step.frame.caller and step.origin(name) is None]
+    return all(name in (*counters, *given) or _is_plain_length(name, step) for name in names)
 
 
 def in_a_list(things: Iterable[object], most: int = 5) -> str:
@@ -320,38 +317,6 @@ def _branch_of(name: str, step: Step) -> str:
     return f"{line_of(origin)} runs because, {condition(test)}"
 
 
-def _item_of_loop(name: str, header: Step) -> str:
-    """Say what a variable of a loop over `enumerate` or a slice is. Those of other loops speak for themselves."""
-    match header.node:
-        case ast.For(ast.Tuple([ast.Name(first), _]), ast.Call(ast.Name("enumerate"), [_, *more], named)) if (
-            more or named
-        ):
-            start = evaluate([*more, *(one.value for one in named)][0], header.before)
-            counts = f"on {line_of(header)}, `enumerate` is told to count {code(name)} from {shown(start)}, not from 0"
-            return counts * (first == name and is_number(start) and start != 0)
-        case ast.For(iter=ast.Subscript(slice=ast.Slice()) as part):
-            over = spelt_out(part, header)
-            return f"{code(name)} is {header.after[name]}, from the loop on {line_of(header)} over {over}"
-        case ast.For(ast.Tuple([ast.Name(first), item]), ast.Call(ast.Name("enumerate"), [items])) if first == name:
-            if kind_of(evaluate(items, header.before)) == "list" and is_number(held := evaluate(item, header.after)):
-                return (
-                    f"on {line_of(header)}, {code(name)} is the position in {code(items)}, {header.after[name]},"
-                    f" which `enumerate` gives first; the item, {held}, is {code(item)}"
-                )
-    return ""
-
-
-def _lists_behind(name: str, step: Step) -> list[tuple[Step, str]]:
-    """The list that a loop takes a number from."""
-    origin = step.origin(name)
-    if not origin or not isinstance(origin.node, ast.For):
-        return []
-    lists = (one for one in origin.reads if kind_of(origin.before.get(one)) == "list")
-    return [(origin, one) for one in lists if is_number(step.before.get(name)) and shown(origin.before[one])[0] == "["][
-        :1
-    ]
-
-
 def _changed_in_place(name: str, origin: Step, step: Step) -> str:
     """Name the last line that has changed a list or an array through a call, which no assignment shows."""
     between = (one for one in reversed(step.frame.steps) if origin.index < one.index < step.index)
@@ -361,17 +326,6 @@ def _changed_in_place(name: str, origin: Step, step: Step) -> str:
     was, now = value(last.before[name]), value(last.after[name])
     how = f"from {was} to {now}" if was != now else "in place"
     return f"on {line_of(last)}, {spelt_out(last.node.value, last)} changes {code(name)} {how}"
-
-
-def _carried_over(name: str, origin: Step) -> str:
-    """Say so if `+=` builds on the array of the previous pass, and that is not the function's result."""
-    earlier, result = origin.origin(name), origin.frame.steps[-1].reads
-    if not isinstance(origin.node, ast.AugAssign) or earlier is None or earlier.node is not origin.node:
-        return ""
-    if kind_of(origin.after[name]) != "array" or name in result or name in origin.frame.parameters:
-        return ""
-    kept = f"what {code(name)} holds from the previous pass, {value(origin.before[name])}"
-    return f"{line_of(origin)} builds on {kept}: nothing in the loop resets it"
 
 
 def _unpacked_from(name: str, step: Step) -> str:
@@ -394,7 +348,14 @@ def skipped_assignment(name: str, step: Step) -> str:
             if (every_pass or is_number(step.before.get(name))) and (line := _line_that_sets(name, one.node.body)):
                 return f"{condition(one)}, so {line_of(one, line)} does not change {code(name)}"
         if isinstance(one.node, ast.Continue) and one.loops:
-            if line := _line_that_sets(name, [node for node in one.loops[-1][0].node.body if node.lineno > one.line]):
+            if line := _line_that_sets(
+                name,
+                [
+                    node
+                    for node in one.loops[-1][0].node.body
+                    if node.lineno >= one.line and not contains(node, one.node)
+                ],
+            ):
                 skips = f"skips {line_of(one, line)}, so {code(name)} keeps its old value"
                 return f"the `continue` on {line_of(one)} {skips}"
     return ""
@@ -423,51 +384,6 @@ def _returned_by(node: ast.expr, step: Step) -> list[tuple[Step, ast.expr]]:
     """For a call of a helper that gave a number, the expression that it returned."""
     ends = (frame.steps[-1] for frame in step.callees if frame.call is node and is_number(frame.value))
     return [(last, last.node.value) for last in ends if isinstance(last.node, ast.Return) and last.node.value]
-
-
-def _dict_entries(node: ast.expr, step: Step) -> list[tuple[Step, ast.expr]]:
-    """For an item of a dict that was written out, the expression that stood there."""
-    match node:
-        case ast.Subscript(ast.Name(name), key) if (origin := step.origin(name)) is not None:
-            source, wanted = assigned_to(name, origin), evaluate(key, step.before)
-            if isinstance(source, ast.Dict) and origin.after[name] == step.before[name]:
-                pairs = zip(source.keys, source.values)
-                return [(origin, one) for at, one in pairs if at and evaluate(at, origin.before) == wanted]
-    return []
-
-
-def _growth(name: str, origin: Step, step: Step) -> str:
-    """Say so if a list that was created before a loop has kept the items of earlier passes."""
-    held, around = step.before[name], [loop for loop, number in step.loops if number and origin not in loop.steps]
-    if not around or kind_of(held) != "list" or held["len"] <= origin.after[name]["len"]:
-        return ""
-    where = f"only once, on {line_of(origin)}, before the loop on {line_of(around[0].start)}"
-    return f"{code(name)} is created {where}, so it still has the items of earlier passes: it is {value(held)}"
-
-
-def _slice_in_words(node: ast.expr, step: Step) -> str:
-    """Spell out the first slice that has an end but no step, or that counts its start from the end."""
-    if any(isinstance(part, ast.Slice) and code_of(part) == "::-1" for part in ast.walk(node)):
-        return ": the slice reverses the order"
-    for part in (part for part in ast.walk(node) if isinstance(part, ast.Slice) and part.upper and part.step):
-        stop, stride = (evaluate(one, step.before) for one in (part.upper, part.step) if one)
-        if type(stop) is int and type(stride) is int and stride > stop > 0:
-            return f": a slice is start:stop:step, so it stops before index {stop} and takes steps of {stride}"
-    for part in (part for part in ast.walk(node) if isinstance(part, ast.Slice) and not part.upper and not part.step):
-        if part.lower and type(start := evaluate(part.lower, step.before)) is int and start < 0:
-            return f": the slice takes only the last {'item' if start == -1 else plural(-start, 'item')}"
-        if part.lower and type(start) is int and start > 0:
-            return f": the slice leaves out the first {'item' if start == 1 else plural(start, 'item')}"
-    for part in (part for part in ast.walk(node) if isinstance(part, ast.Slice) and part.upper and not part.step):
-        start, stop = (evaluate(end, step.before) if end else 0 for end in (part.lower, part.upper))
-        if start == 0 and type(stop) is int and stop < 0:
-            return f": the slice leaves out the last {'item' if stop == -1 else plural(-stop, 'item')}"
-        if type(start) is int and type(stop) is int and 0 <= start <= stop:
-            begins = f"starts at index {start}, where the first item has index 0, and " * (
-                code_of(part).startswith("1:")
-            )
-            return f": the slice {begins}stops before index {stop}, and so takes {plural(stop - start, 'item')}"
-    return ""
 
 
 def _is_plain_length(name: str, step: Step) -> bool:

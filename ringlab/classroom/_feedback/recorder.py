@@ -11,6 +11,7 @@ import itertools
 import json
 import sys
 import threading
+import traceback
 from collections.abc import Callable, Collection, Iterator
 from dataclasses import dataclass, field
 from types import FrameType
@@ -21,6 +22,7 @@ from greenlet import GreenletExit
 from ...ranks.worker.failures import describe_exception
 from ...ranks.worker.traces_left import is_learners
 from ...trace._values import snapshot
+from .statement_starts import layout_of
 
 MAX_STEPS = 600  # per rank
 ENDLESS_STEPS = 200  # enough to see that a loop does not end
@@ -46,6 +48,7 @@ class Log:
     error_step: int = -1
     stack: list["_OpenFrame"] = field(default_factory=list)
     observer: Callable[[], list[Data]] | None = None
+    calls: int = 0  # of the answer by the checker
 
     def to_json(self) -> str:
         """Return the record as text, which travels much faster than its many small parts would."""
@@ -61,12 +64,17 @@ class Log:
 
 
 class Recorder:
-    """Records `ranks`. `current_rank()` says whose code runs. With `endless`, a rank stops when its log is full."""
+    """Records `ranks`. `current_rank()` says whose code runs. With `endless`, a rank stops when its log is full.
+
+    If the checker calls the answer several times, `call` is the number of the only call to record.
+    """
 
     active: "Recorder | None" = None
 
-    def __init__(self, current_rank: Callable[[], int], ranks: Collection[int], endless: bool) -> None:
-        self.current_rank, self.endless = current_rank, endless
+    def __init__(
+        self, current_rank: Callable[[], int], ranks: Collection[int], endless: bool, call: int | None
+    ) -> None:
+        self.current_rank, self.endless, self.call = current_rank, endless, call
         self.logs = {rank: Log() for rank in ranks}
         self.open: dict[FrameType, _OpenFrame] = {}
 
@@ -74,6 +82,7 @@ class Recorder:
     def running(self) -> Iterator[None]:
         """Record this thread, and the threads that it starts."""
         Recorder.active = self
+        sys._getframe().f_trace_opcodes = True  # without this, Python 3.12 sends no frame such events
         sys.settrace(self._on_call)
         threading.settrace(self._on_call)
         try:
@@ -103,11 +112,18 @@ class Recorder:
         if (suspended := self.open.get(frame)) is not None:  # a generator continues
             log.stack.append(suspended)
             return suspended.on_event
+        if self.call is not None and not log.stack:
+            is_new = not any(_is_students(one.f_code.co_filename) for one, _ in traceback.walk_stack(frame.f_back))
+            log.calls += is_new
+            if log.calls != self.call + 1:
+                return None
         call = None
         if caller is not None and caller.step is not None:
             call = _Call(frame, caller.step)
         if own:
             opened = self.open[frame] = _OpenFrame(self, log, frame, call)
+            frame.f_trace = opened.on_event
+            frame.f_trace_opcodes = bool(opened.layout.mid_line)
             return opened.on_event
         frame.f_trace_lines = False
         return call and call.on_event
@@ -162,6 +178,7 @@ class _OpenFrame:
         self.recorder, self.log, self.call, self.number = recorder, log, call, len(log.frames)
         self.step: Data | None = None
         self.index, self.variables, code = -1, _variables(frame), frame.f_code
+        self.layout = layout_of(code)
         outer = {name: snapshot(frame.f_globals[name]) for name in code.co_names if name in frame.f_globals}
         caller = log.stack[-1].index if log.stack and log.stack[-1].index >= 0 else None
         self.data = {"file": code.co_filename, "name": code.co_name, "line": code.co_firstlineno, "caller": caller}
@@ -175,6 +192,10 @@ class _OpenFrame:
         log = self.log
         if log.end:
             return None
+        if event == "opcode" and frame.f_lasti not in self.layout.mid_line:
+            return self.on_event
+        if event == "line" and frame.f_lasti in self.layout.inlined:
+            return self.on_event
         if event == "exception":
             self._on_exception(frame, value[1])
             return self.on_event
@@ -193,6 +214,7 @@ class _OpenFrame:
         else:
             self.index = len(log.steps)
             self.step = {"frame": self.number, "line": frame.f_lineno, "sets": {}, "calls": [], "notes": []}
+            self.step["column"] = _span(frame)[2] if self.layout.mid_line else 0
             log.steps.append(self.step)
         return self.on_event
 

@@ -36,6 +36,7 @@ class Repeat:
 
     execution: Execution | None
     printed: str
+    value: Any = None  # what the job returned
 
 
 @contextlib.contextmanager
@@ -63,18 +64,27 @@ def run_job(job: Job, args: Sequence[Any], ranks: int, limits: Any, record: Coll
 
 
 def repeat(
-    job: Job, args: Sequence[Any], ranks: int, *, timeout: float, endless: bool, about: Collection[int] = (0,)
+    job: Job,
+    args: Sequence[Any],
+    ranks: int,
+    *,
+    timeout: float,
+    endless: bool,
+    about: Collection[int] = (0,),
+    call: int | None = None,
 ) -> Repeat:
     """Run a job again and record it. `endless` says that it has timed out, and `about` which ranks matter most."""
     recorded = range(ranks) if ranks <= MAX_RANKS else {rank % ranks for one in about for rank in (one - 1, one)}
     limits = given.Limits(min(timeout, PATIENCE) if endless else timeout, timeout, strict=True)
     with capturing_prints() as printed, warnings.catch_warnings(action="ignore"):
         try:
-            reply = run_job(job, args, ranks, limits, recorded, endless=endless)
+            reply = run_job(job, args, ranks, limits, recorded, endless=endless, only_call=call)
         except RinglabError:
             return Repeat(None, printed.getvalue())
     with best_effort():
-        return Repeat(Execution({rank: json.loads(log) for rank, log in reply["logs"]}, ranks), printed.getvalue())
+        return Repeat(
+            Execution({rank: json.loads(log) for rank, log in reply["logs"]}, ranks), printed.getvalue(), reply["value"]
+        )
     return Repeat(None, printed.getvalue())
 
 
@@ -91,7 +101,10 @@ def _on_worker(call: dict[str, Any], block: Block) -> Callable[[], dict[str, Any
 
     def play() -> dict[str, Any]:
         sys.stdout = sys.stderr = ByRank(block)
-        recorder, value = Recorder(current_rank, call["record"], call.get("endless", False)), None
+        recorder, value = (
+            Recorder(current_rank, call["record"], call.get("endless", False), call.get("only_call")),
+            None,
+        )
         with recorder.running() if call["record"] else contextlib.nullcontext():
             with contextlib.suppress(RankFailed, Deadlock):  # the logs say how each rank ended
                 value = job(noting(block), *args)

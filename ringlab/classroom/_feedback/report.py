@@ -8,6 +8,7 @@ from html import escape
 
 from ...verdicts.wording import harmless
 from ...views import palette
+from .account import Account
 from .example import Example
 from .table import Cell, Table
 
@@ -25,25 +26,29 @@ RED = "rgba({},{},{},0.18)".format(*bytes.fromhex(palette.FAILED[1:]))
 class Report:
     """What is shown below the status of a check.
 
-    `lines` are its paragraphs, the cause first, and `stress` is a phrase in them to emphasize. `legend` explains the
+    `lines` are its paragraphs, the cause first. `legend` explains the
     numbers in the table. `printed` is the output of the ranks, labelled as `rl.run` labels it. `lead`
-    names the case, and `fix` is a folded hint for checks that have no hint button.
+    names the case, and `fix` is a folded hint for checks that have no hint button. `account` is what the first
+    paragraph is about.
     """
 
     lines: Sequence[str]
-    stress: str = ""
     legend: str = ""
     table: Table | None = None
     printed: str = ""
     lead: str = ""
     fix: str = ""
     example: Example | None = None
+    account: Account | None = None
 
     def paragraphs(self) -> list[str]:
         """Return `lines` for a terminal, where the first begins with `lead` in place of a status banner."""
         if not self.lead or not self.lines:
             return list(self.lines)
-        return [self.lead + self.lines[0][:1].lower() + self.lines[0][1:], *self.lines[1:]]
+        return [
+            self.lead + re.sub(r"^[A-Z](?=[a-z]*\b)", lambda first: first[0].lower(), self.lines[0]),
+            *self.lines[1:],
+        ]
 
     def details(self) -> list[str]:
         """Return the text that follows the paragraphs."""
@@ -53,7 +58,10 @@ class Report:
         return [*lines, *(["Your code printed:", *(f"  {line}" for line in printed)] if printed else [])]
 
     def html(self) -> str:
-        parts = [f'<p style="margin:0 0 4px">{_marked_up(line, self.stress)}</p>' for line in self.lines]
+        parts = [f'<p style="margin:0 0 4px">{_marked_up(line)}</p>' for line in self.lines]
+        if self.example:
+            rows = "<br>".join(f"<b>{_marked_up(label)}:</b> {_marked_up(text)}" for label, text in self.example.rows())
+            parts.append(f'<p style="margin:4px 0;padding-left:8px;border-left:3px solid {palette.GREY}">{rows}</p>')
         if self.table:
             parts.append(_table_as_html(self.table, self.legend))
         if printed := bounded(self.printed):
@@ -62,7 +70,7 @@ class Report:
             parts.append(f'<pre tabindex="0" style="{style}">{escape(chr(10).join(printed))}</pre>')
         if self.fix:
             summary = '<summary style="cursor:pointer">Hint: how to fix it</summary>'
-            parts.append(f"<details>{summary}{_marked_up(self.fix, '')}</details>")
+            parts.append(f"<details>{summary}{_marked_up(self.fix)}</details>")
         return f'<div class="ringlab-feedback tex2jax_ignore mathjax_ignore" style="min-width:0">{"".join(parts)}</div>'
 
 
@@ -82,20 +90,16 @@ def bounded(printed: str) -> list[str]:
 def _table_as_text(table: Table, legend: str) -> list[str]:
     lines = [f"{table.title}:"]
     lines += [f" {'>' if place == table.guilty else ' '}{place[1]:>3}  {text}" for place, text in table.rows.items()]
+    mark = " <-- here" if table.guilty else " (see above)"
     for column in table.columns:
         cells = [(place[1], column.cells[place]) for place in column.cells if place in table.rows]
-        said = [
-            f"[{number}] {f'{cell.subject} {cell.text}'.strip()}{' <-- here' * cell.wrong}" for number, cell in cells
-        ]
+        said = [f"[{number}] {f'{cell.subject} {cell.text}'.strip()}{mark * cell.wrong}" for number, cell in cells]
         lines.append(f"  {column.label}: {'; '.join(said)}")
     return [*lines, *(f"  {remark}" for remark in (legend, *table.remarks) if remark)]
 
 
-def _marked_up(line: str, stress: str) -> str:
-    html = escape(line, quote=False)
-    if stress:
-        html = html.replace(escape(stress, quote=False), f"<b>{escape(stress, quote=False)}</b>", 1)
-    return re.sub("`(.+?)`", r"<code>\1</code>", html)
+def _marked_up(line: str) -> str:
+    return re.sub("`(.+?)`", r"<code>\1</code>", escape(line, quote=False))
 
 
 def _table_as_html(table: Table, legend: str) -> str:
@@ -111,10 +115,14 @@ def _table_as_html(table: Table, legend: str) -> str:
         number = f'<th scope="row" style="{CELL};text-align:right;font-weight:normal">{"✗ " * guilty}{place[1]}</th>'
         wrapping = f"display:block;white-space:pre-wrap;min-width:{min(len(text), UNWRAPPED)}ch"
         source = f'<code style="{MONO};{wrapping}">{escape(text)}</code>'
-        cells = "".join(_cell_as_html(column.cells.get(place), style) for column, style in zip(table.columns, styles))
+        cells = "".join(
+            _cell_as_html(column.cells.get(place), style, guilty) for column, style in zip(table.columns, styles)
+        )
         marked = CELL + f";background-color:{RED}" * guilty
         body += f'<tr style="background:none">{number}<td style="{marked}">{source}</td>{cells}</tr>'
-    remarks = escape(" ".join(filter(None, (legend, *table.remarks))))
+    key = "The dashed box is the step described above." * any(column.wrong for column in table.columns)
+    key = "✗ marks a line that has to change." if table.guilty else key
+    remarks = escape(" ".join(filter(None, (key, legend, *table.remarks))))
     style = "border-collapse:collapse;table-layout:auto;margin:6px 0 4px;font-size:12px"
     return (
         f'<div tabindex="0" role="group" aria-label="{escape(table.title)}" style="overflow-x:auto">'
@@ -122,11 +130,13 @@ def _table_as_html(table: Table, legend: str) -> str:
     ) + (f'<p style="margin:0 0 4px;font-size:12px">{remarks}</p>' if remarks else "")
 
 
-def _cell_as_html(cell: Cell | None, style: str) -> str:
+def _cell_as_html(cell: Cell | None, style: str, guilty: bool) -> str:
     if cell is None:
         return f'<td style="{style}"></td>'
-    style += f";background-color:{RED};border:2px solid {palette.FAILED}" * cell.wrong
+    style += (
+        f";background-color:{RED};border:2px solid {palette.FAILED}" if guilty else ";border:2px dashed"
+    ) * cell.wrong
     subject = f"<b>{escape(cell.subject)}</b><br>" if cell.subject else ""
-    title = ' title="It goes wrong here"' * cell.wrong
+    title = f' title="{"This line has to change" if guilty else "The step described above"}"' * cell.wrong
     text = f'<code style="{MONO};white-space:normal">{subject}{escape(cell.text)}</code>'
     return f'<td style="{style}"{title}>{text}</td>'

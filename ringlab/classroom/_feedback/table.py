@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ...trace._expressions import UNKNOWN, code_of, evaluate, resolved
-from ...trace._values import kind_of, shown
+from ...trace._values import shown
 from ...verdicts.wording import harmless
 from .execution import LOOPS, Execution, Frame, Rank, Step, is_array, names_in
 
@@ -20,7 +20,7 @@ Place = tuple[str, int]  # file and line
 
 @dataclass(frozen=True)
 class Cell:
-    """What one step did: `subject` is an item such as chunks[3], and `wrong` marks where the run goes wrong."""
+    """What one step did: `subject` is an item such as chunks[3], and `wrong` marks the step that the text is about."""
 
     subject: str
     text: str
@@ -75,12 +75,12 @@ def build_table(execution: Execution, wrong: Step, marked: bool, guilty: Place |
     """Lay out the run of the rank of `wrong`, around that step. Code without loops gets a column per rank instead."""
     rank = execution.ranks[wrong.rank]
     functions = _functions_to_show(rank, wrong)
-    columns = _columns(rank, functions, wrong if marked else None, style)
+    columns = _columns(rank, wrong.frame.root, functions, wrong if marked else None, style)
     title, remarks, at = f"What your code did on rank {rank.number}", [], 0
     if execution.size == 1:
         title = "What your code did"
     if len(columns) == 1 and not any(step.loops for step in columns[0].steps) and execution.size > 1:
-        others = {number: _columns(one, functions, None, style) for number, one in execution.ranks.items()}
+        others = {number: _columns(one, one.main, functions, None, style) for number, one in execution.ranks.items()}
         by_rank = {number: mine[0] for number, mine in (others | {rank.number: columns}).items() if len(mine) == 1}
         for number, column in by_rank.items():
             column.label = f"rank {number}"
@@ -92,8 +92,8 @@ def build_table(execution: Execution, wrong: Step, marked: bool, guilty: Place |
         most = MAX_COLUMNS
     first = max(0, min(at - most // 2, len(columns) - most))
     if len(columns) > most or rank.end == "cut":
-        kept = columns[first : first + most]
-        remarks.append(f"The table is cut off: it shows only {kept[0].label} to {kept[-1].label}.")
+        sides = ["earlier"] * (first > 0) + ["later"] * (first + most < len(columns) or rank.end == "cut")
+        remarks.append(f"The table leaves out {' and '.join(sides)} columns.")
     rows = {
         (frame.file, number): harmless(
             frame.lines[number - 1][frame.node.col_offset :].rstrip().expandtabs(4), MAX_CODE
@@ -126,7 +126,8 @@ def _label(steps: list[Step], rank: Rank, unit: str) -> str:
         return "values"
     stopped = not rank.finished and any(name.id.startswith(("send", "recv")) for name in names_in(loop.node))
     if not loop.communicates and not stopped:
-        return f"pass {max(number, 0)}"
+        inner = max((step.all_loops for step in steps), key=len)
+        return "pass " + ", ".join(str(max(number, 0)) for _, number in inner)
     outermost = dict.fromkeys(step.all_loops[0][0] for step in rank.steps[: loop.start.index] if step.all_loops)
     return f"{unit} {max(number, 0) + sum(len(one.passes) for one in outermost if one.communicates)}"
 
@@ -138,7 +139,7 @@ def _functions_to_show(rank: Rank, wrong: Step) -> dict[ast.FunctionDef, Frame]:
     while frame.caller:
         around.append(frame := frame.caller.frame)
     calls = {(frame.node, frame.call) for frame in rank.frames}
-    helpers = (frame for frame in wrong.callees if frame.file == root.file)
+    helpers = (frame for step in wrong.inputs() for frame in step.callees if frame.file == root.file)
     around += [frame for frame in helpers if sum(node is frame.node for node, _ in calls) == 1]
     return {
         frame.node: frame
@@ -146,7 +147,7 @@ def _functions_to_show(rank: Rank, wrong: Step) -> dict[ast.FunctionDef, Frame]:
         if frame.root is root
         and (
             frame in around
-            or frame.loops
+            or (frame.loops and frame.file == root.file)
             or _sends(frame)
             or (frame.file == root.file and any(call["collective"] for step in frame.steps for call in step.calls))
         )
@@ -161,21 +162,28 @@ def _is_formula(frame: Frame) -> bool:
     return frame.caller is not None and not frame.loops and not any(step.communicates for step in frame.steps)
 
 
-def _columns(rank: Rank, functions: dict[ast.FunctionDef, Frame], wrong: Step | None, style: Style) -> list[Column]:
+def _columns(
+    rank: Rank, root: Frame, functions: dict[ast.FunctionDef, Frame], wrong: Step | None, style: Style
+) -> list[Column]:
     columns = [Column()]
     for step in sorted(rank.steps, key=_ends_at):
-        if step.frame.node not in functions:
+        if step.frame.node not in functions or step.frame.root is not root:
             continue
         subject, text = _what_it_did(step, rank, style.show)
         if not text and step is not wrong:
             continue
         place, current = (step.frame.file, step.line), columns[-1]
-        if place in current.cells and step is not wrong and _is_formula(step.frame):  # show one call per column
+        again = any(one.node is step.node for one in current.steps)
+        if again and step is not wrong and _is_formula(step.frame):  # show one call per column
             continue
         in_a_body = any(one.all_loops and not isinstance(one.node, LOOPS) for one in current.steps)
-        if place in current.cells or (isinstance(step.node, LOOPS) and step.entered and in_a_body):
+        if again or (isinstance(step.node, LOOPS) and step.entered and in_a_body and len(step.all_loops) == 1):
             columns.append(current := Column())
-        current.cells[place] = Cell(subject, harmless(text or "runs", MAX_CELL), step is wrong)
+        cell = Cell(subject, harmless(text or "runs", MAX_CELL), step is wrong)
+        if earlier := current.cells.get(place):  # several statements on one line
+            both = f"{earlier.text}, {f'{subject} {cell.text}'.strip()}"
+            cell = Cell(earlier.subject, harmless(both, 2 * MAX_CELL), earlier.wrong or cell.wrong)
+        current.cells[place] = cell
         current.steps.append(step)
     return columns
 
@@ -196,7 +204,7 @@ def _what_it_did(step: Step, rank: Rank, show: Callable[[Any], str]) -> tuple[st
         and step is step.frame.steps[-1]
         and not step.frame.returned
     ):
-        peers = [note["peer"] for note in step.notes if note["kind"] == "recv" and not {"value", "arrived"} & {*note}]
+        peers = [note["peer"] for note in step.notes if note["kind"] == "recv" and "value" not in note]
         return "", f"waits for rank {shown(peers[-1])}" if peers else "waits"
     if isinstance(node, (ast.If, ast.While)):
         return "", "" if step.entered is None or (
@@ -205,7 +213,7 @@ def _what_it_did(step: Step, rank: Rank, show: Callable[[Any], str]) -> tuple[st
     if isinstance(node, ast.For) and step.entered is False:
         return "", "" if step.loops[-1][0].passes else "no passes"
     if isinstance(node, ast.Return):
-        return "", f"returns {_short(step.frame.value, show)}".removesuffix(" ") if step.frame.returned else ""
+        return "", f"returns {show(step.frame.value)}" if step.frame.returned else ""
     if isinstance(node, (ast.Break, ast.Continue)):
         return "", type(node).__name__.lower()
     if isinstance(node, ast.Expr) and getattr(getattr(node.value, "func", None), "id", "") == "print":
@@ -227,7 +235,7 @@ def _what_it_did(step: Step, rank: Rank, show: Callable[[Any], str]) -> tuple[st
         changed = {
             name: step.after[name]
             for name in step.reads
-            if name in step.before and show(step.after[name]) != show(step.before[name])
+            if name in step.before and name in step.changed and show(step.after[name]) != show(step.before[name])
         }
     texts = [
         f"{name} {'is' if show(held).startswith(('a ', 'an ', 'the ')) else '='} {show(held)}"
@@ -249,15 +257,6 @@ def _owner(target: ast.expr, step: Step) -> dict[str, Any]:
     while isinstance(target, (ast.Subscript, ast.Attribute)):
         target = target.value
     return {target.id: step.after.get(target.id)} if isinstance(target, ast.Name) else {}
-
-
-def _short(held: Any, show: Callable[[Any], str]) -> str:
-    """A returned value; nothing for a list that is only described."""
-    return (
-        ""
-        if kind_of(held) == "list" and show(held).startswith("a ") and all(map(is_array, held["items"]))
-        else show(held)
-    )
 
 
 def _is_code(frame: Frame, number: int) -> bool:

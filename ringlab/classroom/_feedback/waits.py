@@ -1,21 +1,116 @@
-"""Ranks of a recorded run that wait, or that do not make the same collective calls."""
+"""Ranks of a recorded run that wait or never finish, and messages that nobody receives."""
 
 import ast
+import re
+from collections import Counter
 from typing import Any
 
 from ...trace._expressions import code_of, is_number
-from ...trace._values import kind_of
-from ...verdicts.wording import ranks_of
+from ...trace._values import kind_of, shown
+from ...verdicts.wording import plural, ranks_of
 from . import phrases
-from .causes import JUMPS, Focus
-from .errors import Account
-from .execution import Data, Execution, Rank, Step, contains, header_of
+from .account import Account, Focus
+from .execution import JUMPS, Data, Execution, Rank, Step, contains, header_of, statements_after
 from .phrases import code, line_of, sentence, value
+from .symptoms import outermost
+
+PEERS = (
+    "A message arrives only if the sender names the receiver, and the receiver names the sender.",
+    "Compare the two ranks' numbers. In a ring, each sends to one neighbour and receives from the other.",
+)
+MATCH = "Match every send with exactly one receive, on every rank and in every round."
+MIN_PASSES = 12  # of a loop that is taken not to end, in a run that has timed out
 
 
-def explain_collectives(execution: Execution) -> Account | None:
+def explain_wait(execution: Execution, rank: Rank, verdict: str) -> Account | None:
+    """Say where a run stands that has timed out, or whose collectives do not match."""
+    if verdict == "STALL":
+        endless = (_endless_loop(one) for one in execution.ranks.values() if one.end == "cut")
+        return next(filter(None, endless), None) or explain_receive(execution, rank) or _stalled(execution)
+    return _unmatched_collective(execution) if verdict in ("MISMATCH", "DEADLOCK") else None
+
+
+def explain_receive(execution: Execution, rank: Rank, cycle: str = "") -> Account | None:
+    """Say why no message comes for a rank's last receive. `cycle` describes the deadlock, if sends are noted too."""
+    for step, note in rank.events("recv")[-1:]:
+        peer = execution.ranks.get(note.get("peer", -1))
+        if "value" in note or peer is None or "cut" in (rank.end, peer.end):
+            break
+        step, suspects = step if cycle else outermost(step), peer_in(step, "recv")
+        focus, waits = Focus(step, suspects), f"rank {rank.number} waits on {line_of(step)} for rank {peer.number}"
+        circle = [sentence(cycle)] * (bool(cycle) and not peer.finished)
+        if peer is rank:
+            return Account(focus, [sentence(f"{waits}, which is itself"), *phrases.working(step, suspects)], *PEERS)
+        last = [(one, sent["peer"]) for one, sent in peer.events("send")][-1:]
+        asked = {one["peer"] for _, one in rank.events("recv")}
+        for sender, to in (one for one in last if one[1] != rank.number):
+            if any(_unread(one, rank) or _unread(peer, one) for one in execution.ranks.values()) or len(asked) == 1:
+                targets = peer_in(sender, "send")
+                source, target = (f" ({code(found[0])})" if found else "" for found in (suspects, targets))
+                text = f"{waits}{source}, but that rank last sent to rank {to}{target}, on {line_of(sender)}"
+                both = [(step, suspects), (sender, targets)]
+                facts = [f"Rank {at.rank}: {fact}" for at, nodes in both for fact in phrases.working(at, nodes)[:1]]
+                focus = Focus(step, suspects, also=Focus(sender, targets))
+                return Account(focus, [sentence(text), *facts, *circle], *PEERS)
+        everywhere = all(one.steps[-1].node is step.node for one in execution.ranks.values())
+        later = [node for node in statements_after(step.node, step.frame) if re.match(r"[\w.]*send", code_of(node))]
+        if everywhere and later and not _unbalanced(step):
+            text = (
+                f"{waits}, which waits on the same line: no rank gets to the `send` on {line_of(step, later[0].lineno)}"
+            )
+            why = "This is a circular wait: a receive blocks until its message arrives, and nobody has sent one."
+            return Account(focus, [sentence(text), *circle], why, "Start the send before you receive.")
+        text = f"{waits}, which {'has returned' if peer.finished else 'does not finish either'}"
+        if cycle:
+            text += f" and has sent it {_calls(peer, 'send', rank.number)}."
+            text += f" Rank {rank.number} has received {_calls(rank, 'recv', peer.number)} from it"
+        lines = [*_unbalanced(step), sentence(text), *_where_they_part(rank, peer), *circle]
+        return Account(focus, lines, "No message is sent for that receive.", MATCH)
+    return None
+
+
+def explain_unread(execution: Execution, source: int, target: int) -> Account | None:
+    """Compare what one rank sends to another with what that receives."""
+    sender, receiver = execution.ranks.get(source), execution.ranks.get(target)
+    if not sender or not receiver or not sender.finished or not receiver.finished:
+        return None
+    unread = _unread(sender, receiver)
+    text = f"rank {source} sends {_calls(sender, 'send', target)} to rank {target},"
+    text += f" which receives {_calls(receiver, 'recv', source)} from it"
+    uneven = next(filter(None, (_unbalanced(step) for step, _ in sender.events("send"))), [])
+    why = "A message that is not received stays in the queue, and the next `recv` gets it instead of its own."
+    return Account(Focus(unread[0]), [*uneven, sentence(text), *_where_they_part(sender, receiver)], why, MATCH)
+
+
+def _unread(sender: Rank, receiver: Rank) -> list[Step]:
+    received = sum(note["peer"] == sender.number and "value" in note for _, note in receiver.events("recv"))
+    return [step for step, note in sender.events("send") if note["peer"] == receiver.number][received:]
+
+
+def _endless_loop(rank: Rank) -> Account | None:
+    """The `while` loop in which a rank's log filled up."""
+    for loop, number in reversed(rank.steps[-1].all_loops):
+        if isinstance(loop.node, ast.While) and number >= MIN_PASSES:
+            first, last = loop.passes[0], loop.passes[-1]
+            names = [
+                name for name in first.reads if kind_of(first.before.get(name)) not in ("function", "module", "None")
+            ]
+            series = {name: [shown(one.before[name]) for one in loop.passes] for name in names[:3]}
+            held = [
+                f"{code(name)} is " + (f"always {seen[0]}" if len(set(seen)) == 1 else f"{', '.join(seen[:4])}, ...")
+                for name, seen in series.items()
+            ]
+            text = f"the loop on {line_of(first)} does not end in time: {code(loop.node.test)} stays true"
+            facts = [phrases.in_a_list(held)] if held else []
+            facts += filter(None, (phrases.skipped_assignment(name, last) for name in names))
+            why = "A `while` loop ends only when its condition becomes false."
+            return Account(Focus(first), list(map(sentence, [text, *facts])), why, "Check what should end that loop.")
+    return None
+
+
+def _unmatched_collective(execution: Execution) -> Account | None:
     """Say where the ranks of a program stop making the same collective calls."""
-    calls = {number: _collectives(rank) for number, rank in execution.ranks.items()}
+    calls = {number: rank.collectives() for number, rank in execution.ranks.items()}
     for turn in range(max(map(len, calls.values()), default=0)):
         made = {number: mine[turn] for number, mine in calls.items() if turn < len(mine)}
         step, call = next(iter(made.values()))
@@ -32,7 +127,7 @@ def explain_collectives(execution: Execution) -> Account | None:
     return None
 
 
-def explain_stall(execution: Execution) -> Account | None:
+def _stalled(execution: Execution) -> Account | None:
     """Say where the ranks that have not returned are."""
     stuck = [
         rank.steps[-1] for rank in execution.ranks.values() if not rank.finished and not rank.end and not rank.error
@@ -51,10 +146,6 @@ def explain_stall(execution: Execution) -> Account | None:
         Focus(stuck[0]),
         [sentence(f"{who} past {line_of(stuck[0])}: {code(header_of(stuck[0].node)[-1])} does not return"), *early],
     )
-
-
-def _collectives(rank: Rank) -> list[tuple[Step, Data]]:
-    return [(step, call) for step in rank.steps for call in step.calls if call["collective"]]
 
 
 def _callee(step: Step, call: Data) -> str:
@@ -104,11 +195,67 @@ def _skipped(execution: Execution, step: Step, name: str, other: Rank, since: in
     return None
 
 
-def where_ranks_part(one: Rank, other: Rank) -> tuple[Step, Step] | None:
-    """Return the first test at which two ranks take different ways, as the step of each."""
-    for mine, theirs in zip(one.steps, other.steps):
-        if mine.node is not theirs.node:
-            break
-        if None not in (mine.entered, theirs.entered) and mine.entered != theirs.entered:
-            return mine, theirs
-    return None
+def _where_they_part(one: Rank, other: Rank) -> list[str]:
+    """Say at which test two ranks first take different ways, one of which has a jump or more messages."""
+    for mine in (step for step in one.steps if step.entered is not None and _decides_messages(step, (one, other))):
+        turn = [number for _, number in mine.all_loops]
+        same = (step for step in other.steps if step.node is mine.node and step.entered is not None)
+        if isinstance(mine.node, ast.If):
+            theirs = next((step for step in same if [number for _, number in step.all_loops] == turn), mine)
+            if theirs.entered != mine.entered:
+                return [" ".join(f"Rank {step.rank}: {phrases.condition(step)}." for step in (mine, theirs))]
+        else:
+            loops = [step.loops[-1][0] for step in (mine, next(same, mine))]
+            if loops[0].total != loops[1].total:
+                return [
+                    " ".join(
+                        f"Rank {loop.start.rank}: {phrases.arithmetic(header_of(loop.node)[-1], loop.start)}."
+                        for loop in loops
+                    )
+                ]  # type: ignore[arg-type]
+    return []
+
+
+def _decides_messages(test: Step, ranks: tuple[Rank, Rank]) -> bool:
+    busy = {step.node for rank in ranks for step in rank.steps if step.communicates or isinstance(step.node, JUMPS)}
+    body, orelse = (
+        sum(contains(part, node) for part in getattr(test.node, name) for node in busy) for name in ("body", "orelse")
+    )
+    return body != orelse
+
+
+def _calls(rank: Rank, kind: str, peer: int) -> str:
+    """'4 messages (3 on line 5 and 1 on line 8)'."""
+    lines = Counter(line_of(step) for step, note in rank.events(kind) if note["peer"] == peer and "value" in note)
+    if len(lines) < 2:
+        return f"{plural(lines.total(), 'message')} (on {next(iter(lines))})" if lines else "nothing"
+    return f"{lines.total()} messages ({phrases.in_a_list(f'{count} on {line}' for line, count in lines.items())})"
+
+
+def _unbalanced(step: Step) -> list[str]:
+    """Say so if the loop around a step, which has no branches, calls `send` and `recv` unequally often."""
+    loop = step.loops[-1][0] if step.loops else None
+    if loop is None or any(
+        isinstance(node, (ast.If, ast.For, ast.While)) and re.search("send|recv", ast.unparse(node))
+        for node in loop.node.body
+    ):
+        return []
+    calls = [getattr(node.func, "id", "") for node in ast.walk(loop.node) if isinstance(node, ast.Call)]
+    sends, receives = (calls.count(name) for name in step.frame.root.parameters[2:4])
+    if sends == receives or any(one.callees and one.communicates for one in loop.steps):
+        return []
+    counts = [
+        f"calls {code(name)} {phrases.how_often(n)}" if n else f"never calls {code(name)}"
+        for name, n in (("send", sends), ("recv", receives))
+    ]
+    return [f"Each pass of the loop on {line_of(loop.start)} {counts[0]}, but {counts[1]}."]
+
+
+def peer_in(step: Step, kind: str) -> list[ast.expr]:
+    """Return the expression for the peer in a step's call of `send` or `recv`, if it makes one itself."""
+    names = {kind, *step.frame.root.parameters[2 + (kind == "recv") :][:1]}
+    for node in step.parts:
+        if isinstance(node, ast.Call) and getattr(node.func, "id", "") in names:
+            named = [one.value for one in node.keywords if one.arg in ("to", "dst", "source", "src")]
+            return named or node.args[-1:]
+    return []

@@ -17,7 +17,7 @@ def noting(receive: Callable[..., Any], inputs: Sequence[Any], sender: int, owne
         raw = message.tobytes() if isinstance(message, np.ndarray) else message
         whose = (rank for rank, x in enumerate(inputs) if isinstance(raw, bytes) and raw == x.tobytes())
         owners.append(next(whose, None))
-        event["arrived"] = True
+        event["value"] = None
         return message
 
     return noted

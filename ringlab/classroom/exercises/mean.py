@@ -11,8 +11,9 @@ import numpy as np
 
 from ...ranks.reduction import numbers
 from ...verdicts.wording import listed
-from ._feedback import point_to
-from ._steps import at_division, at_return, at_sum
+from .._feedback.example import NO_RESULT, Example, Words, literal
+from ._feedback import choose, point_to
+from ._steps import at_division, at_sum
 from .outcome import Outcome, judged, not_written
 from .playing import play, takes
 
@@ -23,7 +24,7 @@ COUNTS: dict = {  # per number of ranks: how many samples each rank has, case by
     1: [(3,)],
 }
 LENGTH = 6
-_DIVIDE = "Divide exactly once, by the total of all the ranks' `count`."
+_SMALL = [(len(counts), [counts]) for counts in ((3, 2), (1, 5, 4), (3, 0, 2), (3,))]
 
 
 def samples(count, rank):
@@ -35,12 +36,27 @@ def samples(count, rank):
     return np.array(rows, float).reshape(count, LENGTH) + 0.3 * (np.arange(LENGTH) == LENGTH - 1)
 
 
-def _case(comm, weighted_mean, counts):
-    count = counts[comm.rank]
-    mine = samples(count, comm.rank)
-    # the mean over no samples is nan, as numpy's and PyTorch's are
-    grad = mine.mean(axis=0) if count else np.full(LENGTH, np.nan)
-    found = weighted_mean(comm, grad, count)
+def _small_samples(count, rank):
+    return np.tile([(2, 0.5), (10, 4.5), (5, 8)][rank], (count, 1))
+
+
+def _grads(counts, rows_of):
+    """The mean over no samples is nan, as numpy's and PyTorch's are."""
+    return [
+        rows_of(count, rank).mean(axis=0) if count else rows_of(1, rank)[0] * np.nan
+        for rank, count in enumerate(counts)
+    ]
+
+
+def _example(counts, rows_of, found=NO_RESULT, rank=0):
+    grads = _grads(counts, rows_of)
+    given = (f"`grad={literal(grad)}, count={count}` on rank {r}" for r, (grad, count) in enumerate(zip(grads, counts)))
+    wanted = np.average(np.nan_to_num(grads), 0, counts)
+    return Example(f"`weighted_mean` with {listed(list(given))}", wanted, found, f"result on rank {rank}", 1e-12)
+
+
+def _case(comm, weighted_mean, counts, rows_of=samples):
+    found = weighted_mean(comm, _grads(counts, rows_of)[comm.rank], counts[comm.rank])
     if found is None or found is NotImplemented:
         return None
     if not isinstance(found, (np.ndarray, list, tuple, float, int)):
@@ -71,8 +87,11 @@ def check(weighted_mean, questions=None):
     wrong = takes(weighted_mean, "comm", "grad", "count")
     if wrong is not None:
         return wrong
-    for ranks, cases in (questions or COUNTS).items():
-        played = play(weighted_mean, ranks, [(counts,) for counts in cases], _case)
+    rows_of, runs = choose((samples, (questions or COUNTS).items()), (_small_samples, _SMALL))
+    for ranks, cases in runs:
+        played = play(weighted_mean, ranks, [(counts, rows_of) for counts in cases], _case)
+        if len(cases) == 1:
+            point_to(example=_example(cases[0], rows_of))
         if isinstance(played, Outcome):
             return played
         returned, sent = played
@@ -82,32 +101,41 @@ def check(weighted_mean, questions=None):
         for number, counts in enumerate(cases):
             for rank in range(ranks):
                 point_to(rank=rank)
-                outcome = _compare(returned[rank][number], counts, rank)
+                outcome = _compare(returned[rank][number], counts, rank, rows_of)
                 if outcome is not None:
-                    point_to(case=number, needs=(0, 1, 2))
+                    point_to(
+                        case=number, needs=(0, 1, 2), example=_example(counts, rows_of, returned[rank][number], rank)
+                    )
                     return outcome
-        allowed = 2 * (ranks - 1) * (LENGTH + 1) * 8 * len(cases)
+        allowed = 2 * (ranks - 1) * (rows_of(1, 0).size + 1) * 8 * len(cases)
         if sent > allowed:
             text = f"correct, but {ranks} ranks send {sent} bytes in total and the limit is {allowed}"
-            point_to(case=0, rank=0)
+            point_to(
+                case=0,
+                rank=0,
+                example=Example(
+                    _example(cases[0], rows_of).call,
+                    Words(f"at most {allowed // len(cases)}"),
+                    sent // len(cases),
+                    "bytes sent",
+                ),
+            )
             return Outcome(False, f"{text}\nOne all-reduce is enough: the gradient plus one extra number.")
     return Outcome(True, "passed: equal to one process with all samples, even when a rank has none")
 
 
-def _compare(found, counts, rank):
+def _compare(found, counts, rank, rows_of):
     """The Outcome of a wrong answer on a rank, or None."""
-    grads = [samples(count, r).mean(axis=0) if count else np.zeros(LENGTH) for r, count in enumerate(counts)]
+    grads = np.nan_to_num(_grads(counts, rows_of))
     wanted = sum(count * grad for count, grad in zip(counts, grads)) / sum(counts)
     where = f"not right yet: when the ranks have {listed(counts)} samples, rank {rank}"
-    if isinstance(found, str) or found is None or np.shape(found) != (LENGTH,):
+    if isinstance(found, str) or found is None or np.shape(found) != wanted.shape:
         kind = found if isinstance(found, str) else "None" if found is None else f"an array of shape {np.shape(found)}"
-        point_to(locate=at_return)
-        return Outcome(False, f"{where} gives {kind} instead of {LENGTH} numbers")
+        return Outcome(False, f"{where} gives {kind} instead of {len(wanted)} numbers")
     if np.allclose(found, wanted, rtol=1e-12, atol=1e-12):
         return None
     at = int(np.argmin(np.isclose(found, wanted, rtol=1e-12, atol=1e-12)))
     text = f"{where} gets {found[at]:.4f} in element {at}, but a single process computes {wanted[at]:.4f}"
-    point_to(locate=at_return)
     hint = _decompose(found, wanted, grads, counts, rank)
     return Outcome(False, f"{text}\n{hint}" if hint else text)
 
@@ -116,6 +144,9 @@ def _decompose(found, wanted, grads, counts, rank):
     """Name the numerator and the denominator that give exactly this result, or return ""."""
     total, ranks, own = sum(counts), len(counts), counts[rank]
     division = functools.partial(at_division, total)
+    if np.isnan(found).any() and 0 in counts:
+        point_to(locate=at_sum, rank=counts.index(0), fix="NaN times 0 is NaN, and so is any sum with NaN.")
+        return f"Rank {counts.index(0)} has no samples, so its `grad` is NaN."
     if not np.any(found):
         return "Every element is 0."
     if np.array_equal(found, np.floor(wanted)):
@@ -140,7 +171,7 @@ def _decompose(found, wanted, grads, counts, rank):
             if top.startswith("the sum of"):
                 point_to(locate=at_sum, fix="Each rank has to contribute its `grad` times its `count` to the sum.")
             elif top.startswith("the sum over"):
-                point_to(locate=division, fix=_DIVIDE)
+                point_to(locate=division)
             return f"That equals {top} {bottom}."
     if found[0] and np.allclose(found * (divisor := total * wanted[0] / found[0]), total * wanted):
         point_to(locate=division, rank=counts.index(0) if 0 in counts else rank)  # the rank that is new in this case

@@ -9,6 +9,7 @@ from typing import Any, cast
 from ...runs.warm import single_world
 from ...verdicts._autograders import is_grading
 from ...verdicts.door import Function
+from ...verdicts.wording import harmless
 from ...views.widgets.stills import paragraphs
 from .. import ledger
 from .._feedback.repeat import capturing_prints
@@ -16,6 +17,7 @@ from ..judge.status import Status, banner
 from . import _feedback
 
 STUB = "not written yet"  # how the text of an exercise begins that nobody has tried
+MAX_TEXT = 4000  # characters
 ERRORS = re.compile(r"\w+Error\b")  # a small case must not fail by an exception that the judged one did not raise
 
 
@@ -32,7 +34,7 @@ class Outcome:
     """
 
     def __init__(self, passed, text):
-        self.passed, self.text, self._report = bool(passed), text, None
+        self.passed, self.text, self._report = bool(passed), harmless(text, MAX_TEXT), None
 
     def __bool__(self):
         return self.passed

@@ -13,9 +13,11 @@ import multiprocess
 import numpy as np
 
 from ...ranks.worker.failures import describe_exception
+from ...trace._values import shown, snapshot
 from ...verdicts import RinglabError
 from ...verdicts.wording import listed, plural
-from .._feedback import recorder
+from .._feedback import recorder, waits
+from .._feedback.example import NO_RESULT, Example, Words, literal
 from .._feedback.phrases import in_a_list
 from .._feedback.repeat import run_job, this_thread
 from . import _steps
@@ -62,31 +64,43 @@ def check(ring_allgather: Callable[..., object], questions: list[Lengths] | None
         try:
             ending = run_job(_run_ring, (ring_allgather, lengths), ranks, TIMEOUT)["value"]
         except RinglabError as error:
+            point_to(example=_example(lengths))
             outcome: Outcome = failure(error, ranks)
             if error.verdict != "STALL":
                 return outcome
             fix = "Send and receive at the same time, as `sendrecv` does with its thread."
-            point_to(locate=_steps.at_wait, fix=fix * (max(lengths) >= LARGE))
+            point_to(fix=fix * (max(lengths) >= LARGE))
             hint = "\nThese arrays do not fit in a pipe's buffer, so a send waits until its receiver reads it."
             return Outcome(False, f"{case} the ranks timed out (STALL){hint * (max(lengths) >= LARGE)}")
+        if ending["raised"] or ending["wrong"]:
+            point_to(example=_example(lengths, *([] if ending["raised"] else min(ending["wrong"]))))
         if ending["raised"]:
             rank, text = ending["raised"]
             if ending["in a thread"] and text.startswith("EOFError"):
-                point_to(rank=rank, locate=_steps.at_wait)
+                point_to(rank=rank, locate=waits.explain_receive)
                 failed = f"A thread raised {ending['in a thread']}, so rank {rank} waits for a message in vain."
                 return Outcome(False, f"{case} a thread has failed\n{failed}")
             misplaced = functools.partial(_steps.at_store, ending["received"][rank]) if 0 not in lengths else None
             point_to(
-                rank=rank, locate=_steps.at_wait if "EOFError" in text else misplaced if "NoneType" in text else None
+                rank=rank,
+                locate=waits.explain_receive if "EOFError" in text else misplaced if "NoneType" in text else None,
             )
-            waits = f"\nRank {rank} waits for more messages than are sent to it." * text.startswith("EOFError")
-            return Outcome(False, f"{case} rank {rank} raised {text}{waits}")
+            waiting = f"\nRank {rank} waits for more messages than are sent to it." * text.startswith("EOFError")
+            return Outcome(False, f"{case} rank {rank} raised {text}{waiting}")
         if ending["results"][0] == "None":
             stub: Outcome = not_written(RETURNED_NONE, ring_allgather)
             return stub
         if mistake := _first_mistake(ending["results"], ending["received"], lengths):
             return Outcome(False, f"{case} {mistake}")
     return Outcome(True, "passed: every rank gets all the arrays in rank order, including empty and large ones")
+
+
+def _example(lengths: Lengths, rank: int = 0, result: Any = NO_RESULT) -> Example:
+    inputs, small = _inputs(lengths), max(lengths) < LARGE
+    given = listed([f"`{literal(x)}`" if small else f"{len(x):,} numbers" for x in inputs])
+    call = f"`ring_allgather` on {plural(len(lengths), 'rank')}, whose `x` are {given}"
+    expected = np.concatenate(inputs) if small or result is not NO_RESULT else Words("all of them, in rank order")
+    return Example(call, expected, Words(result) if isinstance(result, str) else result, f"result on rank {rank}")
 
 
 def _first_mistake(results: list[Any], received: list[list[int | None]], lengths: Lengths) -> str:
@@ -97,7 +111,7 @@ def _first_mistake(results: list[Any], received: list[list[int | None]], lengths
         return ""
     result, came = results[rank], received[rank]
     if isinstance(result, str):
-        point_to(rank=rank, locate=_steps.at_return)
+        point_to(rank=rank)
         join = "\nJoin the parts with `np.concatenate`." * (result in ("a list", "a tuple"))
         return f"rank {rank} returns {result}, but the result has to be one array with {sum(lengths)} elements{join}"
     has = (
@@ -114,7 +128,7 @@ def _first_mistake(results: list[Any], received: list[list[int | None]], lengths
     for round, whose in enumerate(came if traceable else ()):
         if whose in (rank, *came[:round]) and round < p - 1:
             sender = (rank - 1) % p
-            point_to(rank=sender, locate=functools.partial(_steps.at_send, round))
+            point_to(rank=sender, event=("recv", round))
             again = "its own array" if whose == sender else f"rank {whose}'s array"
             return (
                 f"in round {round} rank {sender} sends {again} again, instead"
@@ -125,13 +139,13 @@ def _first_mistake(results: list[Any], received: list[list[int | None]], lengths
         return f"rank {rank} receives {plural(len(came), 'array')} but needs {p - 1}, and returns {has}"
     if traceable:
         shuffled = None not in result and sorted(result) == list(range(p))
-        point_to(rank=rank, locate=functools.partial(_steps.at_store, came, in_order=len(result) >= p))
+        point_to(rank=rank, locate=functools.partial(_steps.at_store, came))
         wanted = "which is not rank order" if shuffled else "instead of every array once"
         return f"rank {rank} receives the arrays of ranks {listed(came)}, as it should, but returns {has}, {wanted}"
     for round, (receiver, messages) in itertools.product(range(p - 1), enumerate(received)):
         owner, sender = (receiver - round - 1) % p, (receiver - 1) % p
         if round < len(messages) and (whose := messages[round]) not in (None, owner) and lengths[whose]:
-            point_to(rank=sender, locate=functools.partial(_steps.at_send, round))
+            point_to(rank=sender, event=("recv", round))
             due = f"rank {owner}'s{' empty one' * (not lengths[owner])}"
             return f"in round {round} rank {sender} sends rank {whose}'s array, not {due}, and {returns}"
     point_to(rank=rank)
@@ -177,6 +191,7 @@ def _run_ring(watch: Callable[[int], None], function: Callable[..., object], len
     readers, writers = zip(*[multiprocess.Pipe(duplex=False) for _ in range(p)])
     results: list[Any] = [None] * p
     received: list[list[int | None]] = [[] for _ in range(p)]
+    wrong: list[tuple[int, Any]] = []
     errors: list[tuple[int, str]] = []
 
     def participate(rank: int) -> None:
@@ -184,7 +199,11 @@ def _run_ring(watch: Callable[[int], None], function: Callable[..., object], len
         for method in ("recv", "recv_bytes"):
             setattr(left, method, noting(getattr(left, method), inputs, (rank - 1) % p, received[rank]))
         try:
-            results[rank] = _owners(function(inputs[rank].copy(), rank, p, writers[rank], left), inputs)
+            result = function(inputs[rank].copy(), rank, p, writers[rank], left)
+            results[rank] = owners = _owners(result, inputs)
+            if owners is not None:
+                numbers = isinstance(owners, list) and result.dtype.kind in "iuf"
+                wrong.append((rank, result if numbers else shown(snapshot(result))))
         except recorder.Stopped:
             return
         except BaseException as error:
@@ -210,4 +229,10 @@ def _run_ring(watch: Callable[[int], None], function: Callable[..., object], len
     first = min(
         errors, key=lambda error: (error[1].startswith("EOFError"), len(received[error[0]]), error[0]), default=None
     )
-    return {"results": results, "received": received, "raised": first, "in a thread": min(in_threads, default="")}
+    return {
+        "results": results,
+        "wrong": wrong,
+        "received": received,
+        "raised": first,
+        "in a thread": min(in_threads, default=""),
+    }

@@ -8,9 +8,10 @@ import numpy as np
 
 from ...verdicts.wording import plural
 from .._feedback import phrases
+from .._feedback.example import Example, Words, call_of, literal
 from .._feedback.recorder import note
 from . import _steps
-from ._feedback import point_to
+from ._feedback import choose, point_to
 from .case_checks import Answer
 from .outcome import Outcome, judged, not_written
 from .stages import one_process, simulate, wrong
@@ -27,68 +28,120 @@ CASES = (  # ranks, batch sizes, learning rate, whether the ranks start alike, a
 )
 
 
+_SMALL = (
+    (3, (6, 3), 0.1, True, "3 ranks share the batches evenly"),
+    (2, (3, 5), 0.2, True, CASES[2][-1]),
+    (3, (3, 2), 0.1, True, CASES[3][-1]),
+    (2, (2, 2), 0.1, False, CASES[4][-1]),
+)
+
+
+class _Model:
+    """Least squares on random features."""
+
+    rule = "that of a least-squares model"
+
+    def gradient(self, w: Any, samples: Sequence[int]) -> Any:
+        x = FEATURES[list(samples)]
+        return x.T @ (x @ w - 1) / len(x) if len(x) else np.full_like(w, np.nan)
+
+    def start(self, rank: int) -> Any:
+        return np.random.default_rng(rank + 1).standard_normal(FEATURES.shape[1])
+
+    def samples(self, ranks: int) -> Any:
+        return np.random.default_rng(ranks).permutation(len(FEATURES))
+
+    def descend(self, batches: Any, rate: float) -> list[Any]:
+        """The weights of one process, before each step and after the last."""
+        weights = [self.start(0)]
+        for batch in batches:
+            weights.append(weights[-1] - rate * self.gradient(weights[-1], batch))
+        return weights
+
+
+class _SmallModel(_Model):
+    """One that can be trained by hand."""
+
+    rule = "`w - mean(samples)`"
+
+    def gradient(self, w: Any, samples: Sequence[int]) -> Any:
+        return w - np.mean(list(samples)) if len(samples) else np.full_like(w, np.nan)
+
+    def start(self, rank: int) -> Any:
+        return np.array([10.0, 30.0, 60.0]) + 10 * rank
+
+    def samples(self, ranks: int) -> Any:
+        return np.array([8, 1, 6, 11, 2, 14, 4, 9, 5])
+
+
 @judged
 @one_process()
 def check(train_replica: Answer) -> Outcome:
     """Train a least-squares model in cases of rising difficulty, and compare every replica with one process."""
-    for ranks, sizes, rate, alike, what in CASES:
-        batches = np.split(np.random.default_rng(ranks).permutation(len(FEATURES)), np.cumsum(sizes))[:-1]
-        run = simulate(_replica, ranks, train_replica, batches, rate, alike)
-        point_to(needs=range(5), unit="step")
+    model, cases = choose((_Model(), list(CASES)), (_SmallModel(), list(_SMALL)))
+    for ranks, sizes, rate, alike, what in cases:
+        batches = np.split(model.samples(ranks), np.cumsum(sizes))[:-1]
+        run = simulate(_replica, ranks, model, train_replica, batches, rate, alike)
+        call = call_of("train_replica", w=model.start(0), batches=batches, learning_rate=rate)
+        call += f" on {ranks} ranks, where `gradient(w, samples)` is {model.rule}"
+        call += f". Rank 1 is given `w={literal(model.start(1))}`" * (not alike)
+        example = Example(call, model.descend(batches, rate)[-1])
+        point_to(needs=range(5), unit="step", example=example)
         if isinstance(run, Outcome):
             return Outcome(False, f"{run.text}\nIn this case {what}.")
         if run[0][0] is None:
             return not_written("train_replica(comm, w, batches, gradient, learning_rate) gives None", train_replica)
-        if problem := _diagnose(run, batches, rate):
+        if problem := _diagnose(model, run, batches, rate):
+            rank = next((r for r, (w, _) in enumerate(run) if not _close(w, example.expected)), None)
+            if rank is None:
+                used = [[samples for _, samples in calls] for _, calls in run]
+                point_to(
+                    example=Example(call, Words("each sample once, shared evenly"), used, "shards, by rank and step")
+                )
+            else:
+                point_to(example=Example(call, example.expected, run[rank][0], f"result on rank {rank}"))
             return wrong(f"when {what}, {problem}")
     return Outcome(True, "passed: the ranks share the work, and every replica ends where one process does")
 
 
-def _gradient(w: Any, samples: Sequence[int]) -> Any:
-    x = FEATURES[list(samples)]
-    return x.T @ (x @ w - 1) / len(x) if len(x) else np.full_like(w, np.nan)
-
-
-def _start(rank: int) -> Any:
-    return np.random.default_rng(rank + 1).standard_normal(FEATURES.shape[1])
-
-
-def _replica(comm: Any, train_replica: Answer, batches: Any, rate: float, alike: bool) -> tuple[Any, Calls]:
+def _replica(
+    comm: Any, model: _Model, train_replica: Answer, batches: Any, rate: float, alike: bool
+) -> tuple[Any, Calls]:
     calls: Calls = []
 
     def gradient(w: Any, samples: Sequence[int]) -> Any:
         if np.asarray(samples).size and np.asarray(samples).dtype.kind not in "iu":
             raise TypeError("gradient(w, samples) takes the weights first, and then sample indices, which are integers")
-        result = _gradient(w, samples)
+        result = model.gradient(w, samples)
         note("gradient", number=len(calls), samples=len(samples))
         calls.append((np.array(w), [int(sample) for sample in samples]))
         return result
 
-    return train_replica(comm, _start(0 if alike else comm.rank), [b.copy() for b in batches], gradient, rate), calls
+    return train_replica(
+        comm, model.start(0 if alike else comm.rank), [b.copy() for b in batches], gradient, rate
+    ), calls
 
 
-def _diagnose(run: Any, batches: Any, rate: float) -> str | None:
+def _diagnose(model: _Model, run: Any, batches: Any, rate: float) -> str | None:
     replicas, calls = zip(*run)
     for rank, w in enumerate(replicas):
-        if not isinstance(w, np.ndarray) or w.shape != FEATURES.shape[1:]:
-            point_to(rank=rank, locate=_steps.at_return)
+        if not isinstance(w, np.ndarray) or w.shape != model.start(0).shape:
+            point_to(rank=rank)
             return f"rank {rank} does not return an array like `w`\nEvery rank must return its final weights."
     if problem := _diagnose_shards(calls, [batch.tolist() for batch in batches]):
         return problem
-    weights = [_start(0)]
-    for batch in batches:
-        weights.append(weights[-1] - rate * _gradient(weights[-1], batch))
+    weights = model.descend(batches, rate)
     if not np.isfinite(replicas).all():
         empty = any(not samples for mine in calls for _, samples in mine)
         return "the weights are not finite" + "\nThe gradient of an empty shard is NaN." * empty
     if np.allclose(replicas, weights[-1], rtol=1e-9, atol=1e-12):
         return None
-    if problem := _diagnose_steps(run, batches, weights, rate):
+    if problem := _diagnose_steps(model, run, batches, weights, rate):
         return problem
     if not np.allclose(replicas, replicas[0], rtol=1e-9, atol=1e-12):
         return "the replicas end with different weights\nThey must start equal, and then take the same steps."
     return (
-        f"the first weight ends at {replicas[0][0]:.4f}, but one process with rank 0's start gets {weights[-1][0]:.4f}"
+        f"the first weight ends at {replicas[0][0]:.5g}, but one process with rank 0's start gets {weights[-1][0]:.5g}"
     )
 
 
@@ -96,7 +149,7 @@ def _diagnose_shards(calls: Sequence[Calls], batches: list[list[int]]) -> str | 
     """Check that every sample goes to `gradient` once, and that the shards of a batch differ by at most one."""
     used = [[sample for _, samples in mine for sample in samples] for mine in calls]
     if not any(used):
-        point_to(locate=_steps.at_call("gradient", 0, 1))
+        point_to(locate=functools.partial(_steps.at_shard, 0))
         return "`gradient` is never given a sample"
     for number, batch in enumerate(batches):
         shards = [[sample for sample in mine if sample in batch] for mine in used]
@@ -106,7 +159,7 @@ def _diagnose_shards(calls: Sequence[Calls], batches: list[list[int]]) -> str | 
         sizes = list(map(len, shards))
         if sorted(taken) == sorted(batch) and max(sizes) - min(sizes) <= 1:
             continue
-        point_to(locate=_steps.at_call("gradient", number, 1))
+        point_to(locate=functools.partial(_steps.at_shard, number))
         given = [mine[number][1] for mine in calls if number < len(mine)]
         if not given:
             point_to(locate=functools.partial(_steps.at_loop_of, "gradient"))
@@ -139,7 +192,7 @@ def _diagnose_shards(calls: Sequence[Calls], batches: list[list[int]]) -> str | 
     return None
 
 
-def _diagnose_steps(run: Any, batches: Any, weights: list[Any], rate: float) -> str | None:
+def _diagnose_steps(model: _Model, run: Any, batches: Any, weights: list[Any], rate: float) -> str | None:
     """Find the first weights that are wrong, among those that each rank passes to `gradient` and returns."""
     if any(len(calls) != len(batches) for _, calls in run):
         return None
@@ -149,35 +202,38 @@ def _diagnose_steps(run: Any, batches: Any, weights: list[Any], rate: float) -> 
         if rank is None:
             continue
         if step == 0:
-            point_to(rank=rank, locate=_steps.at_call("gradient", 0, 0))
-            own = "its own initial weights" if _close(seen[rank][0], _start(rank)) else "other weights"
+            point_to(rank=rank, event=("gradient", 0))
+            own = "its own initial weights" if _close(seen[rank][0], model.start(rank)) else "other weights"
             return f"rank {rank} computes its first gradient at {own}, not at rank 0's initial weights"
         before, w = weights[step - 1], seen[rank][step]
-        known = {"the gradient of the last batch": _gradient(before, batches[-1]), "the initial weights": weights[0]}
+        known = {
+            "the gradient of the last batch": model.gradient(before, batches[-1]),
+            "the initial weights": weights[0],
+        }
         known |= {
             "the weights from before the last step": before,
-            "its own last gradient": _gradient(before, run[rank][1][-1][1]),
+            "its own last gradient": model.gradient(before, run[rank][1][-1][1]),
         }
         if step == len(batches) and (name := next((name for name, one in known.items() if _close(w, one)), "")):
-            point_to(rank=rank, locate=_steps.at_return)
+            point_to(rank=rank)
             return f"rank {rank} returns {name}, not its final weights"
         if _close(w, weights[0]):
-            point_to(rank=rank, locate=_steps.at_call("gradient", step, 0))
+            point_to(rank=rank, event=("gradient", step))
             return f"in step {step}, `gradient` is given the initial weights again"
         point_to(rank=rank, locate=functools.partial(_steps.at_update, step - 1))
         shards = [calls[step - 1][1] for _, calls in run]
-        text = f"step {step - 1} takes the first weight on rank {rank} from {before[0]:.4f} to {np.ravel(w)[0]:.4f}"
-        return f"{text}, but one process gets {right[0]:.4f}{_name_the_step(before, w, shards, rank, rate)}"
+        text = f"step {step - 1} takes the first weight on rank {rank} from {before[0]:.5g} to {np.ravel(w)[0]:.5g}"
+        return f"{text}, but one process gets {right[0]:.5g}{_name_the_step(model, before, w, shards, rank, rate)}"
     return None
 
 
-def _name_the_step(before: Any, after: Any, shards: list[list[int]], rank: int, rate: float) -> str:
+def _name_the_step(model: _Model, before: Any, after: Any, shards: list[list[int]], rank: int, rate: float) -> str:
     """Say, on a new line, which update gives exactly these weights; "" if none of the usual quantities does."""
-    means = [_gradient(before, shard) for shard in shards if shard]
-    mean = _gradient(before, [sample for shard in shards for sample in shard])
+    means = [model.gradient(before, shard) for shard in shards if shard]
+    mean = model.gradient(before, [sample for shard in shards for sample in shard])
     directions = {
         "the mean gradient": mean,
-        "this rank's own gradient, without the other ranks'": _gradient(before, shards[rank]),
+        "this rank's own gradient, without the other ranks'": model.gradient(before, shards[rank]),
         "the mean of the ranks' gradients, each weighted equally although the shards differ in size": np.mean(means, 0),
     }
     for (name, direction), keeps in ((pair, keeps) for keeps in (1, 0) for pair in directions.items()):
@@ -201,4 +257,8 @@ def _name_the_step(before: Any, after: Any, shards: list[list[int]], rank: int, 
 
 
 def _close(one: Any, other: Any) -> bool:
-    return np.shape(one) == np.shape(other) and bool(np.allclose(one, other, rtol=1e-9, atol=1e-12))
+    return (
+        isinstance(one, np.ndarray)
+        and one.shape == np.shape(other)
+        and bool(np.allclose(one, other, rtol=1e-9, atol=1e-12))
+    )

@@ -11,16 +11,6 @@ from .._feedback.execution import Rank, Step
 Note = dict[str, Any]
 
 
-def peer_in(step: Step, kind: str) -> list[ast.expr]:
-    """Return the expression for the peer in a step's call of `send` or `recv`, if it makes one itself."""
-    names = {kind, *step.frame.root.parameters[2 + (kind == "recv") :][:1]}
-    for node in step.parts:
-        if isinstance(node, ast.Call) and getattr(node.func, "id", "") in names:
-            named = [one.value for one in node.keywords if one.arg in ("to", "dst", "source", "src")]
-            return named or node.args[-1:]
-    return []
-
-
 def name_of_size(step: Step, ranks: int) -> str:
     """What the student calls the number of ranks."""
     names = (

@@ -8,12 +8,12 @@ from dataclasses import dataclass
 from ...trace._expressions import code_of, evaluate, is_modulo, is_number
 from ...trace._values import shown
 from .._feedback import phrases
-from .._feedback.causes import Cause, Focus
-from .._feedback.errors import Account
+from .._feedback.account import Account, Focus
 from .._feedback.execution import Execution, Step, names_in
 from .._feedback.phrases import code, line_of, sentence
+from .._feedback.waits import peer_in
 from . import ringlike
-from ._events import chunk_indices, event_at, name_of_size, peer_in, storing_step
+from ._events import chunk_indices, event_at, name_of_size, storing_step
 from .seen import Seen
 
 
@@ -29,30 +29,17 @@ class Deviation:
     move: ringlike.Move
 
 
-def wrong_modulus(focus: Focus, ranks: int) -> Cause | None:
-    """An index or a peer wraps around at another number than the number of ranks."""
-    for one in filter(None, (focus, focus.also)):
-        for step, node in phrases.expressions_behind(one.step, one.suspects):
-            modulus = evaluate(node.right, step.before) if is_modulo(node) else None  # type: ignore[attr-defined]
-            if is_number(modulus) and modulus != ranks and not (modulus == 2 and isinstance(node.right, ast.Constant)):  # type: ignore[attr-defined]
-                names = [phrases.provenance(name.id, step) for name in names_in(node.right)]  # type: ignore[attr-defined]
-                plain = isinstance(node.right, ast.Name)  # type: ignore[attr-defined]
-                text = sentence(
-                    f"on {line_of(step)}, {code(node)} wraps around at {shown(modulus)},"
-                    f" but there are {ranks} ranks and chunks"
-                )
-                text = " ".join([text, *map(sentence, filter(None, names[:plain]))])
-                why = "Ranks and chunks are both numbered from 0 to P - 1, so their numbers wrap around at P."
-                origin = step.origin(node.right.id) if plain else None  # type: ignore[attr-defined]
-                return Cause(
-                    text,
-                    origin or one.step,
-                    f"wraps around at {shown(modulus)}",
-                    0,
-                    why,
-                    "Wrap around at `len(chunks)`, which is the number of ranks.",
-                )
-    return None
+def wrong_modulus(found: Account, ranks: int) -> Account:
+    """Begin an account with the modulus of its index or peer, if that is computed and is not the number of ranks."""
+    for focus in filter(None, (found.focus, found.focus.also)):
+        for step, node in phrases.expressions_behind(focus.step, focus.suspects):
+            if isinstance(node, ast.BinOp) and is_modulo(node) and code_of(node.right) != "2":
+                if is_number(modulus := evaluate(node.right, step.before)) and modulus != ranks:
+                    text = f"on {line_of(step)}, {code(node)} wraps around at {shown(modulus)}, but there are {ranks} ranks"
+                    lines = [sentence(text), *phrases.working(step, [node.right])[:1], found.sentences[0]]
+                    why = "Ranks and chunks are both numbered from 0 to P - 1, so in a ring their numbers wrap at P."
+                    return Account(focus, lines, why, "Check that modulus.")
+    return found
 
 
 def wrong_index(execution: Execution, seen: Seen) -> Account | None:
@@ -74,10 +61,9 @@ def wrong_index(execution: Execution, seen: Seen) -> Account | None:
     def series(found: list[Deviation]) -> set[tuple[bool, bool]]:
         return {(one.turn >= ranks - 1, one.stores) for one in found}
 
-    def misfit(found: list[Deviation]) -> tuple[int, int, bool]:
-        """If most of the four series are wrong for every ring, the one that fits longest is the best."""
-        wrong, start = series(found), min((one.turn for one in found), default=0)
-        return min(len(wrong), 3), -start * (len(wrong) > 2), any(not late for late, _ in wrong)
+    def misfit(found: list[Deviation]) -> tuple[bool, int]:
+        """Prefer a ring from which only one of the four series differs, and then the one that fits longest."""
+        return len(series(found)) > 1, -min((2 * one.turn + one.stores for one in found), default=4 * ranks)
 
     offset, found = min(((one, _deviations(rows, way, one)) for one in range(ranks)), key=lambda pair: misfit(pair[1]))
     first = next((one for one in found if one.rank in execution.ranks), None)
@@ -137,11 +123,13 @@ def wrong_index(execution: Execution, seen: Seen) -> Account | None:
     )
     if backwards:
         lines[2:] = [backwards]
-    if len(places) == 1 and (other := _other_use(step, suspects)):  # it is right there, so its definition is too
+    if other := len(series(found)) == len(places) == 1 and _other_use(
+        step, suspects
+    ):  # it is right there, so its definition is too
         lines[1:] = [sentence(f"{line_of(other)} uses the same index, {code(suspects[0])}, where it is correct")]
         source = step
     if (
-        len(places) > 1
+        max(len(places), len(series(found))) > 1
         or not phrases.indices(step)
         or source.frame.caller
         or (formula and isinstance(formula[1], ast.Call))  # the fault may be in what it calls
@@ -161,7 +149,9 @@ def wrong_index(execution: Execution, seen: Seen) -> Account | None:
     right = code(f"({step.frame.parameters[1]} {'-' if way == 1 else '+'} {k}{offsets}) % {p}")
     fix = f"The chunk to {'update' if first.stores else 'send'} on {line_of(step)} is {right}"
     fix += "." if counters else ", where `k` counts this loop's passes from 0."
-    return Account(focus, lines, why, fix, source.line, source)
+    certain = other or (formula and phrases.is_self_contained(formula[1], formula[0]))
+    certain = certain or (not formula and all(phrases.is_self_contained(node, step) for node in suspects))
+    return Account(focus, lines, why, fix, source.line * bool(certain), source)
 
 
 def _moved_on(step: Step, suspects: list[ast.expr], expected: int) -> tuple[str, Step] | None:

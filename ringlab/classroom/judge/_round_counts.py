@@ -1,13 +1,14 @@
 """A phase of a ring with too few or too many rounds: which loop or test decides their number."""
 
 import ast
+import itertools
+from collections import Counter
 
 from ...trace._expressions import evaluate, is_number
 from ...trace._values import kind_of
 from ...verdicts.wording import plural
 from .._feedback import phrases
-from .._feedback.causes import Focus
-from .._feedback.errors import Account
+from .._feedback.account import Account, Focus
 from .._feedback.execution import Loop, Rank, Step, names_in
 from .._feedback.phrases import code, line_of, sentence
 from . import ringlike
@@ -24,15 +25,25 @@ def wrong_count(rank: Rank, seen: Seen, finding: Finding) -> Account | None:
         return None
     step, _ = storing_step(rank, moves[-1].recv.place)
     loop = step.all_loops[-1][0] if step.all_loops else None
-    chosen = phrases.condition_of(step) or _test_that_holds(len(moves), step)
+    chosen = phrases.condition_of(step)
+    if chosen and loop and len(loop.passes) == len(moves):  # the test lets every pass through
+        chosen = None
     does, needed = "stores a complete chunk" if letters == "CN" else "adds", seen.ranks - 1
-    who = line_of(step) if chosen is phrases.condition_of(step) else f"rank {rank.number}"
+    one_line = len({storing_step(rank, move.recv.place)[0].node for move in moves}) == 1
+    who = (
+        line_of(step) if one_line and (chosen or not loop or len(loop.passes) == len(moves)) else f"rank {rank.number}"
+    )
     text = f"{who} {does} {phrases.how_often(len(moves))}, but with {plural(seen.ranks, 'rank')}"
     text += (
         f" each rank has to receive {needed}"
         if letters == "CN"
         else f" a chunk is complete after {plural(needed, 'addition')}"
     )
+    if not one_line:
+        lines = Counter(line_of(storing_step(rank, move.recv.place)[0]) for move in moves)
+        counts = phrases.in_a_list(f"{line} {does} {phrases.how_often(count)}" for line, count in lines.items())
+        first = storing_step(rank, moves[min(needed, len(moves) - 1)].recv.place)[0]
+        return Account(Focus(first), [sentence(text), sentence(counts)])
     if loop and letters == "CN" and len(loop.passes) == needed + len(moves) == len(ringlike.moves(seen, rank.number)):
         return _ends_early(step, loop, sentence(text), needed)
     why = phrases.condition(chosen) if chosen else phrases.loop_count(loop) if loop else ""
@@ -65,7 +76,7 @@ def wrong_count(rank: Rank, seen: Seen, finding: Finding) -> Account | None:
         [sentence(text), *facts],
         "",
         fix,
-        decides.line * (alone and decides.frame is step.frame and isinstance(suspects[0], ast.Call)),
+        decides.line * (alone and decides.frame is step.frame and phrases.is_self_contained(suspects[0], decides)),
         _behind(decides, suspects),
     )
 
@@ -79,19 +90,21 @@ def _ends_early(step: Step, loop: Loop, symptom: str, needed: int) -> Account:
     return Account(Focus(step), lines, "", fix, 0, loop.start)
 
 
-def _test_that_holds(count: int, step: Step) -> Step | None:
-    """An `if` earlier in a step's pass that comes out the same in exactly `count` passes of its loop."""
-    steps = step.loops[-1][0].steps if step.loops else []
-    tests = [one for one in steps if isinstance(one.node, ast.If)]
-    mine = (one for one in tests if one.loops == step.loops and one.index < step.index)
-    return next(
-        (one for one in mine if sum((x.node, x.entered) == (one.node, one.entered) for x in tests) == count), None
-    )
-
-
 def _behind(step: Step, nodes: list[ast.expr]) -> Step:
     """The step that set the first expression if that is a plain name, or else the step itself."""
     return next((step.origin(node.id) for node in nodes if isinstance(node, ast.Name)), None) or step
+
+
+def nested_phases(step: Step) -> Account | None:
+    """The run goes wrong in a loop that starts during the first of as many rounds of another."""
+    for (outer, number), (inner, _) in itertools.pairwise(step.loops):
+        before = any(one.communicates and one.index < inner.start.index for one in outer.steps)
+        if before and inner.communicates and number == 0 and inner.total == outer.total and (outer.total or 0) > 1:
+            text = f"The loop on {line_of(inner.start)} is inside the loop on {line_of(outer.start)}, so it starts"
+            text += f" when that one has run only 1 of its {outer.total} times."
+            why = "A loop that is indented under another runs in full during each pass of the outer one."
+            return Account(Focus(inner.start), [text], why, "Let one phase follow the other.", inner.start.line)
+    return None
 
 
 def too_many_rounds(rank: Rank, seen: Seen, finding: Finding) -> Account | None:
@@ -103,9 +116,7 @@ def too_many_rounds(rank: Rank, seen: Seen, finding: Finding) -> Account | None:
     if not idle or not idle[0].all_loops:
         return None
     loop, more = idle[0].all_loops[-1][0], plural(len(idle), "more message")
-    text = (
-        f"the result is correct, but {line_of(idle[0])} sends {more} when rank {rank.number} already has all the sums"
-    )
+    text = f"rank {rank.number} sends {more} when it already has all the sums, beginning on {line_of(idle[0])}"
     bounds: list[ast.expr] = [
         node
         for node in loop.start.parts
@@ -117,7 +128,6 @@ def too_many_rounds(rank: Rank, seen: Seen, finding: Finding) -> Account | None:
         sentence(text),
         sentence(phrases.loop_count(loop)),
         *phrases.working(loop.start, bounds[-1:])[:1],
-        sentence(finding.text),
     ]
     why = "A ring needs P - 1 rounds for each phase. Further rounds only send chunks that the receiver already has."
     return Account(Focus(idle[0]), lines, why, "Run that loop less often.", 0, loop.start)

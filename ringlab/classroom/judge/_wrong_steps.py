@@ -2,21 +2,23 @@
 
 import ast
 import itertools
+from dataclasses import replace
 from typing import Any
 
 from ...trace._expressions import code_of, evaluate, is_number
 from ...trace._values import kind_of, shown
 from ...verdicts.wording import plural
 from .._feedback import phrases
-from .._feedback.causes import Focus
-from .._feedback.errors import Account
-from .._feedback.execution import Execution, Rank, Step, names_in
+from .._feedback.account import Account, Focus
+from .._feedback.causes import lost_value
+from .._feedback.dataflow import Dataflow, written_in
+from .._feedback.execution import JUMPS, Execution, Rank, Step, names_in
 from .._feedback.phrases import code, line_of, sentence
-from .._feedback.plain_words import value_of
+from .._feedback.waits import peer_in
 from . import ringlike
-from ._events import chunk_indices, event_at, peer_in, storing_step
+from ._events import chunk_indices, event_at, storing_step
 from ._ring_indices import wrong_index
-from ._round_counts import too_many_rounds, wrong_count
+from ._round_counts import nested_phases, too_many_rounds, wrong_count
 from .finding import Finding
 from .seen import Seen
 
@@ -34,6 +36,13 @@ def explain(execution: Execution, seen: Seen, finding: Finding, what: str) -> Ac
         return _wrong_ending(rank, finding)
     if finding.family == "returned":
         return _wrong_return(rank, finding)
+    if finding.step is not None and (found := nested_phases(event_at(rank, finding.step.place)[0])):
+        return found
+    for step in filter(phrases.divisors, rank.steps) if finding.family == "sum_not_mean" else ():
+        arrays = any(kind_of(step.before.get(name)) in ("array", "list") for name in step.reads)
+        if arrays and not any(one.communicates for one in rank.steps[step.index :]):
+            if found := lost_value(step, Dataflow(execution)):
+                return replace(found, sentences=[*found.sentences, sentence(finding.text)])
     if finding.step is not None and (found := _not_an_array(execution, rank, finding)):
         return found
     if finding.family in ("dropped", "never", "ignored") and (found := _stale_data(rank, seen)):
@@ -69,7 +78,13 @@ def _not_an_array(execution: Execution, rank: Rank, finding: Finding) -> Account
             what = "the number " * is_number(sent["value"]) + phrases.value(sent["value"])
             text = f"{line_of(step)} sends {code(data[0])}, which is {what} and not one of the chunks"
             why, fix = "The receiver uses exactly what `send` is given.", "Send the chunk itself."
-            return Account(Focus(step, data), [sentence(text), sentence(finding.text)], why, fix, step.line)
+            return Account(
+                Focus(step, data),
+                [sentence(text), sentence(finding.text)],
+                why,
+                fix,
+                step.line * (not isinstance(data[0], ast.Name)),
+            )
     return None
 
 
@@ -166,34 +181,16 @@ def _wrong_message(rank: Rank, finding: Finding) -> Account | None:
         return Account(Focus(step, suspects), [sentence(text), *phrases.working(step, suspects), *more])
     storing, change = storing_step(rank, finding.step.place)
     if change is None:
+        if code_of(getattr(rank.main.steps[-1].node, "value", None) or ast.Constant(None)) != rank.main.parameters[0]:
+            return _wrong_ending(rank, finding)  # the work is done on a copy
         text = f"{when}, {line_of(step)} receives {_number(note['value'])}, but no chunk of rank {rank.number} changes"
-        if storing.targets and storing is not step:
-            text += f": {line_of(storing)} assigns to {code(storing.targets[0])}"
-        if isinstance(storing.node, ast.Assign) and storing.binds and storing is not step:
-            text += ". `=` only gives that name a new array"
-        copies = [one.value for one in storing.targets if isinstance(one, ast.Subscript)]
-        copies += [
-            one for one in storing.targets if isinstance(one, ast.Name) and isinstance(storing.node, ast.AugAssign)
+        later = (one for one in step.frame.steps if one.index > step.index and one.loops == step.loops)
+        tests = [
+            one for one in later if isinstance(one.node, ast.If) and storing is step and _may_skip(one, step.binds)
         ]
-        if any(code_of(one) in rank.main.steps[-1].reads for one in copies):  # the work is done on a copy
-            last = rank.main.steps[-1]
-            return Account(Focus(last, wrong_step=False), _returned(rank) or [sentence(finding.text)], source=last)
-        for name, later in itertools.product(step.binds, step.frame.steps):
-            if later.index > step.index and later.loops == step.loops and later.before[name] != later.after[name]:
-                if isinstance(later.node, ast.Expr):  # a call has changed the message instead of a chunk
-                    now = _number(later.after[name])
-                    instead = f"On {line_of(later)}, {code(later.node)} changes {code(name)} instead, to {now}."
-                    fix = "Check which of its arguments that call writes to."
-                    return Account(Focus(later), [sentence(text), instead], "The received chunk is not stored.", fix)
-        tests = (one for one in reversed(step.frame.steps) if one.index > step.index and one.loops == step.loops)
-        for test in (one for one in tests if isinstance(one.node, ast.If) and storing is step):
-            if _skips_the_use(test, step.binds):
-                lines = [sentence(text), sentence(f"{phrases.condition(test)}, so no line uses that message")]
-                why, fix = "Every received chunk is either added or stored.", "Check what should happen in that case."
-                return Account(Focus(test), lines, why, fix)
-        lines = [sentence(text), *phrases.working(storing, copies), *_returned(rank)]
+        facts = [sentence(phrases.condition(one)) for one in tests[:1]]
         why = "Only an assignment to an item of `chunks`, or a change in place, reaches the chunks."
-        return Account(Focus(storing, copies), lines, why, "Update `chunks` itself, or return what you have updated.")
+        return Account(Focus(storing), [sentence(text), *facts], why)
     if found := _overwritten(rank, storing, change, note["value"]):
         return found
     was, came, now = (_number(one) for one in (change["was"], note["value"], change["now"]))
@@ -207,43 +204,8 @@ def _wrong_message(rank: Rank, finding: Finding) -> Account | None:
     else:
         text, guilty = f"{when}, {line_of(storing)} changes {chunk} on rank {rank.number}: {values}", False
     lines, suspects = [sentence(text)], chunk_indices(storing, change["slot"])
-    for choice in (node for node in storing.parts if isinstance(node, ast.IfExp)):
-        if is_number(test := evaluate(choice.test, storing.before)) and " changes " not in text:
-            taken = code(choice.body if test else choice.orelse)
-            lines.append(f"There, {code(choice.test)} is {bool(test)}, so it takes {taken}.")
-            if isinstance(storing.node, ast.AugAssign):
-                lines.append(f"The {code(_operator(storing))} applies to whichever side is taken.")
-            names: list[ast.expr] = [*names_in(choice.test)]
-            lines += phrases.working(storing, names)
-            why, fix = (
-                "A round either adds the received chunk or stores it.",
-                "Check what that line does in each phase.",
-            )
-            return Account(Focus(storing, suspects), lines, why, fix)
-    if skipped := _skipped_update(storing, rank):
-        why = f"{line_of(skipped, skipped.node.body[0].lineno)} never runs"  # type: ignore[attr-defined]
-        passed = [name for name in skipped.reads if skipped.frame.caller and phrases.argument_for(name, skipped)]
-        given = [f"{code(name)} is passed on {line_of(skipped.frame.caller or skipped)}." for name in passed[:1]]
-        lines = [sentence(f"{why}: {phrases.condition(skipped)}"), *given, *lines]
-        return Account(
-            Focus(storing, suspects), lines, sentence(why), "Make that test true where it should be.", 0, skipped
-        )
-    if chosen := phrases.condition_of(storing):
-        lines.append(sentence(f"that line runs because, {phrases.condition(chosen)}"))
-        guilty = False
-        if all(one.entered == chosen.entered for one in rank.steps if one.node is chosen.node):
-            why = f"The test on {line_of(chosen)} is {chosen.entered} in every round."
-            fix = "Make that test tell the rounds that add from the rounds that store."
-            lines, caller = [lines[0], sentence(phrases.condition(chosen)), why], chosen.frame.caller
-            for name in (name for name in chosen.reads if not chosen.origin(name)):
-                if caller and isinstance(node := phrases.argument_for(name, chosen), ast.Constant):
-                    lines.insert(2, sentence(f"{line_of(caller)} passes {code(node)} as {code(name)}"))
-                    fix = f"Compare what the calls pass as {code(name)} with what {line_of(chosen)} tests for."
-                    return Account(Focus(storing, suspects), lines, why, fix, 0, caller)
-                if caller and (default := phrases.default_of(name, chosen)):
-                    lines.insert(2, sentence(default))
-                    return Account(Focus(storing, suspects), lines, why, f"Pass {code(name)} there.", 0, caller)
-            return Account(Focus(storing, suspects), lines, why, fix, 0, chosen)
+    if tests := _deciding_tests(storing, rank):
+        lines, guilty = lines + tests, False
     if " changes " in text and _is_neither_sum_nor_copy(change, note["value"]):
         maker, total = _maker(storing), _fill(change["was"]) + _fill(note["value"])
         source = getattr(maker.node, "value", None)
@@ -251,12 +213,32 @@ def _wrong_message(rank: Rank, finding: Finding) -> Account | None:
         if maker.loops != storing.loops and maker.frame is storing.frame:
             computes = f": it is left over from {line_of(maker)}"
         lines.append(sentence(f"that is neither the sum of the two, {shown(total)}, nor the received value{computes}"))
-        lines += _collapsed(maker) or phrases.working(maker, _other_operands(maker))
+        lines += phrases.working(maker, _other_operands(maker))
         why = "A round either adds the received chunk, element by element, or stores it."
         return Account(Focus(maker), lines, why, f"Check what {line_of(maker)} computes from the two arrays.")
+    in_one_phase = sum(one.node is storing.node for one in rank.steps) < len(rank.events("recv"))
     if " changes " in text:
         lines += [*phrases.working(storing, _other_operands(storing) or suspects), sentence(finding.text)]
-    return Account(Focus(storing, suspects), lines, guilty=storing.line * (guilty and not storing.frame.caller))
+    return Account(
+        Focus(storing, suspects), lines, guilty=storing.line * (guilty and not storing.frame.caller and in_one_phase)
+    )
+
+
+def _may_skip(test: Step, names: list[str]) -> bool:
+    return any(isinstance(node, JUMPS) or getattr(node, "id", "") in names for node in ast.walk(test.node))
+
+
+def _deciding_tests(step: Step, rank: Rank) -> list[str]:
+    """Say what the test came to that chooses between adding and storing: in a step, or in its slice and its pass."""
+    for choice in (node.test for node in step.parts if isinstance(node, ast.IfExp)):
+        return phrases.working(step, [choice])
+    chosen = {phrases.condition_of(one) for one in step.inputs() if one.frame is step.frame}
+    for test in reversed(step.frame.steps[: step.frame.steps.index(step)]):
+        if isinstance(test.node, ast.If) and test.loops == step.loops:
+            arrays = {name for name in step.reads if kind_of(step.before.get(name)) == "array"}
+            if (test in chosen or arrays & written_in(test.node)) and test.reads != rank.main.parameters[1:2]:
+                return [sentence(phrases.condition(test)), *phrases.working(test, names_in(test.node.test))[:1]]
+    return []
 
 
 def _overwritten(rank: Rank, adding: Step, change: dict[str, Any], message: Any) -> Account | None:
@@ -271,18 +253,6 @@ def _overwritten(rank: Rank, adding: Step, change: dict[str, Any], message: Any)
     return None
 
 
-def _skips_the_use(test: Step, names: list[str]) -> bool:
-    """Whether an `if` has passed over a block that reads one of the names, or has jumped."""
-    assert isinstance(test.node, ast.If)
-    if test.entered:
-        return isinstance(test.node.body[-1], (ast.Continue, ast.Break))
-    return any(one.id in names for part in test.node.body for one in names_in(part))
-
-
-def _operator(step: Step) -> str:
-    return next(word for word in code_of(step.node).split() if word.endswith("=") and word[0] in "+-*/%&|^<>@")
-
-
 def _maker(step: Step) -> Step:
     """The step that computes what an assignment stores, if that only copies a variable or a helper's result."""
     while isinstance(step.node, (ast.Assign, ast.Return)):
@@ -295,32 +265,9 @@ def _maker(step: Step) -> Step:
     return step
 
 
-def _collapsed(step: Step) -> list[str]:
-    """Name a reduction that turns whole arrays into one number."""
-    for node in (one for one in step.parts if isinstance(one, ast.Call) and code_of(one.func) == "sum" and one.args):
-        if kind_of(value_of(node.args[0], step)) == "array":
-            return [f"Python's `sum` adds up all the elements of {code(node.args[0])}. It does not add two arrays."]
-    for node in (one for one in step.parts if isinstance(one, ast.Call) and isinstance(one.func, ast.Attribute)):
-        module = evaluate(node.func.value, step.before)  # type: ignore[attr-defined]
-        reduces = node.func.attr in ("sum", "mean", "prod", "max", "min")  # type: ignore[attr-defined]
-        if reduces and kind_of(module) == "module" and module["is_numpy"] and len(node.args) + len(node.keywords) == 1:
-            return [f"Without `axis`, {code(node.func)} reduces all the elements that it is given to one number."]
-    return []
-
-
 def _is_neither_sum_nor_copy(change: dict[str, Any], message: Any) -> bool:
     was, came, now = _fill(change["was"]), _fill(message), _fill(change["now"])
     return all(map(is_number, (was, came, now))) and now not in (came, was + came)
-
-
-def _skipped_update(step: Step, rank: Rank) -> Step | None:
-    """An `if` earlier in a step's pass that is never true, and would change a variable that the step reads."""
-    for test in (one for one in step.frame.steps if one.loops == step.loops and one.index < step.index):
-        if isinstance(test.node, ast.If) and not test.node.orelse and test.entered is False:
-            stored = {one.id for part in test.node.body for one in names_in(part) if isinstance(one.ctx, ast.Store)}
-            if stored & set(step.reads) and not any(one.entered for one in rank.steps if one.node is test.node):
-                return test
-    return None
 
 
 def _wrong_divisor(execution: Execution, rank: Rank, seen: Seen) -> Account | None:
@@ -427,44 +374,9 @@ def _wrong_ending(rank: Rank, finding: Finding) -> Account:
                 " complete chunk, and then returns without sending it."
             )
         ]
-    if (
-        kind_of(result := rank.main.value) == "list"
-        and finding.family in ("never", "foreign")
-        and _all_complete(result)
-    ):
-        keyed = [name for name in last.reads if kind_of(last.before.get(name)) == "dict"]
-        text = f"every array that {line_of(last)} returns is a complete sum, but not that of the chunk at its position"
-        order = [
-            f"{code(name)} is {shown(last.before[name])}, in the order in which they were added." for name in keyed
-        ]
-        why, fix = (
-            "The result has to have chunk 0 first, then chunk 1, and so on.",
-            "Check the order of what you return.",
-        )
-        return Account(Focus(last, wrong_step=False), [sentence(text), *order[:1]], why, fix, 0, last)
     chosen = phrases.condition_of(last) if isinstance(last.node, ast.Return) else None
-    skipped = [
-        step
-        for step in rank.steps
-        if isinstance(step.node, ast.If)
-        and not any(one.entered for one in rank.steps if one.node is step.node)
-        and not step.node.orelse
-        and step.entered is False
-        and not isinstance(step.node.body[0], ast.Return)
-    ]
-    lines += [
-        sentence(f"on rank {rank.number}, {phrases.condition(one)}") for one in ([chosen] if chosen else skipped[:1])
-    ]
-    for node in phrases.divisors(last)[:1] if finding.family == "divided" else ():
-        if not is_number(evaluate(node, last.before)):  # then the factor may differ from run to run
-            lines = [f"The result is scaled by the wrong factor. On {line_of(last)}, the divisor is {code(node)}."]
-    factors: list[ast.expr] = [one for one in names_in(last.node) if is_number(last.before.get(one.id))]
-    return Account(Focus(last, wrong_step=False), [*lines, *_returned(rank), *phrases.working(last, factors)[:2]])
-
-
-def _all_complete(chunks: Any) -> bool:
-    """Whether each chunk holds the sum of the readable inputs, 1 + 10 + 100 + ..."""
-    return all(_number(one) == "1" * chunks["len"] for one in chunks["items"])
+    lines += [sentence(f"on rank {rank.number}, {phrases.condition(chosen)}")] if chosen else []
+    return Account(Focus(last, wrong_step=False), lines + phrases.working(last, phrases.divisors(last))[:2])
 
 
 def _wrong_return(rank: Rank, finding: Finding) -> Account:
@@ -476,19 +388,7 @@ def _wrong_return(rank: Rank, finding: Finding) -> Account:
     names = [node for node in [last.node.value] if isinstance(node, ast.Name)]
     written = last.node.value is not None and code_of(last.node.value) == rank.main.parameters[0]
     fix = "Make sure that this name still refers to all the chunks there." * written
-    return Account(Focus(last, names), [text, *phrases.working(last, names)], "", fix, last.line * (not written))
-
-
-def _returned(rank: Rank) -> list[str]:
-    last, result = rank.main.steps[-1], rank.main.value
-    if kind_of(result) != "list" or result["len"] > 8 or not isinstance(last.node, ast.Return) or not last.node.value:
-        return []
-    return [
-        sentence(
-            f"{line_of(last)} returns {code(last.node.value)}, which on rank {rank.number}"
-            f" holds {phrases.in_a_list(map(_number, result['items']), 8)}"
-        )
-    ]
+    return Account(Focus(last, names), [text, *phrases.working(last, names)], "", fix, last.line * (not names))
 
 
 def _other_operands(step: Step) -> list[ast.expr]:

@@ -79,7 +79,7 @@ def check(
     same_bits
         Require bitwise identical results on all ranks. Otherwise a difference is only noted.
     seed
-        Selects different test data, as used for grading. The values in the code and its prints are then not shown.
+        Selects different test data, as used for grading. The values in the code are then not shown.
     confirm
         Whether a function from `rl.interop.from_torch` or `from_mpi4py` that passes is also run on real Gloo or MPI.
         By default it is, unless the environment variable RINGLAB_CONFIRM is "off", as it is during grading.
@@ -182,7 +182,7 @@ class Check:
         self.seen, self.findings, self.marked, self.grades = {}, {}, set(), {}
         self.pattern = self.assumption = ""
         self.seconds, self.real = 0.0, None
-        self.timeout, self.printed = 5.0, False
+        self.timeout, self.printed = 5.0, ""
 
     @property
     def wrong(self):
@@ -195,11 +195,11 @@ class Check:
         found = signature_finding(self.function, self.name)
         if found is not None:
             self.findings[self.sizes[0]] = found
-        with capturing_prints() as printed:  # what is shown comes from one run, on readable numbers
+        with capturing_prints() as printed:
             for stage in (self._on_marks, self._with_numbers, self._grade):
                 if not self.wrong:
                     stage(wire, timeout)
-        self.timeout, self.printed = timeout, bool(printed.getvalue())
+        self.timeout, self.printed = timeout, printed.getvalue()
         self.seconds = time.monotonic() - start
 
     def confirm(self, timeout):

@@ -44,6 +44,8 @@ class Case(NamedTuple):
         """What is special about this case."""
         if self.elements >= LARGE_FOR_HOMEWORK:
             return "Here they are long, and sums are rounded." if self.rounds else "Here they are long."
+        if self.elements % len(self.buffers) == 0 and len(self.buffers) > 1:
+            return "Here the values differ."
         empty = "empty" if self.elements < len(self.buffers) else "of unequal length"
         return f"Here some are {empty}." if len(self.buffers) > 1 else "Here they are short."
 
@@ -204,7 +206,7 @@ def _explain(case, value, right, index, what):
         says = f"is {value:.{digits}g}; its owner started with {right[index]:.{digits}g}"
     ranks = len(parts)
     if not np.isfinite(value):
-        return f"is {value}: an intermediate dtype overflowed", "rounded"
+        return f"is {value}", "rounded"
     if value == 0:
         return "is 0", "only_here"
     if what == "mean" and value == np.floor(right[index]):

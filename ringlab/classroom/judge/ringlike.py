@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 
 class Move(NamedTuple):
-    """One receive of a rank and the send before it: which chunk was sent, came, was changed, and how (A, C, N, X).
+    """One receive of a rank and the send of its round: which chunk was sent, came, was changed, and how (A, C, N, X).
 
     held: what the changed chunk holds then.
     """
@@ -44,16 +44,13 @@ def direction(seen):
 
 
 def moves(seen, rank):
-    """The Moves of one rank in program order."""
-    found, send = [], None  # found: (send, recv, changes from then on)
+    """The Moves of one rank: its nth receive with its nth send, whichever comes first."""
+    found, sends = [], (step for step in seen.programs[rank] if step.kind == "send")  # found: (send, recv, changes)
     for step in seen.programs[rank]:
         if step.kind == "recv":
-            found.append((send, step, list(step.changes)))
-            send = None
-        else:
-            send = step
-            if found:
-                found[-1][2].extend(step.changes)
+            found.append((next(sends, None), step, list(step.changes)))
+        elif found:
+            found[-1][2].extend(step.changes)
     return [_move(*move) for move in found]
 
 

@@ -1,12 +1,13 @@
 """From a judgement to the Verdict that a learner reads: which finding, which lines, which notes."""
 
 import inspect
-import linecache
 from dataclasses import replace
 
 from ...trace import source
+from ...trace._source_text import line_of
 from ...verdicts._autograders import is_grading
 from ...verdicts.wording import listed
+from .._feedback.explain import explain
 from .._feedback.report import Report
 from . import _explanation
 from .data import EXTREMES
@@ -15,6 +16,8 @@ from .learnerfile import LearnerFunction
 from .lending import hazard
 from .verdict import Milestones, Verdict, hints
 
+UNRECORDED = ("signature", "adapter", "generator", "real_library", "blank")
+FOLLOW = "Find the first value in the table that you did not expect, and follow its names back to where they are set."
 PROMISES = {
     "allreduce": "every rank holds the sum",
     "mean": "every rank holds the mean",
@@ -26,6 +29,7 @@ PROMISES = {
 def tell(judged, record=False):
     """The Verdict of a `Check` that has judged. With `record`, one case is repeated to show what the code did."""
     record = record and not is_grading() and not source.is_builtin(judged.function)
+    printed = "" if is_grading() else judged.printed
     sizes = sorted(judged.sizes)
     wrong = [ranks for ranks in judged.sizes if judged.findings.get(ranks)]
     notes = _notes(judged) if judged.grades else ()
@@ -48,22 +52,37 @@ def tell(judged, record=False):
             lines.append(max(dear, key=lambda grade: grade.peak / grade.bound).in_words())
         lines += [judged.real.text] if judged.real else []
         lines += [f"note: {note}" for note in notes]
-        report = replace(_explanation.prints_of(judged), lines=lines) if record and judged.printed else None
+        report = Report(lines, printed=_explanation.prints_of(judged) if record else printed) if printed else None
         return Verdict(
             ranks=ranks, lines=lines, trace=judged.seen[ranks].trace(_about(judged)), report=report, **common
         )
     ranks = max(wrong) if judged.grades else next((ranks for ranks in wrong if ranks > 1), wrong[0])
     finding = judged.findings[ranks]
-    explanation = _explanation.explain(judged, ranks, finding) if record else _explanation.Explanation()
-    lines, report = _lines(judged, ranks, finding, explanation.report)
+    report, told = replace(_as_found(judged, ranks, finding), printed=printed), finding
+    if record and finding.family not in UNRECORDED and (finding.verdict != "NOT_WRITTEN" or _has_calls(judged)):
+        case = _explanation.FailingCase(judged, ranks, finding)
+        explained, told = (
+            explain(case.attempt(_as_found(judged, ranks, case.finding).lines[: 1 if case.plain else None]), printed),
+            case.finding,
+        )
+        if finding.verdict == "NOT_WRITTEN" and not (
+            explained.account and explained.account.focus.wrong_step and explained.account.why
+        ):
+            explained = replace(report, printed=explained.printed)
+        elif not explained.table and told is finding and case.plain:
+            explained = replace(explained, lines=[*report.lines, *explained.lines[1:]])
+        report = replace(explained, fix="")
+    more = filter(None, [_which(judged), judged.assumption and f"note: {judged.assumption}"])
+    report = replace(report, lines=[*report.lines, *more])
+    lines = [*report.paragraphs(), *[LINE] * (report.lines != ["nothing is sent"] and finding.family != "adapter")]
     return Verdict(
         finding=finding,
         ranks=ranks,
         lines=lines,
-        report=report,
+        report=report if report.details() else None,
         details=finding.details,
-        hints=_hints(judged, finding, explanation),
-        trace=_trace(judged, ranks, finding, explanation),
+        hints=_hints(judged, told, report.account),
+        trace=_trace(judged, ranks, finding, report.account),
         **common,
     )
 
@@ -75,37 +94,44 @@ def _promise(judged):
     return promise + (', which op="mean" then divides' if op == "mean" != judged.what else "")
 
 
-def _lines(judged, ranks, finding, report):
-    """The few lines that a learner sees of what is wrong, and the report with the same ones."""
-    size = f" and {finding.size}" if finding.size else ""
-    lead = f"not right yet, with {_ranks([ranks])}{size}: "
+def _as_found(judged, ranks, finding):
+    """The report that needs no recorded run."""
     if finding.family == "adapter":
-        return [f"not checked: {finding.text}"], None
-    if report and report.lines:
-        lines = list(report.lines)
-    elif finding.family.startswith("not_written"):
-        lead, lines = "not written yet: ", ["nothing is sent"]
-    elif finding.verdict == "OVER_BOUND":
-        lead, lines = "correct, but over the limit: ", [f"with {_ranks([ranks])} {finding.text}"]
-    else:
-        lead, lines = "not written yet: " if finding.verdict == "NOT_WRITTEN" else lead, [finding.text]
-        if finding.file or finding.verdict not in ("WRONG_RESULT", "UNREAD"):
-            lines += [f"  {line}" for line in own_lines(judged.function, finding)]
-    lines += filter(None, [_which(judged), judged.assumption and f"note: {judged.assumption}"])
-    report = replace(report or Report(()), lines=lines, lead=lead)
-    ask = [] if lines == ["nothing is sent"] else [LINE]
-    return [*report.paragraphs(), *ask], report if report.details() else None
+        return Report([finding.text], lead="not checked: ")
+    if finding.family.startswith("not_written"):
+        return Report(["nothing is sent"], lead="not written yet: ")
+    lead = "not written yet: " if finding.verdict == "NOT_WRITTEN" else _explanation.lead_of(ranks, finding)
+    if finding.verdict == "OVER_BOUND":
+        return Report([f"with {_ranks([ranks])} {finding.text}"], lead=lead)
+    quotes = finding.file or finding.verdict not in ("WRONG_RESULT", "UNREAD")
+    return Report([finding.text, *(f"  {line}" for line in own_lines(judged.function, finding) if quotes)], lead=lead)
 
 
-def _hints(judged, finding, explanation):
-    """The family's hints, but for those that the recorded run has made more exact."""
-    file, line = explanation.place or (finding.file, finding.line)
+def _has_calls(judged):
+    """Whether a function that sends nothing may be more than a stub."""
+    code = getattr(inspect.unwrap(judged.function), "__code__", None)
+    return code is None or bool(set(code.co_names) - {"NotImplementedError"})
+
+
+def _place(finding, account):
+    """The file and line to look at. If only the result is known to be wrong, no line is better than another."""
+    if account is None or not account.sentences:
+        return finding.file, finding.line
+    step = account.source or account.focus.step
+    return step.frame.file, account.guilty or step.line * bool(account.focus.wrong_step or account.source)
+
+
+def _hints(judged, finding, account):
+    """The hints of the recorded run, or else the family's. Those prescribe a change only to a line that needs one."""
+    file, line = _place(finding, account)
     quoted = source_line(judged.function, line, file)
     where, why, fix = hints(finding, quoted)
-    if explanation.place and quoted:
-        brief = explanation.own_cause or not explanation.where
-        where = f"Look at {quoted}" if brief else f"{explanation.where} {quoted[0].upper()}{quoted[1:]}"
-    return where, explanation.why.replace("`", "") or why, explanation.fix.replace("`", "") or fix
+    if account is None or not account.sentences:
+        return where, why, fix
+    unproven = finding.verdict == "WRONG_RESULT" and account.focus.wrong_step and not account.guilty
+    why, fix = account.why or why, account.fix or (FOLLOW if unproven else fix)
+    where = f"Look at rank {account.focus.step.rank}, {quoted}" if quoted else where
+    return where, why.replace("`", ""), fix.replace("`", "")
 
 
 def own_lines(function, finding):
@@ -121,8 +147,7 @@ def source_line(function, line, file=None):
         return ""
     own = getattr(function, "path", None) or source.file_of(function) or ""
     in_memory = file in (None, own) and isinstance(inspect.unwrap(function), LearnerFunction)
-    linecache.checkcache(file or own)
-    text = (in_memory and dict(_source(function) or ()).get(line)) or linecache.getline(file or own, line)
+    text = (in_memory and dict(_source(function) or ()).get(line)) or line_of(file or own, line)
     place = f"line {line}" + (source.of_file(file) if file and file != own else "")
     return f"{place}: {text.strip()}" if text.strip() else place
 
@@ -183,13 +208,14 @@ def _borrowed(judged):
     return sorted({name for seen in judged.seen.values() for name in seen.data.borrowed})
 
 
-def _trace(judged, ranks, finding, explanation):
+def _trace(judged, ranks, finding, account):
     """The run up to the wrong step, marked; None when nothing was seen."""
     seen = judged.seen.get(ranks)
     if seen is None or finding.verdict == "NOT_WRITTEN":
         return None
-    file, line = explanation.place or (finding.file, finding.line)
-    proven = explanation.guilty or (finding.verdict not in ("WRONG_RESULT", "UNREAD") and not explanation.own_cause)
+    file, line = _place(finding, account)
+    stops_there = finding.verdict not in ("WRONG_RESULT", "UNREAD") and line == finding.line
+    proven = stops_there or (account and account.guilty)
     failure = {
         "verdict": finding.verdict,
         "rank": finding.rank,

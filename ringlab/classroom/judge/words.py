@@ -150,7 +150,7 @@ FAMILIES = {
         "Follow this input from rank to rank: at each hop it must be sent, and then added or stored.",
     ),
     "ignored": (
-        "The message received there never ends up in `chunks`. It may have been written to a copy.",
+        "The message received there never ends up in `chunks`.",
         "Write every message into `chunks`: add (+=) a partial sum, and store (=) a complete one.",
     ),
     "too_early": (
@@ -182,8 +182,8 @@ FAMILIES = {
         "For a mean, divide once by the number of ranks. For a sum, do not divide.",
     ),
     "weighed": (
-        "The inputs have unequal weights. This happens when partial results are averaged along the way.",
-        "Sum first, and divide once at the end.",
+        "The result does not give every input the weight that it should have.",
+        "Each input has to be added once. Any division applies once, to every element.",
     ),
     "subtracted": (
         "An input is subtracted where it should be added.",
@@ -194,8 +194,8 @@ FAMILIES = {
         "Divide with /, and only once, at the end.",
     ),
     "zeros": (
-        "A chunk is overwritten with zeros, or is divided with //, which rounds down.",
-        "Keep the rank's own data and add to it.",
+        "A chunk ends as zeros, with no input left in it.",
+        "Find the first line at which the table shows a zero.",
     ),
     "not_one_each": (
         "After a reduce-scatter, each rank must own a different complete chunk.",
@@ -316,7 +316,7 @@ FAMILIES = {
         "Complete each chunk on one rank, and have the other ranks copy that result.",
     ),
     "only_here": (
-        "The messages and additions are right, so the mistake depends on the values or on the chunks' lengths. {why}",
+        "It works on equal chunks of zeros and ones, so the mistake depends on the values or on the chunks' lengths. {why}",
         "Make sure that no step depends on the length of a chunk or on the values in it.",
     ),
     "lost_extreme": (
@@ -329,7 +329,7 @@ FAMILIES = {
     ),
     "rounded": (
         "The values lost precision along the way.",
-        "Keep the dtype: avoid astype, // and round.",
+        "Every array that a value passes through needs the dtype of the chunks.",
     ),
     # -- correct, but too expensive
     "over": (

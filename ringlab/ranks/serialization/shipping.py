@@ -13,6 +13,7 @@ import types
 import cloudpickle
 
 from ...trace import source
+from ...trace._source_text import as_typed
 from ...verdicts import BadInput, machine
 from ..worker.traces_left import file_of, is_learners
 from . import arrivals, cargo, namespaces
@@ -120,6 +121,7 @@ class _Pickler(cloudpickle.Pickler):
         self.file, self.last = file, None
         self._foreign = self._borrowed = False  # some of it is code that is not ours; ranks import some of that
         self._known, self._by_value = {"__main__": False, "cloudpickle.cloudpickle": False}, []
+        self._code_by_file = {}
         self._modules = namespaces.Namespaces(self._travels)
 
     def pack(self, thing):
@@ -145,7 +147,7 @@ class _Pickler(cloudpickle.Pickler):
         if getattr(kind, "learners", False) is True:  # an object of ours that runs a text of the learner's
             self._foreign = self._borrowed = True
         if kind is types.CodeType:
-            return _code(thing)
+            return _code(as_typed(thing, self._code_by_file))
         if kind is functools._lru_cache_wrapper and not self._found(thing):
             return arrivals.cached, (thing.__wrapped__, *thing.cache_parameters().values())
         if isinstance(thing, CODE):

@@ -2,12 +2,12 @@
 
 import ast
 import contextlib
-import linecache
 import os
 import signal
 
 from ...trace import source
 from ...trace._expressions import out_of_range, values_in_words
+from ...trace._source_text import line_of
 from ...verdicts import (
     PRECEDENCE,
     BadFrame,
@@ -90,8 +90,7 @@ class Story:
 
 def source_text(file, line):
     """The text of a line of a file or a notebook cell, for a sentence; "" when it is not to be had."""
-    linecache.checkcache(file)
-    return _first_line(linecache.getline(file, line))
+    return _first_line(line_of(file, line))
 
 
 def frame_in_words(frame):
@@ -234,7 +233,7 @@ def _values(frames):
     if not frames or is_grading():
         return []
     *callers, frame = frames
-    text = linecache.getline(frame["file"], frame["line"])
+    text = line_of(frame["file"], frame["line"])
     parts = [f"where {values}"] if (values := values_in_words(frame["values"], text)) else []
     with contextlib.suppress(SyntaxError, TypeError, ValueError):
         _, _, start, end = frame["span"]

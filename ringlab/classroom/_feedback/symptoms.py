@@ -1,0 +1,61 @@
+"""The step at which a wrong value leaves the student's code, and how that value was computed."""
+
+import ast
+from collections.abc import Sequence
+
+from ...trace._expressions import UNKNOWN, code_of, is_number, resolved
+from . import phrases
+from .account import Account, Focus
+from .execution import Execution, Rank, Step, names_in
+from .phrases import code, line_of, sentence, value
+from .plain_words import value_of
+
+
+def at_return(execution: Execution, rank: Rank) -> Account | None:
+    """Work out the returned expression, if it is arithmetic, and say which test has chosen it."""
+    last = rank.main.steps[-1]
+    if not isinstance(last.node, ast.Return) or last.node.value is None:
+        return None
+    node, facts = last.node.value, []
+    if chosen := phrases.condition_of(last):
+        facts = [sentence(f"{phrases.condition(chosen)}, so {line_of(last)} returns {code(node)}")]
+    elif is_number(rank.main.value):
+        facts = phrases.working(last, [node])[:1]
+    return Account(Focus(last, wrong_step=False), facts)
+
+
+def at_event(rank: Rank, kind: str, number: int, position: int = 0) -> Account | None:
+    """Describe an argument of the call that made a note, or of a collective."""
+    for step, event in (rank.collectives() if kind == "collective" else rank.events(kind))[number:][:1]:
+        own = outermost(step)
+        made = [own.node_at(call["span"]) for call in ([event] if own is step and "span" in event else own.calls)]
+        calls = [node for node in made if isinstance(node, ast.Call) and node.args[position:]]
+        calls = [node for node in calls if code_of(node.func).endswith(kind)] or calls
+        if len(calls) != 1:
+            return Account(Focus(own), [])
+        node = calls[0].args[position]
+        plain, held = resolved(node, own.before), value_of(node, own)
+        what = code(plain) if plain != code_of(node) else "" if held is UNKNOWN else value(held)
+        text = f"{line_of(own)} passes {code(node)}{f', which is {what},' * bool(what)} to {code(calls[0].func)}"
+        node = node.slice if isinstance(node, ast.Subscript) else node
+        stale = phrases.unchanged_in_loop(node.id, own) if isinstance(node, ast.Name) and number else []
+        return Account(Focus(own, [node]), [sentence(text), *stale, *derivation(own, [node])])
+    return None
+
+
+def outermost(step: Step) -> Step:
+    """Return the step itself, or the line in the checked function's cell that called its helper."""
+    while step.frame.caller and (step.frame.file != step.frame.root.file or not step.loops):
+        step = step.frame.caller
+    return step
+
+
+def derivation(step: Step, nodes: Sequence[ast.expr]) -> list[str]:
+    """Say where the names in some expressions come from, and then work out the numbers behind those."""
+    facts = phrases.working(step, nodes)
+    for origin in filter(None, (step.origin(name.id) for node in nodes for name in names_in(node))):
+        for at in (origin, *(frame.steps[-1] for frame in origin.callees if frame.file == origin.frame.file)):
+            for name in (name for name in at.reads if is_number(at.before.get(name))):
+                if (made := at.origin(name)) and isinstance(phrases.assigned_to(name, made), ast.BinOp):
+                    facts.append(sentence(phrases.provenance(name, at)))
+    return list(dict.fromkeys(facts))[: phrases.MAX_FACTS]
