@@ -9,22 +9,25 @@ from ._feedback import Attempt, point_to, program_job, register
 from .outcome import Outcome
 
 
-def play(function, ranks, cases, play_case, timeout=10.0):
+def play(function, ranks, cases, play_case, timeout=10.0, example=None, wire=None):
     """(per rank and case what came back, bytes sent by all ranks), or an Outcome that says why there is none.
 
     play_case(comm, function, *case) runs on every rank for each of `cases`, and returns plain data.
+    example(rank) describes the case if the run ends in an error on that rank.
     """
     register(Attempt(program_job, [(play_case, (function, *case), ranks) for case in cases], ranks, timeout))
     try:
-        returned = launch(_play, ranks, args=(function, cases, play_case), timeout=timeout, progress=False)
+        returned = launch(_play, ranks, wire, args=(function, cases, play_case), timeout=timeout, progress=False)
     except RinglabError as error:
-        return failure(error, ranks)
+        return failure(error, ranks, example)
     return list(returned), sum(returned.sent)
 
 
-def failure(error, ranks=None):
+def failure(error, ranks=None, example=None):
     """The Outcome of a run of an answer that ended in an error. The grader reads the verdict from its text."""
     point_to(error=error)
+    if example:
+        point_to(example=example(error.rank or 0), rank=error.rank or 0)
     lines = [line for line in error.lines[:3] if not line.startswith(UNCHANGED)]
     return Outcome(False, f"not right yet{f', with {ranks} ranks' * bool(ranks)}: {error.verdict}: " + "\n".join(lines))
 
