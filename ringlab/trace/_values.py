@@ -114,11 +114,13 @@ def _other(value: Any) -> dict[str, Any]:
 
 
 @functools.lru_cache(1024)
-def _small_array(data: bytes, dtype: Any, shape: tuple[int, ...]) -> dict[str, Any]:
+def _small_array(data: bytes, dtype: Any, shape: tuple[int, ...]) -> Any:
     return _array(np.frombuffer(data, dtype).reshape(shape))
 
 
-def _array(array: Any) -> dict[str, Any]:
+def _array(array: Any) -> Any:
+    if array.ndim == 0 and array.dtype.kind in "biuf":
+        return snapshot(array.item())
     found: dict[str, Any] = {"kind": "array", "text": f"an array of shape {array.shape}", "shape": str(array.shape)}
     found["dtype"] = f"{array.dtype.kind}{array.itemsize}"
     found |= {"attrs": {"size": array.size, "ndim": array.ndim}} | ({"len": len(array)} if array.ndim else {})

@@ -73,7 +73,7 @@ def _cause(step: Step, text: str, why: str, fix: str, guilty: bool = False) -> A
 def _misread(run: Evidence) -> Iterator[Account]:
     """An operation does something other than it seems to."""
     failing = run.rank.failing
-    for step in failing.inputs()[::-1] if failing else run.feeding:
+    for step in [one for one in reversed(run.feeding) if one.rank == failing.rank] if failing else run.feeding:
         for node in (step.node, *step.parts):
             if note := note_on(node, step, run.failure):
                 yield _cause(step, f"on {line_of(step)}, {note.text}", sentence(note.text), note.fix, note.certain)
@@ -82,7 +82,7 @@ def _misread(run: Evidence) -> Iterator[Account]:
 def _stale(run: Evidence) -> Iterator[Account]:
     """A variable is not what its name says: it has been overwritten, or is left over from a loop."""
     feeding = set(run.feeding)
-    for step, name in ((step, name) for step in run.working for name in step.reads):
+    for step, name in ((one, read) for one in run.working for read in one.reads):
         if (origin := step.origin(name)) is None:
             continue
         if step in feeding and _loses_parameter(name, origin, step, run):
@@ -90,10 +90,17 @@ def _stale(run: Evidence) -> Iterator[Account]:
             text = f"{line_of(origin)} overwrites the parameter {code(name)}: it was {was}, and is now {now}"
             why = f"After that line, the {code(name)} that the function was given is gone."
             yield _cause(origin, text, why, f"Leave {code(name)} as it is. Each rank runs only its own part.", True)
-        if not origin.loops or contains((loop := origin.loops[-1][0]).node, step.node):
+        if not origin.loops or (
+            contains((loop := origin.loops[-1][0]).node, step.node) and step.node not in loop.node.orelse
+        ):
             continue
         own, counter = step.loops[-1][0] if step.loops else None, origin.node is loop.node
-        if own and counter and step in feeding and (text := _other_counter(name, own, loop, run)):
+        if (
+            own
+            and counter
+            and (step in feeding or contains(own.node, loop.node))
+            and (text := _other_counter(name, own, loop, run))
+        ):
             still = f"{code(name)} is still {value(step.before[name])}, from the loop on {line_of(loop.start)}"
             why = "A loop variable keeps its last value after its loop."
             yield _cause(step, f"on {line_of(step)}, {still}. {text}", why, "Use each loop's own variable in its body.")
@@ -110,7 +117,8 @@ def _loses_parameter(name: str, origin: Step, reader: Step, run: Evidence) -> bo
         return False
     was, now = (kind_of(values.get(name)) for values in (origin.frame.arguments, origin.after))
     if was == "number":
-        return isinstance(origin.node, ast.For) and run.execution.size > 1 and reader.communicates
+        moves = isinstance(origin.node, ast.For) or (bool(origin.loops) and run.rank.end == "blocked")
+        return moves and origin.frame.arguments[name] == origin.rank and reader.communicates
     return bool(reader.raised) and was in ("function", "pipe", "list") and now == "number"
 
 
@@ -128,11 +136,14 @@ def _other_counter(name: str, own: Loop, ended: Loop, run: Evidence) -> str:
 
 def _belongs_inside(step: Step, origin: Step, loop: Loop, run: Evidence) -> bool:
     """Whether a step after a loop has the message that each pass lacks, or is the only use of what each pass makes."""
-    if isinstance(step.node, (ast.Return, *LOOPS, ast.If)) or step.node not in statements_after(loop.node, step.frame):
+    if isinstance(step.node, (ast.Return, *LOOPS, ast.If)) or step.node not in [
+        *loop.node.orelse,
+        *statements_after(loop.node, step.frame),
+    ]:
         return False
     kinds = [note["kind"] for one in loop.steps for note in one.notes]
     if kinds.count("send") and not kinds.count("recv") and any(note["kind"] == "recv" for note in step.notes):
-        return run.execution.is_complete and "message" in run.failure
+        return run.rank.finished and len(run.rank.events("send")) > len(run.rank.events("recv"))
     earlier = [one for one in loop.steps if one.node is origin.node and one is not origin]
     return origin.communicates and bool(earlier) and all(map(run.flow.dead_end, earlier))
 
@@ -185,7 +196,7 @@ def _catch_all(step: Step) -> int:
 def _lost(run: Evidence) -> Iterator[Account]:
     """A message, an update of an array in the slice, or a needed input never reaches the result."""
     for step in {step.node: step for step in reversed(run.steps)}.values():
-        if _takes_message(step) or (not run.focus.wrong_step and _updates_a_copy(step)):
+        if _takes_message(step) or _updates_a_copy(step):
             if found := lost_value(step, run.flow):
                 yield found
     if not run.execution.is_complete:
@@ -200,7 +211,9 @@ def _lost(run: Evidence) -> Iterator[Account]:
             text = (
                 f"the values of {code(name)} never reach the result: it is made from what {line_of(made[0])} allocates"
             )
-            yield _cause(made[0], text, why, f"Start from a copy of {code(name)}.")
+            if test := phrases.condition_of(made[0]):
+                text += f". That line runs because, {phrases.condition(test)}"
+            yield _cause(test or made[0], text, why, f"Check where the values of {code(name)} should be read.")
         elif not run.focus.wrong_step and name not in read:
             yield Account(run.focus, [f"The parameter {code(name)} is never used."], why, "Find where it is needed.")
         elif len({one.node for one in users}) == 1 and (found := lost_value(users[0], run.flow)):

@@ -153,7 +153,9 @@ def _value_reads(step: Step) -> set[str]:
     for loop in (node for node in step.parts if isinstance(node, ast.comprehension)):
         if loaded.isdisjoint(one.id for one in names_in(loop.target)):
             ignored.add(loop.iter)
-    return {one.id for one in reads if one not in ignored}
+    return {one.id for one in reads if one not in ignored and isinstance(one.ctx, ast.Load)} | (
+        set(step.reads) & set(step.binds) if isinstance(step.node, ast.AugAssign) else set()
+    )
 
 
 def _calls_for_effect(step: Step) -> bool:

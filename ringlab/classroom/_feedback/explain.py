@@ -131,7 +131,7 @@ def _explained(attempt: Attempt, execution: Execution, report: Report) -> Report
         told = "\n".join(attempt.error.lines) if attempt.error else ""
         lines = [*symptom.sentences[: 1 if cause else None], *(line for line in more if line not in told)]
     else:
-        lines = [sentence(first), *more, *symptom.sentences * (not cause)]
+        lines = [sentence(first), *more, *symptom.sentences[: symptom.focus.wrong_step if cause else None]]
     found = cause or symptom
     step = found.source or found.focus.step
     guilty = (step.frame.file, found.guilty) if found.guilty else None

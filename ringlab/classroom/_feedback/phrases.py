@@ -261,6 +261,12 @@ def expressions_behind(step: Step, nodes: Iterable[ast.expr]) -> list[tuple[Step
     return found
 
 
+def containers_in(step: Step) -> list[str]:
+    """Say what the lists and dicts hold that the function has built and a step reads."""
+    built = (name for name in step.reads if step.origin(name) and kind_of(step.before.get(name)) in ("list", "dict"))
+    return [sentence(f"on {line_of(step)}, {code(name)} is {value(step.before[name])}") for name in built][:1]
+
+
 def is_self_contained(node: ast.expr, step: Step) -> bool:
     """Return whether an expression uses only the checker's arguments, their lengths and counters from 0."""
     counters = [name for loop, number in step.loops for name in loop.start.binds if step.before.get(name) == number]
@@ -277,8 +283,9 @@ def in_a_list(things: Iterable[object], most: int = 5) -> str:
 def _passed_in(parameter: str, passed: ast.expr, caller: Step) -> str:
     """Say where a helper's parameter got its number, unless the caller only passes on its own of the same name."""
     origin = caller.origin(passed.id) if isinstance(passed, ast.Name) else None
-    if not is_number(held := evaluate(passed, caller.before)):
+    if kind_of(held := evaluate(passed, caller.before)) not in ("number", "text"):
         return ""
+    held = value(held)
     if origin is not None and isinstance(origin.node, ast.For):
         return f"{code(parameter)} is {held}, from the loop on {line_of(origin)} over {code(origin.node.iter)}"
     renamed = code_of(passed) != parameter and origin is None

@@ -49,7 +49,11 @@ def explain_receive(execution: Execution, rank: Rank, cycle: str = "") -> Accoun
                 source, target = (f" ({code(found[0])})" if found else "" for found in (suspects, targets))
                 text = f"{waits}{source}, but that rank last sent to rank {to}{target}, on {line_of(sender)}"
                 both = [(step, suspects), (sender, targets)]
-                facts = [f"Rank {at.rank}: {fact}" for at, nodes in both for fact in phrases.working(at, nodes)[:1]]
+                facts = [
+                    f"Rank {at.rank}: {fact[0].lower()}{fact[1:]}"
+                    for at, nodes in both
+                    for fact in phrases.working(at, nodes)[:1]
+                ]
                 focus = Focus(step, suspects, also=Focus(sender, targets))
                 return Account(focus, [sentence(text), *facts, *circle], *PEERS)
         everywhere = all(one.steps[-1].node is step.node for one in execution.ranks.values())
@@ -64,7 +68,9 @@ def explain_receive(execution: Execution, rank: Rank, cycle: str = "") -> Accoun
         if cycle:
             text += f" and has sent it {_calls(peer, 'send', rank.number)}."
             text += f" Rank {rank.number} has received {_calls(rank, 'recv', peer.number)} from it"
-        lines = [*_unbalanced(step), sentence(text), *_where_they_part(rank, peer), *circle]
+        others = (peer, *(one for one in execution.ranks.values() if one.finished))
+        parting = next(filter(None, (_where_they_part(rank, one) for one in others)), [])
+        lines = [*_unbalanced(step), sentence(text), *parting, *circle]
         return Account(focus, lines, "No message is sent for that receive.", MATCH)
     return None
 

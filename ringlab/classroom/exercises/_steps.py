@@ -32,7 +32,7 @@ def at_division(right: int, execution: Execution, rank: Rank) -> Account | None:
             text = sentence(f"{line_of(step)} divides by {code(node)}, which is {shown(held)}")
             facts = [fact for fact in phrases.working(step, [node]) if not fact.startswith("On ")]
             return Account(Focus(step, [node]), [text, *facts[:2]])
-    return None
+    return at_result(execution, rank)
 
 
 def at_loop_of(kind: str, execution: Execution, rank: Rank) -> Account | None:
@@ -100,4 +100,19 @@ def at_store(senders: Sequence[int], execution: Execution, rank: Rank) -> Accoun
                     text = f"on {line_of(one)}, rank {rank.number} stores rank {whose}'s array in"
                     text += f" {code(resolved(target, one.before))}, and not at index {whose}"
                     return Account(Focus(one, [target.slice]), [sentence(text), *phrases.working(one, [target.slice])])
-    return None
+    return at_result(execution, rank)
+
+
+def at_result(execution: Execution, rank: Rank) -> Account | None:
+    """The returned expression, and what it is put together from."""
+    last = rank.main.steps[-1]
+    if (
+        not rank.finished
+        or not isinstance(last.node, ast.Return)
+        or last.node.value is None
+        or phrases.condition_of(last)
+    ):
+        return None
+    facts = phrases.containers_in(last) or phrases.working(last, [last.node.value])[:2]
+    text = sentence(f"{line_of(last)} returns {phrases.spelt_out(last.node.value, last)}")
+    return Account(Focus(last, wrong_step=False), [text, *facts])

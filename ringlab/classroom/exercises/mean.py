@@ -13,7 +13,7 @@ from ...ranks.reduction import numbers
 from ...verdicts.wording import listed
 from .._feedback.example import NO_RESULT, Example, Words, literal
 from ._feedback import choose, point_to
-from ._steps import at_division, at_sum
+from ._steps import at_division, at_result, at_sum
 from .outcome import Outcome, judged, not_written
 from .playing import play, takes
 
@@ -131,11 +131,12 @@ def _compare(found, counts, rank, rows_of):
     where = f"not right yet: when the ranks have {listed(counts)} samples, rank {rank}"
     if isinstance(found, str) or found is None or np.shape(found) != wanted.shape:
         kind = found if isinstance(found, str) else "None" if found is None else f"an array of shape {np.shape(found)}"
+        point_to(locate=at_result)
         return Outcome(False, f"{where} gives {kind} instead of {len(wanted)} numbers")
     if np.allclose(found, wanted, rtol=1e-12, atol=1e-12):
         return None
     at = int(np.argmin(np.isclose(found, wanted, rtol=1e-12, atol=1e-12)))
-    text = f"{where} gets {found[at]:.4f} in element {at}, but a single process computes {wanted[at]:.4f}"
+    text = f"{where} gets {found[at]:.6g} in element {at}, but a single process computes {wanted[at]:.6g}"
     hint = _decompose(found, wanted, grads, counts, rank)
     return Outcome(False, f"{text}\n{hint}" if hint else text)
 

@@ -124,7 +124,8 @@ class FailingCase:
         judged, rank, starts = self.judged, wrong.rank or 0, [_by_chunk(one, self.ranks) for one in buffers]
         given = "the chunks " + in_a_list((f"`{literal(one)}`" for one in starts), MAX_DIGITS)
         if all(np.ptp(one) == 0 for one in buffers):
-            given = f"{in_a_list((literal(one[0]) for one in buffers), MAX_DIGITS)} in each of {plural(buffers[0].size, 'element')}"
+            given = in_a_list((literal(one[0]) for one in buffers), MAX_DIGITS)
+            given += f" in each of {plural(buffers[0].size, 'element')}"
         call = f"`{judged.name}` on {plural(self.ranks, 'rank')}, starting with {given}"
         if wrong.verdict == "OVER_BOUND":
             limits = judged.at_most

@@ -35,7 +35,8 @@ def wrong_modulus(found: Account, ranks: int) -> Account:
         for step, node in phrases.expressions_behind(focus.step, focus.suspects):
             if isinstance(node, ast.BinOp) and is_modulo(node) and code_of(node.right) != "2":
                 if is_number(modulus := evaluate(node.right, step.before)) and modulus != ranks:
-                    text = f"on {line_of(step)}, {code(node)} wraps around at {shown(modulus)}, but there are {ranks} ranks"
+                    text = f"on {line_of(step)}, {code(node)} wraps around at {shown(modulus)}"
+                    text += f", but there are {ranks} ranks"
                     lines = [sentence(text), *phrases.working(step, [node.right])[:1], found.sentences[0]]
                     why = "Ranks and chunks are both numbered from 0 to P - 1, so in a ring their numbers wrap at P."
                     return Account(focus, lines, why, "Check that modulus.")

@@ -18,6 +18,7 @@ from .._feedback.waits import peer_in
 from . import ringlike
 from ._events import chunk_indices, event_at, storing_step
 from ._ring_indices import wrong_index
+from ._ring_messages import wrong_forwarding
 from ._round_counts import nested_phases, too_many_rounds, wrong_count
 from .finding import Finding
 from .seen import Seen
@@ -45,6 +46,8 @@ def explain(execution: Execution, seen: Seen, finding: Finding, what: str) -> Ac
                 return replace(found, sentences=[*found.sentences, sentence(finding.text)])
     if finding.step is not None and (found := _not_an_array(execution, rank, finding)):
         return found
+    if ringlike.works_on_a_copy(seen) and what == "allreduce" and finding.family not in ("divided", "mean_not_sum"):
+        return wrong_forwarding(execution, seen, rank)
     if finding.family in ("dropped", "never", "ignored") and (found := _stale_data(rank, seen)):
         return found
     if finding.family in INDEX_FAMILIES and finding.step is not None and (found := _turns_around(rank, seen, finding)):
@@ -181,8 +184,6 @@ def _wrong_message(rank: Rank, finding: Finding) -> Account | None:
         return Account(Focus(step, suspects), [sentence(text), *phrases.working(step, suspects), *more])
     storing, change = storing_step(rank, finding.step.place)
     if change is None:
-        if code_of(getattr(rank.main.steps[-1].node, "value", None) or ast.Constant(None)) != rank.main.parameters[0]:
-            return _wrong_ending(rank, finding)  # the work is done on a copy
         text = f"{when}, {line_of(step)} receives {_number(note['value'])}, but no chunk of rank {rank.number} changes"
         later = (one for one in step.frame.steps if one.index > step.index and one.loops == step.loops)
         tests = [
@@ -213,7 +214,10 @@ def _wrong_message(rank: Rank, finding: Finding) -> Account | None:
         if maker.loops != storing.loops and maker.frame is storing.frame:
             computes = f": it is left over from {line_of(maker)}"
         lines.append(sentence(f"that is neither the sum of the two, {shown(total)}, nor the received value{computes}"))
-        lines += phrases.working(maker, _other_operands(maker))
+        if isinstance(source, ast.Call) and is_number(single := evaluate(source, maker.before)):
+            lines.append(f"{code(source.func)} gives the single number {shown(single)}, and not an array.")
+        else:
+            lines += phrases.working(maker, _other_operands(maker))
         why = "A round either adds the received chunk, element by element, or stores it."
         return Account(Focus(maker), lines, why, f"Check what {line_of(maker)} computes from the two arrays.")
     in_one_phase = sum(one.node is storing.node for one in rank.steps) < len(rank.events("recv"))

@@ -149,7 +149,9 @@ def _by_fault(seen, what, shift, fault, wrong, text=None):
         family = _scrambled_family(seen, what, fault)
     elif forgot := _forgot_own(seen, wrong):
         family, text = "forgot_own", forgot
-    elif fault.kind in ("never", "dropped") and (ignored := _ignored(seen, fault)):
+    elif (
+        fault.kind in ("never", "dropped") and not ringlike.works_on_a_copy(seen) and (ignored := _ignored(seen, fault))
+    ):
         family, step = "ignored", ignored
         extra = f"rank {step.rank} receives rank {fault.whose}'s c{chunk} and does not keep it"
     else:

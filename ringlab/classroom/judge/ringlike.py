@@ -43,6 +43,12 @@ def direction(seen):
     return turns.pop() if len(turns) == 1 else None
 
 
+def works_on_a_copy(seen):
+    """Whether what a rank returns has inputs of other ranks that its `chunks` lack."""
+    pairs = (pair for final, held in zip(seen.final, seen.held) for pair in zip(final or (), held))
+    return any(set(_counts(returned)) - set(_counts(kept)) for returned, kept in pairs)
+
+
 def moves(seen, rank):
     """The Moves of one rank: its nth receive with its nth send, whichever comes first."""
     found, sends = [], (step for step in seen.programs[rank] if step.kind == "send")  # found: (send, recv, changes)
@@ -94,6 +100,8 @@ def mistake(seen, fault, what="allreduce"):
         return None
     if turn not in (1, ranks - 1) or turn == 0:
         return _wrong_neighbour(seen, turn)
+    if works_on_a_copy(seen):
+        return None
     rows = [moves(seen, rank) for rank in range(ranks)]
     programs = {"".join(move.letter for move in row) for row in rows}
     if len(programs) != 1 or not rows[0]:

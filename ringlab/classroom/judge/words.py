@@ -316,7 +316,7 @@ FAMILIES = {
         "Complete each chunk on one rank, and have the other ranks copy that result.",
     ),
     "only_here": (
-        "It works on equal chunks of zeros and ones, so the mistake depends on the values or on the chunks' lengths. {why}",
+        "It works on equal chunks of zeros and ones, so the mistake depends on the values or the lengths. {why}",
         "Make sure that no step depends on the length of a chunk or on the values in it.",
     ),
     "lost_extreme": (
