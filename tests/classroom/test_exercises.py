@@ -78,16 +78,16 @@ def test_an_answer_is_a_number_of_any_make_and_an_error_has_the_learners_line():
 
 
 def test_a_cost_that_is_nan_is_no_time():
-    assert repr(rl.exercises.cost.check(lambda p, nbytes, alpha, beta: float("nan"))) == (
-        "not right yet: cost(4, 64, 1e-06, 1e-09) gives nan, but it should return seconds"
+    assert rl.exercises.cost.check(lambda p, nbytes, alpha, beta: float("nan")).text == (
+        "not right yet: cost(4, 64, 1e-06, 1e-09) returned nan, but it should return seconds"
     )
 
 
 def test_a_hint_stands_apart_from_what_is_wrong():
     outcome = rl.exercises.star.check(lambda p, k: (p + k - 2) / k)
-    said, hint = repr(outcome).split("\n")
-    assert hint == "That is one direction. Count both the bytes received and the bytes sent."
-    assert outcome._repr_html_().endswith(f"<p>{said.replace(chr(39), '&#x27;')}</p><p>{hint}</p>")
+    _, hint = outcome.text.split("\n")
+    assert hint == "That equals the traffic in one direction."
+    assert f">{hint}</p>" in outcome._repr_html_()
 
 
 def test_a_check_that_takes_long_shows_no_bar_of_ours(monkeypatch):

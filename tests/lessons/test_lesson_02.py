@@ -8,6 +8,7 @@ from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab.classroom.exercises import star as exercise
+from ringlab.classroom.exercises.asking import ask
 from ringlab.verdicts import RankKilled
 
 BYTES = rl.Network(alpha=0, beta=Fraction(1, 10**10))
@@ -114,17 +115,17 @@ WRONG = {
     "as a server only": (lambda p, k: 2 * (p - 1) / k, "says 7 S", "It is a worker, too"),
     "the star": (lambda p, k: 2 * (p - 1), "says 14 S", "where one server has the whole buffer"),
     "one direction": (lambda p, k: (p + k - 2) / k, "says 4 S", "one direction"),
-    "with its own share": (lambda p, k: 2 * (p - 1) / k + 2, "says 9 S", "keeps its own shard"),
+    "with its own share": (lambda p, k: 2 * (p - 1) / k + 2, "says 9 S", "two shards too many"),
     "with itself": (lambda p, k: 2 * p / k, "door(2, 1) says 4 S", "sends nothing to itself"),
     "for 8 ranks only": (
         lambda p, k: 2 + 12 / k,
         "door(2, 1) says 14 S",
-        "right for 8 ranks. How does it depend on p?",
+        "1 S in and 1 S out",
     ),
-    "a single rank": (lambda p, k: 2 * (p + k - 2) / k if p > 1 else 1, "door(1, 1) says 1 S", "sends nothing"),
-    "no talk between servers": (lambda p, k: 2 * (p - k) / k, "says 6 S", "send each other their shards"),
-    "rounded down": (lambda p, k: 2 * (p + k - 2) // k, "door(3, 3) says 2 S", "`//` rounds down"),
-    "text": (lambda p, k: "8 S", "door(8, 2) gives 8 S", "a multiple of S"),
+    "a single rank": (lambda p, k: 2 * (p + k - 2) / k if p > 1 else 1, "door(1, 1) says 1 S", "0 S in"),
+    "no talk between servers": (lambda p, k: 2 * (p - k) / k, "says 6 S", "ranks that are not servers"),
+    "rounded down": (lambda p, k: 2 * (p + k - 2) // k, "door(3, 3) says 2 S", "rounded down"),
+    "text": (lambda p, k: "8 S", "door(8, 2) returned '8 S'", "a multiple of S"),
     "raises": (lambda p, k: p / 0, "ZeroDivisionError", "at line"),
 }
 
@@ -144,8 +145,7 @@ def test_an_endless_answer_does_not_hang_the_notebook(monkeypatch):
         while True:
             pass
 
-    ask = exercise.ask
-    monkeypatch.setattr(exercise, "ask", lambda *asked: ask(*asked, timeout=1.0))
+    monkeypatch.setattr("ringlab.classroom.exercises.case_checks.ask", lambda *asked: ask(*asked, timeout=1.0))
     assert "STALL" in exercise.check(door).text
 
 

@@ -98,9 +98,9 @@ def test_the_invariant_exercise_accepts_a_closed_form():
 @pytest.mark.parametrize(
     ("answer", "message"),
     [
-        (lambda p, rank, chunk, k: {rank}, "starts at rank c"),
-        (lambda p, rank, chunk, k: range(p), "own input"),
-        (lambda p, rank, chunk, k: contributors(p, rank, chunk, min(k, p - 2)), "complete by now"),
+        (lambda p, rank, chunk, k: {rank}, "the trace has [0, 3]"),
+        (lambda p, rank, chunk, k: range(p), "the trace has [0]"),
+        (lambda p, rank, chunk, k: contributors(p, rank, chunk, min(k, p - 2)), "the trace has [0, 1, 2, 3]"),
         (lambda p, rank, chunk, k: k + 2, "set or list"),
         (lambda p, rank, chunk, k: 1 / k, "ZeroDivisionError"),
     ],

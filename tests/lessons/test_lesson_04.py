@@ -215,21 +215,21 @@ WRONG = {
     "rounded": (lambda n, p, rank: 2 * (p - 1) * n // p, "average"),
     "longest": (lambda n, p, rank: 2 * (p - 1) * -(-n // p), "longest"),
     "received": (lambda n, p, rank: 2 * n - size(n, p, rank) - size(n, p, rank + 1), "receives"),
-    "bytes": (lambda n, p, rank: 8 * solution(n, p, rank), "not bytes"),
+    "bytes": (lambda n, p, rank: 8 * solution(n, p, rank), "the bytes in float64"),
     "everything": (lambda n, p, rank: 2 * n, "in each phase"),
     "adding": (lambda n, p, rank: n - size(n, p, rank + 1), "reduce-scatter only"),
-    "messages": (lambda n, p, rank: 2 * (p - 1), "not messages"),
-    "one rank": (lambda n, p, rank: solution(n, p, rank) if p > 1 else n, "sends nothing"),
+    "messages": (lambda n, p, rank: 2 * (p - 1), "number of messages"),
+    "one rank": (lambda n, p, rank: solution(n, p, rank) if p > 1 else n, "the ring sends 0"),
     "no modulo": (lambda n, p, rank: 2 * n - short(n, p, rank + 1) - short(n, p, rank + 2), "modulo p"),
     "a slice": (lambda n, p, rank: 2 * n - sum(sizes(n, p)[rank + 1 : rank + 3]), "modulo p"),
     "beyond the list": (
         lambda n, p, rank: 2 * n - sizes(n, p)[rank + 1] - sizes(n, p)[rank + 2],
-        "modulo p",
+        "IndexError",
     ),
-    "one brick": (lambda n, p, rank: 2 * n - size(n, p, rank + 1), "skips only one chunk"),
-    "its own": (lambda n, p, rank: 2 * (p - 1) * size(n, p, rank), "what it has just received"),
+    "one brick": (lambda n, p, rank: 2 * n - size(n, p, rank + 1), "only one chunk were skipped"),
+    "its own": (lambda n, p, rank: 2 * (p - 1) * size(n, p, rank), "as long as chunk `rank`"),
     "long n": (lambda n, p, rank: solution(n, p, rank) if n < 50 else 0, "sent(50,"),
-    "a list": (lambda n, p, rank: [n], "number of elements"),
+    "a list": (lambda n, p, rank: [n], "returned [10]"),
     "raises": (lambda n, p, rank: n // 0, "ZeroDivisionError"),
     "wrong, then raises": (lambda n, p, rank: 0 if rank == 0 else n // 0, "but the ring sends 15"),
     "two things": (lambda n, p: n, "does not take that"),
@@ -251,7 +251,7 @@ def test_an_endless_answer_does_not_hang_the_notebook(monkeypatch):
         while True:
             pass
 
-    monkeypatch.setattr(exercise, "ask", lambda *asked: ask(*asked, timeout=1.0))
+    monkeypatch.setattr("ringlab.classroom.exercises.case_checks.ask", lambda *asked: ask(*asked, timeout=1.0))
     outcome = exercise.check(sent)
     assert "STALL" in outcome.text and "does not end" in repr(outcome)
 

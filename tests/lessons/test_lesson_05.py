@@ -11,6 +11,7 @@ from lesson_definitions import definitions
 import ringlab as rl
 from ringlab import verdicts
 from ringlab.classroom.exercises import deadlock as exercise
+from ringlab.classroom.exercises._feedback import collecting
 from ringlab.verdicts import waits
 from ringlab.verdicts.waits import Wait
 
@@ -184,8 +185,8 @@ def test_the_stub_is_not_written_yet():
 @pytest.mark.parametrize(
     ("exchange", "first", "second"),
     [
-        (send_first, r"P = 2: 0 waits for 1 to receive, 1 waits for 0 to receive", "could receive first"),
-        (only_for_even_p, r"P = 3: 0 waits for 1 to receive, .*", "which two neighbours are alike when P is odd"),
+        (send_first, r"P = 2: 0 waits for 1 to receive, 1 waits for 0 to receive", "calls `recv`"),
+        (only_for_even_p, r"P = 3: 0 waits for 1 to receive, .*", "calls `recv`"),
         (
             one_receives_first,
             r"P = 4: correct and deadlock-free, but 4 sub-rounds per round where 2 are enough",
@@ -201,32 +202,33 @@ def test_the_stub_is_not_written_yet():
     ids=lambda value: getattr(value, "__name__", ""),
 )
 def test_an_order_that_hangs_or_queues_gets_its_hint(exchange, first, second):
-    outcome = exercise.check(exercise.ring_of(exchange))
+    with collecting() as attempts:
+        outcome = exercise.check.__wrapped__(exercise.ring_of(exchange))
     assert not outcome
-    lines = repr(outcome).split("\n")
+    lines = outcome.text.split("\n")
     assert re.fullmatch(first, lines[0])
-    assert second in lines[1]
+    assert second in attempts.last.fix
 
 
 @pytest.mark.parametrize(
     ("answer", "words"),
     [
-        (exercise.ring_of(receive_first), "P = 2: 0 waits for 1, 1 waits for 0\nA rank is blocked"),
+        (exercise.ring_of(receive_first), "P = 2: 0 waits for 1, 1 waits for 0\nEvery rank is blocked in `recv`"),
         (
             exercise.ring_of(returns_nothing),
-            "P = 2: rank 0 raised TypeError: the exchange returned None",
+            "P = 2: EXCEPTION: rank 0 raised TypeError: the exchange returned None",
         ),
-        (exercise.ring_of(forwards), "P = 2: wrong result, .*\nSend the `x` that you were given"),
+        (exercise.ring_of(forwards), "P = 2: wrong result"),
         (lambda *call: rl.reduce_scatter(*call), "P = 2: wrong result, even with buffered sends: ranks differ"),
         (rl.tree_allreduce, "P = 2: correct, but not a ring: a ring sends 2 messages from each rank, this one 1"),
-        (lambda chunks, rank, send, recv: send(chunks[0], 7), "P = 2: rank 0 raised ValueError"),
+        (lambda chunks, rank, send, recv: send(chunks[0], 7), "P = 2: EXCEPTION: rank 0 raised ValueError"),
         (exercise.ring_of(lambda x, rank, p, send, recv: send(x, (rank + 1) % p) or recv(rank - 1)), "P = 2"),
     ],
 )
 def test_wrong_answers_are_told_what_they_are(answer, words):
     outcome = exercise.check(answer)
     assert not outcome
-    assert re.match(words, repr(outcome))
+    assert re.match(words, outcome.text)
 
 
 # ---- the picture -------------------------------------------------------------------------------------------

@@ -156,9 +156,9 @@ DRIFTS = {
     "equal or NaN": (ranks_where(lambda a, b: not np.array_equal(a, b, equal_nan=True)), "0 and -0"),
     "the neighbour": (
         lambda outputs: [r for r in range(1, len(outputs)) if outputs[r].tobytes() != outputs[r - 1].tobytes()],
-        r"the pass-around .*\n?.*you return \[1, 2\], but the ranks that differ are \[1\]",
+        r"returned \[1\], but the ranks that differ are \[1, 2\]",
     ),
-    "yes or no": (lambda outputs: True, "you return True"),
+    "yes or no": (lambda outputs: True, "returned True"),
     "a stub": (lambda outputs: None, "not written yet"),
 }
 

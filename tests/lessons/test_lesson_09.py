@@ -286,7 +286,7 @@ ANSWERS = {
     "no ranks": (lambda grads: np.mean(np.float32(grads), axis=0), "no all-reduce was seen"),
     "the sum": (
         lambda grads: added([np.float32(grad) / 8 for grad in grads], wire_dtype="fp16"),
-        "the mean of 64 times 2000 came out as .*\nYour results are 8(.0.)? times the mean|are 7.9. times the mean",
+        "the mean of 64 times 2000 came out as .*\n.*your results are 8(.0.)? times the mean|are 7.9. times the mean",
     ),
     "right for 64 only": (
         lambda grads: added([np.float32(grad) / 8 for grad in grads], wire_dtype="fp16") / 8,
@@ -294,11 +294,11 @@ ANSWERS = {
     ),
     "the whole run": (
         lambda grads: rl.run("ring", grads, wire="virtual"),
-        "that is a whole run.*return one of them, run.outputs",
+        "that is a whole run.*`outputs` are the ranks' results",
     ),
     "all ranks' results": (
         lambda grads: rl.run("ring", grads, wire="virtual").outputs,
-        "a mean for every rank. They are all alike: return one of them",
+        "one such array for every rank",
     ),
     "a number": (lambda grads: 5.0, "an array of 74 numbers is expected"),
     "text": (lambda grads: "5", "an array of 74 numbers is expected"),
@@ -318,7 +318,7 @@ def test_the_exercise(name):
     if said is None:
         assert repr(outcome) == "passed: no overflow and no underflow, with float16 on the wire"
     else:
-        assert re.search(said, repr(outcome)), outcome
+        assert re.search(said, outcome.text), outcome
 
 
 def test_the_watching_ends_with_the_exercise():

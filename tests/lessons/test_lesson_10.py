@@ -213,15 +213,15 @@ def test_the_plan_takes_its_solution(solution):
     [
         (forwards, "the last layer first"),
         (one_limit, "The first bucket has a limit of its own"),
-        (forgets_the_rest, "The tensors left over at the end form a final"),
-        (ends_with_a_bucket, "Do not add an empty bucket at the"),
+        (forgets_the_rest, "without the tensors left over"),
+        (ends_with_a_bucket, "with an empty bucket"),
         (divides, "DDP never splits a tensor between"),
         (small_limit, "for the first bucket only"),
-        (past_the_limit, "A bucket also closes when it is exactly at its"),
-        (not_added_up, "Return one number per bucket: the total bytes of its"),
+        (past_the_limit, "exactly at its limit"),
+        (not_added_up, "one number per bucket"),
         (never_over, "still goes into the bucket"),
-        (packs_forwards, "begins with the last tensor"),
-        (never_empties, "Look at bucket 1, counted from 0: it begins empty"),
+        (packs_forwards, "DDP makes [30, 70, 5]"),
+        (never_empties, "DDP makes [30, 70, 5]"),
         (lambda sizes, cap, first: 13, "but must return a list of sizes in"),
         (lambda sizes, cap, first: [1 / 0], "ZeroDivisionError"),
         (lambda sizes: sizes, "does not take that"),
@@ -240,10 +240,10 @@ def test_the_plan_of_a_network_says_how_many_buckets():
     def knows_the_small_ones(sizes, cap, first):
         return cheat.get(tuple(sizes), [sum(sizes)])
 
-    said = repr(planning.check(knows_the_small_ones))
-    assert said.startswith("not right yet: the plan of resnet18 gives [46758048], DDP makes [2052000, ")
+    said = planning.check(knows_the_small_ones).text
+    assert said.startswith("not right yet: the plan of resnet18 returned [46758048], DDP makes [2052000, ")
     cheat |= {tuple(planning.sizes_of("resnet18")): planning.wanted(planning.sizes_of("resnet18"), 25 * MIB, MIB)}
-    assert "the plan of gpt2-small has 1 buckets, DDP makes 13" in repr(planning.check(knows_the_small_ones))
+    assert "the plan of gpt2-small has 1 buckets, DDP makes 13" in planning.check(knows_the_small_ones).text
 
 
 @pytest.mark.slow

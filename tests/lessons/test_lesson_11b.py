@@ -166,14 +166,14 @@ def part_of_a_number(comm, params, grad, state):
         (plain, "a rank keeps a state of 24 numbers"),
         (plain_in_a_dict, "a rank keeps a state of 24 numbers"),
         (plain_in_bytes, "the state holds a bytes; keep numbers, arrays, or lists and dicts of them"),
-        (the_sum, "divide by comm.size"),
-        (cut_after_all, "two phases of one all-reduce"),
-        (no_gather, "Some shards are right. Does every rank gather the updated"),
-        (own_part, "shape (6,)\nThat is only this rank's shard. Assemble the shards with comm.all_gather."),
-        (no_momentum, "The first step was right. Is the new velocity 0.9 times the"),
+        (the_sum, "the sum of the gradients"),
+        (cut_after_all, "where DDP sends only"),
+        (no_gather, "step 0, rank 0: weight 0 is"),
+        (own_part, "shape (6,)\nThat is the length of one shard."),
+        (no_momentum, "right after step 0"),
         (uphill, "points uphill"),
-        (own_way, "nothing was reduced"),
-        (not_summed, "Each shard was updated with one rank's gradient. Use"),
+        (own_way, "each rank's own gradient"),
+        (not_summed, "only one rank's gradient"),
         (part_of_a_number, "and a single number has no parts"),
         (lambda comm, params, grad, state: params, "return two things"),
         (lambda comm, params, grad, state: (params[:3], state), "params of shape (3,)"),
@@ -184,11 +184,11 @@ def part_of_a_number(comm, params, grad, state):
 def test_the_sharded_step_says_what_is_wrong(wrong, says):
     outcome = sharded.check(wrong)
     assert not outcome.passed
-    assert says in repr(outcome)
+    assert says in outcome.text
 
 
 def test_a_weight_that_is_right_by_chance_is_no_part():
-    assert sharded.check(sums_the_weights).text.endswith("weight 1 is 0.4500, not 0.0750")
+    assert sharded.check(sums_the_weights).text.endswith("weight 1 is 0.45, not 0.075")
 
 
 def kept(params, ranks, stage):

@@ -1,14 +1,17 @@
 """`microbatches(compute, allreduce, target)`: how many gradients to accumulate to reach a scaling efficiency."""
 
+import math
 from collections.abc import Sequence
 from typing import Any
 
 import numpy as np
 
+from ._feedback import choose
 from .case_checks import Answer, Case, check_cases, returned
 from .outcome import Outcome, judged
 
 QUESTIONS: list[Case] = [(0.3, 0.95, 0.9), (0.12, 0.5, 0.95), (0.06, 0.11, 0.5), (0.3, 0.1, 0.99)]
+_SMALL: list[Case] = [(6.0, 9.0, 0.8), (6.0, 11.0, 0.8), (6.0, 5.0, 0.9), (6.0, 1.0, 0.9), (6.0, 17.0, 0.5)]
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
@@ -24,7 +27,13 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
 def check(microbatches: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
     """Check that `microbatches` returns the smallest count that reaches the target, in each of `questions`."""
     success = "each count reaches the target, and no smaller one does"
-    return check_cases("microbatches(compute, allreduce, target)", microbatches, questions, _diagnose, success)
+    signature, cases = "microbatches(compute, allreduce, target)", choose(questions, _SMALL)
+    fix = "A step takes the time of all microbatches, plus the part of the all-reduce that outlasts one backward pass."
+    return check_cases(signature, microbatches, cases, _diagnose, success, expected=_fewest, fix=fix)
+
+
+def _fewest(compute: float, allreduce: float, target: float) -> int:
+    return max(1, math.ceil((allreduce / compute - 2 / 3) * target / (1 - target) - 1e-9))
 
 
 def _diagnose(result: Any, compute: float, allreduce: float, target: float) -> str | None:
@@ -34,8 +43,7 @@ def _diagnose(result: Any, compute: float, allreduce: float, target: float) -> s
     if type(result) is not int or result < 1:
         return returned(result, "A step has a whole number of microbatches, and at least one.")
     if efficiency(result) < target - 1e-9:
-        hint = "Only the last backward pass hides communication. Did you round up?"
-        return returned(result, f"That gives an efficiency of {efficiency(result):.2%}. {hint}")
+        return returned(result, f"That gives an efficiency of {efficiency(result):.2%}, which is below the target.")
     if result > 1 and efficiency(result - 1) > target + 1e-9:
-        return returned(result, "Fewer are enough. How much of the all-reduce does the last backward pass hide?")
+        return returned(result, "Fewer are enough to reach the target.")
     return None

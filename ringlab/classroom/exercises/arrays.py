@@ -7,7 +7,7 @@ from collections.abc import Iterable
 import numpy as np
 
 LONGEST = 10_000  # things that a generator may give: one without end is no list
-AS_THEY_ARE = (list, tuple, str, bytes, dict)
+AS_THEY_ARE = (int, float, list, tuple, str, bytes, dict)
 
 
 def listed(function):

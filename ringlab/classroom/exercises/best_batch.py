@@ -6,10 +6,13 @@ from typing import Any
 
 import numpy as np
 
+from ._feedback import choose
 from .case_checks import Answer, Case, check_cases, is_vector, returned
 from .outcome import Outcome, judged
 
 QUESTIONS: list[Case] = [(4e14, 5e10, 4096, 4e6), (4e14, 5e10, 64, 4e6), (1e15, 2.5e10, 512, 2e6)]
+# The optima stay in the thousands, within the range of a numerical search.
+_SMALL: list[Case] = [(45e3, 5.0, 200, 1e5), (45e3, 5.0, 100, 8e5), (1e5, 5.0, 500, 8e5)]
 TOLERANCE = 0.03  # leaves room for a search
 
 
@@ -27,23 +30,41 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
 def check(best_tokens: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
     """Check the tokens per GPU that `best_tokens` returns, to within 3%, in each of `questions`."""
     success = "on enough GPUs, training finishes soonest with some communication exposed"
-    return check_cases("best_tokens(flops, bandwidth, gpus, critical)", best_tokens, questions, _diagnose, success)
+    return check_cases(
+        "best_tokens(flops, bandwidth, gpus, critical)",
+        best_tokens,
+        choose(questions, _SMALL),
+        _diagnose,
+        success,
+        expected=lambda *case: min(_candidates(*case)),
+        mistakes=_mistakes,
+        same=_near,
+        fix="Per parameter, the forward pass on D tokens takes `2 * D / flops`. It is followed by the longer of the "
+        "backward pass, `4 * D / flops`, and the all-reduce, `4 / bandwidth`. The global batch is `gpus * D`.",
+    )
 
 
-def _diagnose(result: Any, flops: float, bandwidth: float, gpus: int, critical: float) -> str | None:
+def _candidates(flops: float, bandwidth: float, gpus: int, critical: float) -> tuple[float, float]:
+    """The compute-bound threshold, and the stationary point of (2 D + 4 threshold) (1 + critical / (gpus D))."""
+    return flops / bandwidth, math.sqrt(2 * flops / bandwidth * critical / gpus)
+
+
+def _near(result: Any, value: float) -> bool:
+    return is_vector([result], 1) and math.isclose(result, value, rel_tol=TOLERANCE)
+
+
+def _diagnose(result: Any, *case: Any) -> str | None:
     if not is_vector([result], 1):
-        return returned(result, "Return one number: the tokens per GPU.")
-    threshold = flops / bandwidth
-    stationary = math.sqrt(2 * threshold * critical / gpus)  # of (2 D + 4 threshold) (1 + critical / (gpus D))
-    best = min(threshold, stationary)
-    outcomes = [
-        (best, None),
-        (best * gpus, "That is the global batch. Return the tokens per GPU."),
-        (threshold, "That hides all communication, but a smaller batch finishes sooner. Count the steps too."),
-        (stationary, "That is above the compute-bound threshold, where the time of a step has another formula."),
-        (stationary / math.sqrt(3), "That ignores overlap. The backward pass overlaps the all-reduce."),
-        (critical / gpus, "That is the critical batch size per GPU. The optimum also depends on the hardware."),
-    ]
-    fallback = "Another batch finishes sooner. A step is the forward pass plus the longer of backward and all-reduce."
-    hint = next((hint for value, hint in outcomes if math.isclose(result, value, rel_tol=TOLERANCE)), fallback)
-    return hint and returned(result, hint)
+        return f"{returned(result)}, but the tokens per GPU are one finite number"
+    return None if _near(result, min(_candidates(*case))) else f"{returned(result)}, which is not the best batch"
+
+
+def _mistakes(flops: float, bandwidth: float, gpus: int, critical: float) -> dict[str, float]:
+    threshold, stationary = _candidates(flops, bandwidth, gpus, critical)
+    return {
+        "That matches the best global batch, not the tokens per GPU.": min(threshold, stationary) * gpus,
+        "That matches the batch that just hides all communication. A smaller one finishes sooner here.": threshold,
+        "That is above the compute-bound threshold, but matches the optimum of the formula for below it.": stationary,
+        "That matches the optimum without overlap.": stationary / math.sqrt(3),
+        "That matches the critical batch size per GPU. The optimum also depends on the hardware.": critical / gpus,
+    }

@@ -6,6 +6,7 @@ from typing import Any
 
 import numpy as np
 
+from ._feedback import choose
 from .case_checks import Answer, Case, check_cases, is_vector, returned
 from .outcome import Outcome, judged
 
@@ -14,6 +15,15 @@ QUESTIONS: list[Case] = [
     ([1, 3, 8, 9, 14, 16, 21], [6, 2, 5, 1, 4, 3, 2], 2),
     ([1, 2, 3], [1, 1, 1], 10),
     ([5], [2], 1),
+]
+_SMALL: list[Case] = [
+    ([10, 20], [8, 3], 4),
+    ([10, 12], [5, 3], 4),
+    ([10, 30], [5, 3], 4),
+    ([10, 12, 25], [6, 5, 3], 4),
+    ([10, 20, 22], [8, 5, 3], 4),
+    ([10, 20, 30], [8, 5, 3], 4),
+    *sorted(QUESTIONS, key=lambda case: len(case[0])),
 ]
 
 
@@ -33,21 +43,28 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
 def check(least_exposed: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
     """Check that `least_exposed` finds the optimum in each of `questions`."""
     signature, success = "least_exposed(ready, transfer, latency)", "no division into buckets exposes less"
-    return check_cases(signature, least_exposed, questions, _diagnose, success)
+    fix = "A bucket starts once its last tensor is ready and the previous all-reduce has ended. Buckets may differ in "
+    fix += "length, and there may be only one."
+    cases = choose(questions, _SMALL)
+    return check_cases(signature, least_exposed, cases, _diagnose, success, expected=_best, mistakes=_mistakes, fix=fix)
 
 
-def _diagnose(result: Any, ready: list[int], transfer: list[int], latency: int) -> str | None:
-    if not is_vector([result], 1):
-        return returned(result, "Return one number: the exposed time in milliseconds.")
+def _best(ready: list[int], transfer: list[int], latency: int) -> int:
     finish = [0]  # the earliest time at which the first 0, 1, 2, ... tensors can be reduced
     for end, time in enumerate(ready, start=1):
         finish.append(min(max(time, finish[start]) + latency + sum(transfer[start:end]) for start in range(end)))
-    best = finish[-1] - ready[-1]
-    if math.isclose(result, best):
+    return finish[-1] - ready[-1]
+
+
+def _diagnose(result: Any, *case: Any) -> str | None:
+    if not is_vector([result], 1):
+        return f"{returned(result)}, but the exposed time is one finite number"
+    if math.isclose(result, best := _best(*case)):
         return None
-    if math.isclose(result, finish[-1]):
-        return returned(result, "That is when the last all-reduce ends. Only the part after the backward pass counts.")
-    if result < best:
-        waits = "A bucket waits for its last tensor and for the previous all-reduce, and then pays the latency."
-        return returned(result, f"No division is that fast. {waits}")
-    return returned(result, f"One division exposes only {best} ms. Buckets may differ in length, or be a single one.")
+    why = "no division is that fast" if result < best else f"one division exposes only {best} ms"
+    return f"{returned(result)}, but {why}"
+
+
+def _mistakes(ready: list[int], transfer: list[int], latency: int) -> dict[str, int]:
+    end = _best(ready, transfer, latency) + ready[-1]
+    return {"That equals the end of the last all-reduce. Only the part after the backward pass is exposed.": end}

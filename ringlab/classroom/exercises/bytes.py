@@ -4,17 +4,19 @@ Judged against counters: the ring itself is played with a send that only counts,
 """
 
 import functools
+import itertools
 
 import numpy as np
 
 from ...algorithms import ring_allreduce
 from ...algorithms.chunks import Chunks, bounds
-from .asking import Raised, ask
-from .outcome import Outcome, judged, not_written
+from .._feedback.example import Example, call_of
+from .case_checks import check_cases, returned
+from .outcome import judged
 
 RANKS, ELEMENTS = range(1, 10), range(51)
 FIRST = (10, 4, 0)  # the lesson's own case is asked first
-MODULO = "Chunk indices wrap around: take them modulo p."
+MODULO = "Chunk indices wrap around modulo p."
 
 
 @functools.cache
@@ -48,57 +50,49 @@ def fresh(rng):
 def check(sent, questions=None):
     """An Outcome: whether `sent(n, p, rank)` is what the ring's counters say. questions: other (n, p, rank)."""
     asked = questions or usual()
-    answers = ask(sent, asked)
-    if isinstance(answers, Outcome):
-        return answers
-    if answers[0] is None:
-        return not_written(f"sent{asked[0]} gives None", sent)
-    for question, said in zip(asked, answers):
-        if isinstance(said, Raised):
-            text = f"not right yet: sent{question} raised {said.text}, at {said.where}"
-            return Outcome(False, f"{text}\n{MODULO}" if said.text.startswith("IndexError") else text)
-        if said is True or said != counted(*question):
-            return Outcome(False, _wrong(sent, question, said, answers, asked))
-    return Outcome(True, f"passed: matches the ring for every n up to {ELEMENTS[-1]} and P up to {RANKS[-1]}")
+    success = f"matches the ring for every n up to {ELEMENTS[-1]} and P up to {RANKS[-1]}"
+    fix = f"In each phase, a rank sends every chunk but one. The first chunk that it sends is number `rank`. {MODULO}"
+    return check_cases(
+        f"sent{asked[0]}", sent, asked, _diagnose, success, example=_example, mistakes=_mistakes, fix=fix
+    )
 
 
-def _wrong(sent, question, said, answers, asked):
-    n, p, rank = question
-    text = f"not right yet: sent({n}, {p}, {rank}) says {said}, but the ring sends {counted(*question)}"
-    hint = _hint(dict(zip(asked, answers)), question)
-    return f"{text}\n{hint}" if hint else text
+def _sizes(n, p):
+    return [high - low for low, high in itertools.pairwise(bounds(n, p))]
 
 
-def _hint(said, question):
-    n, p = question[:2]
+def _example(said, n, p, rank):
+    call = f"{call_of('sent', n=n, p=p, rank=rank)}, where the ring's chunks have the lengths `{_sizes(n, p)}`"
+    return Example(call, counted(n, p, rank), said)
+
+
+def _diagnose(said, *question):
+    return (said is True or said != counted(*question)) and f"{returned(said)}, but the ring sends {counted(*question)}"
+
+
+def _mistakes(n, p, rank):
     if p == 1:
-        return "A single rank sends nothing."
-    sizes = [high - low for low, high in zip(bounds(n, p), bounds(n, p)[1:])]
-    answer = said[question]
-    if not isinstance(answer, (int, float)):
-        return "The answer is a number of elements."
-    theirs = [said.get((n, p, other)) for other in range(p)]  # none where an earlier rank raised
+        return {}
+    sizes, messages = _sizes(n, p), 2 * (p - 1)
+    own, first, second = (sizes[(rank + place) % p] for place in range(3))
 
-    def without(r, *missing):
-        return 2 * n - sum(sizes[(r + place) % p] for place in missing)
-
-    for beyond in (n // p, 0):  # what chunks p and p + 1 are without a modulo: as short as the last, or none
+    def unwrapped(beyond):
         on = [*sizes, beyond, beyond]
-        if theirs == [2 * n - on[r + 1] - on[r + 2] for r in range(p)]:
-            return MODULO
-    guesses = [
-        (lambda r: 2 * (p - 1) * n / p, "That is the average over all ranks. Chunks are of unequal length."),
-        (lambda r: 2 * (p - 1) * n // p, "That is the average, rounded. Chunks are of unequal length."),
-        (lambda r: 2 * (p - 1) * -(-n // p), "Not every chunk is as long as the longest."),
-        (lambda r: 2 * (p - 1) * (n // p), "Not every chunk is as short as the shortest."),
-        (lambda r: without(r, 0, 1), "That is what it receives, not what it sends. Which chunk does rank r own?"),
-        (lambda r: 2 * without(r, 1, 2), "Each message is sent once."),
-        (lambda r: 8 * without(r, 1, 2), "Count elements, not bytes."),
-        (lambda r: without(r, 1, 1), "The all-gather skips a different chunk from the reduce-scatter."),
-        (lambda r: n - sizes[(r + 1) % p], "That is the reduce-scatter only. Add the all-gather."),
-        (lambda r: 2 * (p - 1) * sizes[r], "It sends its own chunk once, and then what it has just received."),
-        (lambda r: 2 * n - sizes[(r + 1) % p], "That skips only one chunk. The all-gather skips one as well."),
-        (lambda r: 2 * n, "A rank skips one chunk in each phase."),
-        (lambda r: 2 * (p - 1), "Count elements, not messages."),
-    ]
-    return next((words for guess, words in guesses if [guess(r) for r in range(p)] == theirs), None)
+        return 2 * n - on[rank + 1] - on[rank + 2]
+
+    return {
+        f"That equals the count if an index past p - 1 meant a short chunk. {MODULO}": unwrapped(n // p),
+        f"That equals the count if an index past p - 1 meant no chunk. {MODULO}": unwrapped(0),
+        "That equals the average over all ranks. Chunks are of unequal length.": messages * n / p,
+        "That equals the average, rounded down. Chunks are of unequal length.": messages * n // p,
+        "That equals the count if every chunk were as long as the longest.": messages * max(sizes),
+        "That equals the count if every chunk were as short as the shortest.": messages * min(sizes),
+        "That equals the count if every chunk were as long as chunk `rank`.": messages * own,
+        "That equals what it receives, not what it sends.": 2 * n - own - first,
+        "That equals the bytes in float64, not the number of elements.": 8 * (2 * n - first - second),
+        "That equals the reduce-scatter twice. The all-gather skips a different chunk.": 2 * (n - first),
+        "That equals the reduce-scatter only, without the all-gather.": n - first,
+        "That equals the count if only one chunk were skipped. Each phase skips one.": 2 * n - first,
+        "That equals the whole buffer twice. A rank skips one chunk in each phase.": 2 * n,
+        "That equals the number of messages, not of elements.": messages,
+    }

@@ -144,7 +144,7 @@ def check_cases(
             if problem := diagnose(result, *cases[index]):
                 point_to(**facts, **({"example": example(result, *cases[index])} if example else {}))
                 label = labels[index] if labels else _call_of(signature, cases[index])
-                known = _known_mistake(mistakes, cases, results, same) if mistakes else ""
+                known = _known_mistake(mistakes, [cases[index], *cases], [result, *results], same) if mistakes else ""
                 return Outcome(False, f"not right yet: {label} {problem}{known}")
     except Failed as failed:
         return failed.outcome

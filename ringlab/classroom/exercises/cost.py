@@ -9,8 +9,9 @@ import numpy as np
 
 from ...runs.run import run
 from ...wires.network import Network
-from .case_checks import results_of
-from .outcome import Outcome, judged
+from ._feedback import choose, point_to
+from .case_checks import _example_of, _is_close, check_cases, is_vector, returned
+from .outcome import judged
 
 # ranks, bytes, microseconds per message, nanoseconds per byte; whole numbers of elements per chunk
 CASES = [
@@ -19,7 +20,8 @@ CASES = [
     (4, 320, 0, 2),
     (4, 320, 5, 0),
 ]
-FEW = "The bandwidth term is correct. How many messages are on the critical path?"
+_SMALL = [(p, 40 * p, 10 * 10**6, 5 * 10**9) for p in (4, 3, 7, 2, 1)]  # whole seconds
+FEW = "The latency is paid in every round."
 
 
 def on_the_wire(p, nbytes, alpha, beta):
@@ -43,34 +45,47 @@ def check(cost, questions=CASES):
 
     questions: other CASES.
     """
-    cases = questions
-    questions = [(p, nbytes, alpha / 1e6, beta / 1e9) for p, nbytes, alpha, beta in cases]
-    answers = results_of(f"cost{questions[0]}", cost, questions)
-    for question, case, said in zip(questions, cases, answers):
-        if isinstance(said, bool) or not isinstance(said, (int, float)):
-            return Outcome(False, f"not right yet: cost{question} gives {said}, but it should return seconds")
-        right = float(on_the_wire(*case))
-        if abs(said - right) > 1e-9 * max(right, 1e-6):
-            return Outcome(False, _wrong(said, right, *question))
-    return Outcome(True, "passed: your formula matches simulated runs for P = 1 to 9")
+    cases = {(*case[:2], case[2] / 1e6, case[3] / 1e9): case for case in choose(questions, _SMALL)}
+
+    def expected(*question):
+        return float(on_the_wire(*cases[question]))
+
+    def diagnose(said, *question):
+        if not is_vector([said], 1):
+            return f"{returned(said)}, but it should return seconds"
+        if _is_close(said, right := expected(*question), atol=1e-15):
+            return None
+        point_to(needs=range(4) if right and all(question) else ())
+        return f"{returned(said)}, but the ring takes {right:.6g} seconds"
+
+    return check_cases(
+        f"cost{next(iter(cases))}",
+        cost,
+        list(cases),
+        diagnose,
+        "your formula matches simulated runs for P = 1 to 9",
+        example=_example_of("cost(p, nbytes, alpha, beta)", expected),
+        mistakes=_mistakes,
+        fix="The time is the number of rounds in both phases, times the time of a message that carries one chunk.",
+    )
 
 
-def _wrong(said, right, p, nbytes, alpha, beta):
-    text = f"not right yet: P = {p}, {nbytes} bytes, alpha = {1e6 * alpha:g} µs, beta = {1e9 * beta:g} ns/byte: "
-    text += f"you return {1e6 * said:.6g} µs, but the ring takes {1e6 * right:.6g} µs"
-    if p == 1:
-        return f"{text}\nA single rank sends nothing."
-    chunk, moved = alpha + beta * nbytes / p, 2 * (p - 1) * beta * nbytes / p
-    hints = [
-        (alpha + beta * nbytes, "That is a single message with the whole buffer. A ring sends chunks, in many rounds."),
-        ((p - 1) * chunk, "That is only the reduce-scatter. The all-gather takes as many rounds again."),
-        (2 * p * chunk, "Each phase takes P - 1 rounds, not P."),
-        (2 * (p - 1) * (alpha + beta * nbytes), "A message is one chunk, not the whole buffer."),
-        *((moved + paid, FEW) for paid in (0, alpha, 2 * alpha)),
-        (2 * (p - 1) * alpha + chunk - alpha, "A chunk is sent in every round. Check the parentheses."),
-        (2 * (p - 1) * (alpha + nbytes / p / (beta or 1)), "beta is seconds per byte, not bytes per second."),
-        (2 * (p - 1) * alpha + beta * nbytes, "The latency term is correct. How many bytes does a rank send?"),
-        (2 * p * (p - 1) * chunk, "That is the work of all ranks. They work at the same time."),
-    ]
-    hint = next((words for value, words in hints if abs(said - value) <= 1e-9 * max(value, 1e-6)), None)
-    return f"{text}\n{hint}" if hint else text
+def _mistakes(p, nbytes, alpha, beta):
+    if p == 1 or not beta:
+        return {}
+    rounds, chunk, whole = 2 * (p - 1), beta * nbytes / p, beta * nbytes
+    return {
+        "That equals a single message with the whole buffer. A ring sends chunks, in many rounds.": alpha + whole,
+        "That equals one phase. The reduce-scatter and the all-gather each take that long.": (p - 1) * (alpha + chunk),
+        "That equals 2P rounds. Each phase takes P - 1 rounds, not P.": 2 * p * (alpha + chunk),
+        "That equals sending the whole buffer in every round. A message is one chunk.": rounds * (alpha + whole),
+        f"That equals the bandwidth term alone. {FEW}": rounds * chunk,
+        f"That equals the bandwidth term plus one alpha. {FEW}": rounds * chunk + alpha,
+        f"That equals the bandwidth term plus 2 alpha. {FEW}": rounds * chunk + 2 * alpha,
+        "That equals the latency term plus one chunk. A chunk is sent in every round.": rounds * alpha + chunk,
+        "That equals the time if beta were bytes per second. It is seconds per byte.": (
+            rounds * (alpha + nbytes / p / beta)
+        ),
+        "That equals the latency term plus one buffer. How many bytes does a rank send?": rounds * alpha + whole,
+        "That equals the work of all ranks. They work at the same time.": p * rounds * (alpha + chunk),
+    }

@@ -9,16 +9,25 @@ many rounds an odd ring needs 2P / (P - 1) on average: a round is no barrier, an
 
 import numpy as np
 
+from ...algorithms.chunks import Chunks
 from ...programs.launch import launch
 from ...runs.run import run
 from ...trace import source
+from ...trace._values import snapshot
 from ...verdicts import Deadlock, RinglabError
 from ...views.figures.turns import turns as draw_turns
-from ...wires.network import Network
-from .outcome import Outcome, judged, not_written
+from ...wires._keywords import with_keywords
+from ...wires.network import ROUNDS, Network
+from .._feedback import recorder
+from .._feedback.example import Example, Words, literal
+from ._feedback import Attempt, choose, point_to, program_job, register
+from .arrays import _as_list
+from .asking import _told
+from .outcome import Failed, Outcome, judged, not_written
+from .playing import takes
 
 RANKS = range(2, 10)
-AS_IT_IS = "Send the `x` that you were given, and return what you receive, both unchanged."
+AS_IT_IS = "An exchange sends `x` to the right and returns what arrives from the left, both unchanged."
 RENDEZVOUS = Network(alpha=1, beta=0, eager=0)
 
 
@@ -113,38 +122,97 @@ def fresh(rng):
 @judged
 def check(cured_ring, questions=RANKS):
     """An Outcome: whether the ring is right, free of cycles, and quick enough, for P = 2 to 9, or as `questions`."""
+    exchange = getattr(cured_ring, "__wrapped__", None)
+    alone = exchange and takes(exchange, "x", "rank", "p", "send", "recv") is None and choose(False, True)
     for p in questions:
         try:
-            for elements in (2 * p, 2 * p + 1):
-                buffered = run(cured_ring, _inputs(p, elements), wire="virtual")
-                if not any(buffered.messages):
-                    return not_written(f"0 of {2 * p * (p - 1)} messages with {p} ranks", cured_ring)
-                if buffered.verdict is not None:
-                    text = f"P = {p}: wrong result, even with buffered sends: {buffered.words}"
-                    return Outcome(False, f"{text}\n{AS_IT_IS}" if hasattr(cured_ring, "__wrapped__") else text)
-            if set(buffered.messages) != {2 * (p - 1)}:
-                text = f"P = {p}: correct, but not a ring: a ring sends {2 * (p - 1)} messages from each rank"
-                return Outcome(False, f"{text}, this one {max(buffered.messages)}")
-            waiting = run(cured_ring, _inputs(p, 2 * p), wire="virtual", network=RENDEZVOUS)
+            problem = _exchange_problem(exchange, p) if alone else _ring_problem(cured_ring, p)
         except Deadlock as stuck:
-            return Outcome(False, f"P = {p}: {stuck.lines[0]}\n{_hint(stuck, p)}")
+            point_to(error=stuck, fix="A synchronous send returns only when its receiver calls `recv` for it.")
+            sending = sum(wait.sending for wait in stuck.waits)
+            call = "send" if sending == p else "recv" if len(stuck.waits) - sending == p else ""
+            problem = stuck.lines[0] + f"\nEvery rank is blocked in `{call}`." * bool(call)
         except RinglabError as error:
-            return Outcome(False, f"P = {p}: {error.verdict}: " + "\n".join(error.lines[:3]))
-        allowed = 3 if p % 2 else 2
-        took = waiting.seconds / (2 * (p - 1))
-        if took > allowed:
-            many = f"{took:g}" if took % 1 == 0 else f"more than {int(took)}"  # an average: the next round begins early
-            text = f"P = {p}: correct and deadlock-free, but {many} sub-rounds per round where {allowed} are enough"
-            return Outcome(False, f"{text}\nWhile one pair of ranks communicates, which other pairs could?")
+            point_to(error=error)
+            problem = f"{error.verdict}: " + "\n".join(error.lines[:3])
+        if problem:
+            return Outcome(False, f"P = {p}: {problem}")
     return Outcome(True, "passed: no deadlock for P = 2 to 9, and no more than 2 sub-rounds per round (3 for odd P)")
 
 
-def _hint(stuck, p):
-    if not all(wait.sending for wait in stuck.waits):
-        return "A rank is blocked in recv. What is its sender waiting for?"
-    if p % 2 and p > 2:
-        return "Every rank in the cycle sends first. It works for even P: which two neighbours are alike when P is odd?"
-    return "Every rank sends first, so none is ready to receive. Which ranks could receive first?"
+def _ring_problem(ring, p):
+    for elements, network in ((2 * p, ROUNDS), (2 * p + 1, ROUNDS), (2 * p, RENDEZVOUS)):
+        inputs = _inputs(p, elements)
+        case = _register(ring, inputs, network, np.sum(inputs, axis=0), whole=True)
+        done = run(ring, inputs, wire="virtual", network=network)
+        if network is RENDEZVOUS:
+            break
+        if not any(done.messages):
+            raise Failed(not_written(f"0 of {2 * p * (p - 1)} messages with {p} ranks", ring))
+        if done.verdict is not None:
+            _first_wrong(case, [np.sum(inputs, axis=0)] * p, done.outputs)
+            return f"wrong result, even with buffered sends: {done.words}"
+        if elements % 2 and (counts := set(done.messages) - {2 * (p - 1)}):
+            point_to(example=Example(case, [2 * (p - 1)] * p, list(done.messages), "messages by rank"))
+            return (
+                f"correct, but not a ring: a ring sends {2 * (p - 1)} messages from each rank, this one {max(counts)}"
+            )
+    return _too_slow(case, p, done.seconds / (2 * (p - 1)))
+
+
+def _exchange_problem(exchange, p):
+    """For the report: what is wrong with a single round."""
+    inputs = [np.array([10.0, 11.0]) + 10 * rank for rank in range(p)]
+    case = _register(exchange, inputs, RENDEZVOUS, inputs[-1], whole=False)
+    done = launch(
+        _noted, p, "virtual", args=(exchange, inputs, False), timeout=10.0, network=RENDEZVOUS, progress=False
+    )
+    if (rank := _first_wrong(case, np.roll(inputs, 1, axis=0), done)) is not None:
+        point_to(fix=AS_IT_IS)
+        return f"wrong result: rank {rank} does not return the `x` of rank {(rank - 1) % p}, its left neighbour"
+    return _too_slow(case, p, done.seconds)
+
+
+def _register(function, inputs, network, expected, whole):
+    """Register a run of a whole ring or of one exchange, and return its description."""
+    p, sends = len(inputs), "synchronous" if network is RENDEZVOUS else "buffered"
+    what, name = ("An all-reduce", "the buffer") if whole else ("One exchange", "`x`")
+    case = f"{what} on {p} ranks, with {sends} sends. By rank, {name} is `{literal(inputs)}`"
+    example = Example(case, expected, what="result on rank 0")
+    register(Attempt(program_job, [(_noted, (function, inputs, whole), p, network)], p, 10.0, example=example))
+    return case
+
+
+def _noted(comm, function, inputs, whole):
+    def send(x, dst):
+        comm.send(x, dst)
+        recorder.note("send", peer=dst, value=x)
+
+    def recv(src):
+        note = recorder.note("recv", peer=src)
+        note["value"] = snapshot(x := comm.recv(src))
+        return x
+
+    x = inputs[comm.rank].copy()
+    arguments = (Chunks(x, comm.size), comm.rank) if whole else (x, comm.rank, comm.size)
+    return _told(_as_list(function(*arguments, *with_keywords(send, recv))))
+
+
+def _first_wrong(case, expected, results):
+    for rank, (right, result) in enumerate(zip(expected, results)):
+        if _as_list(result) != right.tolist():
+            point_to(rank=rank, example=Example(case, right, result, f"result on rank {rank}"))
+            return rank
+    return None
+
+
+def _too_slow(case, p, took):
+    if took <= (allowed := 3 if p % 2 else 2):
+        return None
+    example = Example(case, Words(f"at most {allowed}"), took, "sub-rounds per round")
+    point_to(example=example, fix="While one pair of ranks communicates, which other pairs could?")
+    many = f"{took:g}" if took % 1 == 0 else f"more than {int(took)}"  # an average: the next round begins early
+    return f"correct and deadlock-free, but {many} sub-rounds per round where {allowed} are enough"
 
 
 def _inputs(p, elements):

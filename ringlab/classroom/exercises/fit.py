@@ -3,17 +3,19 @@
 Judged on times that a model made, where the truth is known, and on the published table of 8 A100.
 """
 
-import math
-
 from ...timing.fit import fit_allreduce
 from ...timing.nccl import A100, read_nccl
+from .._feedback.example import literal
+from ._feedback import choose
 from .arrays import listed
-from .case_checks import results_of
-from .outcome import Outcome, judged
+from .case_checks import _example_of, _is_close, check_cases, is_vector, returned
+from .outcome import judged
 
 RANKS = 8
 TRUTH = (5e-6, 1 / 100e9)
 EXACT_SIZES = [1000.0 * 4**k for k in range(10)]
+_SMALL = [([8.0, 16.0, 40.0], [112.0, 154.0, 280.0]), ([8.0, 8.0, 24.0], [70.0, 140.0, 140.0])]  # on a line, and not
+_TOLERANCE = 2e-3
 
 
 def table():
@@ -40,54 +42,47 @@ def check(fit, questions=(TRUTH, None)):
     questions: each the truth behind a model's times, or None for the A100s.
     """
     asked = [table() if truth is None else model(truth) for truth in questions]
-    labels = ["on synthetic times it" if truth else "on the A100s it" for truth in questions]
-    answers = results_of("fit(nbytes, seconds)", fit, asked, listed(fit), labels=labels)
-    for truth, points, said in zip(questions, asked, answers):
-        where = "on synthetic times" if truth else "on the A100s"
-        if not _pair(said):
-            hint = "\n`np.linalg.lstsq` returns four things. Which one is the solution?"
-            hint = hint if isinstance(said, list) and len(said) == 4 else ""
-            return Outcome(False, f"not right yet: {where} it gives {said}, but it should return (alpha, beta){hint}")
-        right = truth or fit_allreduce("ring", RANKS, *points).values
-        if not _close(said, right):
-            return Outcome(False, _wrong(said, right, where, points))
-    return Outcome(True, "passed: the A100s fit a latency of 4.0 µs and a bandwidth of 210.6 GB/s, to within 36%")
+    return check_cases(
+        "fit(nbytes, seconds)",
+        fit,
+        choose(asked, _SMALL),
+        _diagnose,
+        "the A100s fit a latency of 4.0 µs and a bandwidth of 210.6 GB/s, to within 36%",
+        listed(fit),
+        example=_example_of("fit(nbytes, seconds)", _best, what="alpha and beta", tolerance=_TOLERANCE),
+        mistakes=_mistakes,
+        same=_close,
+        labels=choose(["on synthetic times it" if truth else "on the A100s it" for truth in questions], ()),
+        needs=(0, 1),
+        fix="On 8 ranks, the time is `14 * (alpha + beta * nbytes / 8)`. The relative error of a point is its error "
+        "divided by its measured time.",
+    )
 
 
-def _pair(said):
-    numbers = isinstance(said, list) and len(said) == 2
-    return numbers and all(isinstance(x, (int, float)) and not isinstance(x, bool) for x in said)
+def _best(nbytes, seconds, relative=True):
+    return list(fit_allreduce("ring", RANKS, nbytes, seconds, relative=relative).values)
 
 
-def _close(said, right, tolerance=2e-3):
-    return all(math.isclose(a, b, rel_tol=tolerance) for a, b in zip(said, right))
+def _close(said, right):
+    return _is_close(said, right, _TOLERANCE)
 
 
-def _wrong(said, right, where, points):
-    def shown(pair):
-        rate = f"{1e-9 / pair[1]:.1f} GB/s" if pair[1] > 0 else "no bandwidth"
-        return f"{1e6 * pair[0]:.1f} µs, {rate}"
+def _diagnose(said, *points):
+    if not is_vector(said, 2):
+        return f"{returned(said)}, but it should return two numbers: (alpha, beta)"
+    return not _close(said, right := _best(*points)) and f"{returned(said)}, but the best fit is {literal(right)}"
 
-    text = f"not right yet: {where} you return {shown(said)}; the best fit is {shown(right)}"
+
+def _mistakes(*points):
     rounds, share = 2 * (RANKS - 1), 2 * (RANKS - 1) / RANKS
-    plain = fit_allreduce("ring", RANKS, points[0], points[1], relative=False).values
-    hints = [
-        (
-            plain,
-            "You minimized the absolute error, which the longest times dominate. Divide each equation by its time.",
-        ),
-        (
-            (right[0] * rounds, right[1] * share),
-            "These are the intercept and slope of the total time. Convert them to those of one message.",
-        ),
-        (
-            (plain[0] * rounds, plain[1] * share),
-            "Minimize the relative error, and convert the intercept and slope to those of one message.",
-        ),
-        ((right[0], right[1] * share), "alpha is right. What multiple of S does each rank send?"),
-        ((right[0] * rounds, right[1]), "beta is right. How many rounds does a ring of 8 take?"),
-        (right[::-1], "The values are swapped: alpha comes first."),
-        ((right[0], 1 / right[1]), "beta is seconds per byte: one over the bandwidth."),
-    ]
-    hint = next((words for guess, words in hints if _close(said, guess)), None)
-    return f"{text}\n{hint}" if hint else text
+    (alpha, beta), plain = _best(*points), _best(*points, relative=False)
+    line = "That equals the intercept and slope of the total time, not those of one message."
+    return {
+        "That equals the fit with the least absolute error, which the longest times dominate.": plain,
+        line: (alpha * rounds, beta * share),
+        f"{line} On noisy times, it has the least absolute error, not relative.": (plain[0] * rounds, plain[1] * share),
+        "Your alpha is right, and your beta equals the slope of the total time.": (alpha, beta * share),
+        "Your beta is right, and your alpha equals the latency of all rounds together.": (alpha * rounds, beta),
+        "That equals (beta, alpha): the values are swapped.": (beta, alpha),
+        "Your second value equals the bandwidth. Its inverse, in seconds per byte, is beta.": (alpha, 1 / beta),
+    }

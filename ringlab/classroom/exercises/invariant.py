@@ -8,7 +8,10 @@ from typing import Any
 import numpy as np
 
 from ...runs.run import run
-from .case_checks import results_of
+from .._feedback.example import Example, call_of
+from ._feedback import point_to
+from .arrays import listed
+from .case_checks import check_cases, is_vector, returned
 from .outcome import Outcome, judged
 from .playing import takes
 
@@ -52,30 +55,27 @@ def check(contributors: Callable[..., object], questions: list[Question] | None 
     refused: Outcome | None = takes(contributors, "p", "rank", "chunk", "k")
     if refused is not None:
         return refused
-    labels = [f"contributors{question}" for question in questions]
-    answers = results_of(
-        f"contributors{questions[0]}",
-        contributors,
-        [(contributors, *question) for question in questions],
-        _call,
-        labels=labels,
-    )
-    for question, answer in zip(questions, answers):
-        p, rank, chunk, k = question
-        call = f"not right yet: contributors{question}"
-        if not isinstance(answer, list) or not all(isinstance(item, int) for item in answer):
-            return Outcome(False, f"{call} should return a set or list of ranks")
-        expected = sorted(_traced(p)[k][rank][chunk])
-        if sorted(answer) != expected:
-            return Outcome(
-                False, f"{call} gives {sorted(answer)[:20]}, but the trace has {expected}\n{_hint(expected, p)}"
-            )
-    return Outcome(True, "passed: every chunk matches the trace after every round")
+    signature, success = f"contributors{questions[0]}", "every chunk matches the trace after every round"
+    return check_cases(signature, contributors, questions, _diagnose, success, listed(contributors), example=_example)
 
 
-def _call(function: Callable[..., object], *question: int) -> object:
-    answer = function(*question)
-    return list(answer) if isinstance(answer, (range, np.ndarray)) else answer
+def _are_ranks(answer: Any) -> bool:
+    return isinstance(answer, list) and is_vector(answer, len(answer))
+
+
+def _example(answer: Any, p: int, rank: int, chunk: int, k: int) -> Example:
+    call, expected = call_of("contributors", p=p, rank=rank, chunk=chunk, k=k), sorted(_traced(p)[k][rank][chunk])
+    return Example(call, expected, sorted(answer) if _are_ranks(answer) else answer, "ranks, sorted")
+
+
+def _diagnose(answer: Any, p: int, rank: int, chunk: int, k: int) -> str | None:
+    if not _are_ranks(answer):
+        return f"{returned(answer)}, but should return a set or list of ranks"
+    expected = sorted(_traced(p)[k][rank][chunk])
+    if sorted(answer) == expected:
+        return None
+    point_to(fix=_hint(expected, p))
+    return f"gives {sorted(answer)[:20]}, but the trace has {expected}"
 
 
 def _hint(expected: list[int], p: int) -> str:

@@ -16,6 +16,7 @@ QUESTIONS: list[Case] = [
     ([[3, 2], [1], [0]], [1, 3, 0, 2]),
     ([[5], [4, 3], [2], [1, 0]], [2, 5, 0, 3, 4, 1]),
 ]
+_UNORDERED = "Your result equals launching each bucket when it is complete, without waiting for those before it."
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
@@ -33,20 +34,29 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
 def check(launches: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
     """Check that `launches` starts each bucket as early as the index order allows, in each of `questions`."""
     success = "the launch order is the same whatever the order of the gradients"
-    return check_cases("launches(buckets, ready)", launches, questions, _diagnose, success, listed(launches))
+    return check_cases(
+        "launches(buckets, ready)",
+        launches,
+        questions,
+        _diagnose,
+        success,
+        listed(launches),
+        expected=_schedule,
+        mistakes=lambda *case: {_UNORDERED: _schedule(*case, in_order=False)},
+        fix="A bucket is launched once all its tensors are finished and all earlier buckets have been launched.",
+    )
+
+
+def _schedule(buckets: list[list[int]], ready: list[int], in_order: bool = True) -> list[list[int]]:
+    complete = [max(map(ready.index, bucket)) for bucket in buckets]
+    times = list(itertools.accumulate(complete, max)) if in_order else complete
+    return [[b for b, time in enumerate(times) if time == now] for now in range(len(ready))]
 
 
 def _diagnose(result: Any, buckets: list[list[int]], ready: list[int]) -> str | None:
-    def schedule(times: list[int]) -> list[list[int]]:
-        return [[b for b, time in enumerate(times) if time == now] for now in range(len(ready))]
-
-    complete = [max(map(ready.index, bucket)) for bucket in buckets]
-    expected = schedule(list(itertools.accumulate(complete, max)))
-    if result == expected:
+    if result == (expected := _schedule(buckets, ready)):
         return None
     if not isinstance(result, list) or len(result) != len(ready) or not all(isinstance(x, list) for x in result):
-        return returned(result, "Return one list for each entry of `ready`, empty if nothing can be launched.")
-    if result == schedule(complete):
-        return returned(result, "Other ranks may finish in another order. A bucket must wait for those before it.")
+        return returned(result, "The result needs one list for each entry of `ready`, empty if nothing is launched.")
     now = next(i for i in range(len(ready)) if result[i] != expected[i])
     return returned(result, f"When tensor {ready[now]} is finished, the buckets to launch are {expected[now]}.")

@@ -33,27 +33,36 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
 @judged
 def check(choose_columns: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
     """Check that `choose_columns` has the least squared error within the budget, in each of `questions`."""
-    signature, success = "choose_columns(shapes, spectra, budget)", "no other choice within the budget has less error"
-    return check_cases(signature, choose_columns, questions, _diagnose, success, listed(choose_columns))
+    return check_cases(
+        "choose_columns(shapes, spectra, budget)",
+        choose_columns,
+        questions,
+        _diagnose,
+        "no other choice within the budget has less error",
+        listed(choose_columns),
+        expected=_best,
+        fix="Each column for an n by m matrix costs n + m elements, and the whole budget may be used. The error is the "
+        "sum of the squares of the singular values that are left out.",
+    )
+
+
+def _cost(columns: Sequence[int], shapes: list[tuple[int, int]]) -> int:
+    return sum(c * sum(shape) for c, shape in zip(columns, shapes))
+
+
+def _error(columns: Sequence[int], spectra: list[list[int]]) -> int:
+    return sum(sigma**2 for c, spectrum in zip(columns, spectra) for sigma in spectrum[c:])
+
+
+def _best(shapes: list[tuple[int, int]], spectra: list[list[int]], budget: int) -> list[int]:
+    choices = itertools.product(*(range(len(one) + 1) for one in spectra))
+    return list(min((c for c in choices if _cost(c, shapes) <= budget), key=lambda c: _error(c, spectra)))
 
 
 def _diagnose(result: Any, shapes: list[tuple[int, int]], spectra: list[list[int]], budget: int) -> str | None:
-    def cost(columns: Sequence[int]) -> int:
-        return sum(c * sum(shape) for c, shape in zip(columns, shapes))
-
-    def error(columns: Sequence[int], power: int = 2) -> int:
-        return sum(sigma**power for c, spectrum in zip(columns, spectra) for sigma in spectrum[c:])
-
     if not is_vector(result, len(shapes)) or any(type(c) is not int or c < 0 for c in result):
-        return returned(result, "Return a whole number of columns, 0 or more, for each matrix.")
-    if cost(result) > budget:
-        return returned(result, f"That takes {cost(result)} elements. A column of U has n, and one of V has m.")
-    choices = [c for c in itertools.product(*(range(len(one) + 1) for one in spectra)) if cost(c) <= budget]
-    least = min(map(error, choices))
-    if error(result) == least:
-        return None
-    if error(result, 1) == min(error(c, 1) for c in choices):
-        hint = "The error is the sum of the squares of the singular values that are left out."
-    else:
-        hint = "A large singular value may be expensive, and a cheap one may block a better choice. Compare them all."
-    return returned(result, f"Its squared error is {error(result)}, but {least} is possible. {hint}")
+        return returned(result, "The result needs a whole number of columns, 0 or more, for each matrix.")
+    if _cost(result, shapes) > budget:
+        return returned(result, f"That takes {_cost(result, shapes)} elements in U and V, which is over the budget.")
+    error, least = _error(result, spectra), _error(_best(shapes, spectra, budget), spectra)
+    return None if error == least else returned(result, f"Its squared error is {error}, but {least} is possible.")

@@ -7,6 +7,7 @@ from typing import Any
 
 import numpy as np
 
+from ._feedback import choose, point_to
 from .case_checks import Answer, Case, check_cases, is_vector, returned
 from .outcome import Outcome, judged
 
@@ -16,6 +17,7 @@ QUESTIONS: list[Case] = [
     ([160, 240, 80], 2, 1000),
     ([40, 40, 40, 40, 40, 40], 4, 80),
 ]
+_SMALL: list[Case] = [([20, 80, 40, 60], 4, 50), ([40, 60], 4, 50), *sorted(QUESTIONS, key=lambda case: len(case[0]))]
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
@@ -31,7 +33,8 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
 def check(peak_bytes: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
     """Check the peak that `peak_bytes` returns in each of `questions`."""
     success = "overlap keeps a second bucket in memory, however many ranks there are"
-    return check_cases("peak_bytes(layers, ranks, cap)", peak_bytes, questions, _diagnose, success)
+    signature, cases = "peak_bytes(layers, ranks, cap)", choose(questions, _SMALL)
+    return check_cases(signature, peak_bytes, cases, _diagnose, success, expected=_peak, mistakes=_mistakes)
 
 
 def _buckets(layers: list[int], cap: int) -> list[int]:
@@ -47,20 +50,29 @@ def _largest_pair(buckets: list[int]) -> int:
     return max(map(sum, pairwise([0, *buckets])))
 
 
+def _peak(layers: list[int], ranks: int, cap: int) -> float:
+    return sum(layers) / ranks + _largest_pair(_buckets(layers[::-1], cap))
+
+
 def _diagnose(result: Any, layers: list[int], ranks: int, cap: int) -> str | None:
     if not is_vector([result], 1):
-        return returned(result, "Return one number: the peak in bytes.")
+        return f"{returned(result)}, but the peak in bytes is one finite number"
+    if math.isclose(result, peak := _peak(layers, ranks, cap)):
+        return None
+    buckets = f"the buckets hold {_buckets(layers[::-1], cap)} bytes, in the order in which they fill"
+    point_to(needs=(0, 1), fix=f"In this case the shards take {sum(layers) / ranks:g} bytes, and {buckets}.")
+    return f"{returned(result)}, which is too {'low' if result < peak else 'high'}"
+
+
+def _mistakes(layers: list[int], ranks: int, cap: int) -> dict[str, float]:
     shards, buckets = sum(layers) / ranks, _buckets(layers[::-1], cap)
-    outcomes = [
-        (_largest_pair(buckets), None),
-        (_largest_pair(buckets) - shards, "Add the shards, which the rank holds all the time."),
-        (0, "That is the persistent memory. Add the full gradients that have not been freed yet."),
-        (max(buckets), "That is the peak without overlap. A bucket stays in memory while the next one fills."),
-        (sum(sorted(buckets)[-2:]), "The two largest buckets coexist only if one follows the other."),
-        (2 * max(buckets), "The buckets differ in size. Which two are in memory together?"),
-        (_largest_pair(_buckets(layers, cap)), "The backward pass fills the buckets starting from the last layer."),
-        (2 * cap, "A layer is never split, so a bucket can hold more than `cap`, and the last one less."),
-    ]
-    fallback = f"The buckets hold {buckets} bytes, in the order in which they fill."
-    hint = next((hint for extra, hint in outcomes if math.isclose(result, shards + extra)), fallback)
-    return hint and returned(result, hint)
+    extras = {
+        "the peak without the shards, which the rank holds all the time": _largest_pair(buckets) - shards,
+        "the shards alone, without the full gradients that have not been freed yet": 0,
+        "the peak without overlap. A bucket stays in memory while the next one fills": max(buckets),
+        "the shards plus the two largest buckets. Only consecutive ones coexist": sum(sorted(buckets)[-2:]),
+        "the shards plus twice the largest bucket": 2 * max(buckets),
+        "the peak in forward order. The buckets fill from the last layer": _largest_pair(_buckets(layers, cap)),
+        "the shards plus twice `cap`. A bucket can hold more than `cap`, and the last one less": 2 * cap,
+    }
+    return {f"That equals {words}.": shards + extra for words, extra in extras.items()}

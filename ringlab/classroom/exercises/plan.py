@@ -4,15 +4,15 @@ sizes: bytes of each array in forward order. The answer is the list of the bucke
 sent. Judged against `ringlab.training.buckets.plan` on small lists, where every rule shows, and on real networks.
 """
 
-import itertools
 import math
 
 from ...training.buckets import SHAPES
 from ...training.buckets import plan as ours
 from ...verdicts.units import MIB
+from ._feedback import choose
 from .arrays import listed
-from .asking import Raised, ask
-from .outcome import Outcome, judged, not_written
+from .case_checks import _call_of, check_cases, is_vector, returned
+from .outcome import judged
 from .playing import takes
 
 SMALL = [
@@ -22,6 +22,7 @@ SMALL = [
     ([100], 1000, 10),
     ([8, 1000, 8], 16, 8),
 ]
+_BY_HAND = [([5, 40, 30, 20, 10], 60, 25), *SMALL, ([5, 50, 20, 15, 25, 40, 30, 10], 60, 10)]
 NETWORKS = ("digits", "resnet18", "gpt2-small", "gpt2-medium")
 
 
@@ -52,70 +53,51 @@ def check(plan, questions=SMALL):
     refused = takes(plan, "sizes", "cap", "first")
     if refused is not None:
         return refused
-    small_ones = questions
-    questions = [*small_ones, *((sizes_of(name), 25 * MIB, MIB) for name in NETWORKS)]
-    answers = ask(listed(plan), questions)
-    if isinstance(answers, Outcome):
-        return answers
-    if answers[0] is None:
-        return not_written("plan_buckets(sizes, cap, first) gives None", plan)
-    for number, (question, said) in enumerate(zip(questions, answers)):
-        small = number < len(small_ones)
-        name = (
-            f"plan_buckets({', '.join(map(str, question))})"
-            if small
-            else f"the plan of {NETWORKS[number - len(small_ones)]}"
-        )
-        if isinstance(said, Raised):
-            return Outcome(False, f"not right yet: {name} raised {said.text}, at {said.where}")
-        if said != wanted(*question):
-            return Outcome(
-                False, f"not right yet: {name} {_difference(said, wanted(*question))}{_hint(said, *question)}"
-            )
-    return Outcome(True, "passed: GPT-2 small has 13 buckets, and the last holds 168.3 MiB")
+    signature = "plan_buckets(sizes, cap, first)"
+    lists, networks = choose((questions, NETWORKS), (_BY_HAND, ()))
+    return check_cases(
+        signature,
+        plan,
+        [*lists, *((sizes_of(name), 25 * MIB, MIB) for name in networks)],
+        _diagnose,
+        "GPT-2 small has 13 buckets, and the last holds 168.3 MiB",
+        listed(plan),
+        expected=wanted,
+        mistakes=_mistakes,
+        labels=[*(_call_of(signature, case) for case in lists), *(f"the plan of {name}" for name in networks)],
+        fix="Buckets fill from the last tensor to the first. Each begins empty, and closes once it has reached its "
+        "limit or no tensor is left.",
+    )
 
 
-def _difference(said, right):
-    if not isinstance(said, list):
-        return f"gives {said}, but must return a list of sizes in bytes"
+def _diagnose(said, *case):
+    if said == (right := wanted(*case)):
+        return None
+    if not isinstance(said, list) or not is_vector(said, len(said)):
+        return f"{returned(said)}, but must return a list of sizes in bytes, one number per bucket"
     if len(right) <= 8:
-        return f"gives {said}, DDP makes {right}"
+        return f"{returned(said)}, DDP makes {right}"
     if len(said) != len(right):
         return f"has {len(said)} buckets, DDP makes {len(right)}"
-    place = _first_wrong(said, right)
+    place = next(i for i in range(len(right)) if said[i] != right[i])
     return f"has {said[place]} bytes in bucket {place}, DDP puts {right[place]} there"
 
 
-def _first_wrong(said, right):
-    return next(i for i, (a, b) in enumerate(itertools.zip_longest(said, right)) if a != b)
-
-
-def _hint(said, sizes, cap, first):
-    if not isinstance(said, list):
-        return ""
-    if any(isinstance(bucket, list) for bucket in said):
-        return "\nReturn one number per bucket: the total bytes of its tensors."
-    guesses = [
-        (wanted(sizes[::-1], cap, first), "The backward pass computes the gradients of the last layer first."),
-        (wanted(sizes, cap, cap), "The first bucket has a limit of its own."),
-        (wanted(sizes, cap, first)[:-1], "The tensors left over at the end form a final bucket."),
-        ([*wanted(sizes, cap, first), 0], "Do not add an empty bucket at the end."),
-        (
-            _never_over(sizes, cap, first),
-            "The tensor that reaches the limit still goes into the bucket, which then closes.",
+def _mistakes(sizes, cap, first):
+    full = wanted([1, *sizes], cap, first)[:-1]  # the buckets that reach their limit
+    plans = {
+        "in forward order. The backward pass finishes the last layer first": wanted(sizes[::-1], cap, first),
+        "with `cap` as every limit. The first bucket has a limit of its own": wanted(sizes, cap, cap),
+        "with `first` as every limit. It is for the first bucket only": wanted(sizes, first, first),
+        "without the tensors left over at the end, which form a final bucket": full,
+        "with an empty bucket at the end": [*full, sum(sizes) - sum(full)],
+        "if no bucket may pass its limit. The tensor that does so still goes into the bucket": (
+            _never_over(sizes, cap, first)
         ),
-        (_past(sizes, cap, first), "A bucket also closes when it is exactly at its limit."),
-        (_cut(sizes, cap), "DDP never splits a tensor between buckets."),
-        (wanted(sizes, first, first), "The limit of the first bucket is for the first bucket only."),
-    ]
-    place = _first_wrong(said, wanted(sizes, cap, first))
-    begins = (
-        f"bucket {place}, counted from 0: it begins empty"
-        if place
-        else "the first bucket: it begins with the last tensor"
-    )
-    usual = f"Look at {begins}, and is closed as soon as it has reached its limit."
-    return "\n" + next((words for guess, words in guesses if said == guess), usual)
+        "if a bucket stays open when it is exactly at its limit": wanted(sizes, cap + 1, first + 1),
+        "if tensors are cut at `cap`. DDP never splits a tensor between buckets": _cut(sizes, cap),
+    }
+    return {f"Your result equals the plan {words}.": buckets for words, buckets in plans.items()}
 
 
 def _never_over(sizes, cap, first):
@@ -127,11 +109,6 @@ def _never_over(sizes, cap, first):
             held, limit = 0, cap
         held += size
     return [*buckets, held]
-
-
-def _past(sizes, cap, first):
-    """Buckets that are closed only when they are past their limit."""
-    return wanted(sizes, cap + 1, first + 1)
 
 
 def _cut(sizes, cap):

@@ -8,20 +8,28 @@ was lost.
 
 import dataclasses
 import functools
+import sys
 import warnings
 
 import numpy as np
 
 from ...ranks import progress
 from ...runs import run
-from .case_checks import results_of
-from .outcome import Outcome, judged
+from .._feedback.example import NO_RESULT, Example, Words, literal
+from ._feedback import choose
+from .case_checks import check_cases
+from .outcome import judged
 from .playing import takes
 
 RANKS = (64, 16)
 VALUES = (2000.0, 1.0, 1e-6, -3e-5, 0.0)
 CLOSE = {2000.0: 0.01, 1.0: 0.01, 1e-6: 0.4, 3e-5: 0.05, 0.0: 0.01}  # relative; a millionth has 4 bits in float16
 _LARGEST = "fp16's largest number is 65,504"
+_SMALL = [  # ranks, and the elements: a value that all ranks hold, or one for each
+    (64, (2000.0, 1.0, 1e-6), True),
+    (16, (1.0, tuple(range(0, 32, 2)), (-3, 1) * 8), True),
+    (16, VALUES, True),
+]
 
 
 def gradients(ranks, values=VALUES):
@@ -54,14 +62,40 @@ def check(safe_mean, questions=tuple((ranks, VALUES) for ranks in RANKS)):
     refused = takes(safe_mean, "grads")
     if refused is not None:
         return refused
-    labels = ["safe_mean(grads)"] * len(questions)
-    answers = results_of(
-        "safe_mean(grads)", safe_mean, questions, functools.partial(_problem, safe_mean), labels=labels
+    cases = choose(questions, _SMALL)
+    return check_cases(
+        "safe_mean(grads)",
+        safe_mean,
+        cases,
+        lambda problem, *_: "it returns None" if problem is None else problem and problem[0],
+        "no overflow and no underflow, with float16 on the wire",
+        functools.partial(_problem, safe_mean),
+        example=_example,
+        labels=[f"{ranks} ranks:" for ranks, *_ in cases],
+        fix=f"Every partial sum is sent, so it must fit: {_LARGEST}, and its smallest positive one is 6e-08.",
     )
-    for (ranks, _), problem in zip(questions, answers):
-        if problem != "":
-            return Outcome(False, f"not right yet: {ranks} ranks: {problem or 'it returns None'}")
-    return Outcome(True, "passed: no overflow and no underflow, with float16 on the wire")
+
+
+def _inputs(ranks, values, small=False):
+    """The gradients, with a row per rank, and the relative tolerance of each element of their mean."""
+    tolerance = [0.01 if np.ndim(value) else CLOSE[abs(value)] for value in values]
+    if small:
+        return np.float16([np.broadcast_to(value, ranks) for value in values]).T.copy(), tolerance
+    return np.array(gradients(ranks, values)), tolerance * 2 + [0.01] * ranks
+
+
+def _example(problem, ranks, values, small=False):
+    grads, _ = _inputs(ranks, values, small)
+    if small and not np.ptp(grads, axis=0).any():
+        held, mean = f"each `{literal(list(values))}`", list(values)
+    else:
+        held = ", ".join(f"`{literal(row, 3)}`" for row in grads[: 16 if small else 2]) + ", ..." * (not small)
+        mean = grads.mean(axis=0, dtype=float)
+    call = f"`safe_mean(grads)` with {ranks} fp16 arrays: {held}"
+    if problem is None or problem is NO_RESULT:
+        return Example(call, mean, problem)
+    _, what, expected, actual = problem
+    return Example(call, Words(expected) if expected else mean, Words(actual), what)
 
 
 @dataclasses.dataclass(frozen=True)
@@ -78,8 +112,17 @@ def _watched(function, grads):
     seen = []
 
     def noted(spec, probe, execute=run.execute):
-        outcome = execute(dataclasses.replace(spec, wire="virtual"), probe)
-        seen.append(_AllReduce(spec.dtypes.wire.name, np.array(spec.buffers, float), np.array(outcome.returned, float)))
+        tracer = sys.gettrace()
+        sys.settrace(None)  # recording thousands of messages for the report would take seconds
+        try:
+            outcome = execute(dataclasses.replace(spec, wire="virtual"), probe)
+        finally:
+            sys.settrace(tracer)
+        if not all(isinstance(x, np.ndarray) for x in outcome.returned):
+            return outcome  # `rl.run` reports that
+        with np.errstate(all="ignore"):
+            results = [run.result_of(x, x.shape, spec.dtypes.result, spec.op, spec.ranks) for x in outcome.returned]
+        seen.append(_AllReduce(spec.dtypes.wire.name, np.array(spec.buffers, float), np.array(results, float)))
         return outcome
 
     before = {"execute": run.execute, "probe_of": run.probe_of}
@@ -96,31 +139,41 @@ def _watched(function, grads):
         progress.PATIENCE = patience
 
 
-def _problem(function, ranks, values):
-    """On the rank: what is wrong with an answer, "" when nothing is, or None when it returns None."""
-    grads, original = gradients(ranks, values), np.array(gradients(ranks, values), float)
+def _problem(function, *case):
+    """On the rank: None if the answer returns None, [] if it is right, else (text, what differs, expected, actual)."""
+    rows, tolerance = _inputs(*case)
+    grads, original = list(rows), rows.astype(float)
     mean, seen = _watched(function, grads)
     if mean is None:
         return None
     if isinstance(mean, run.Run):
-        return "that is a whole run. Its outputs are the ranks' results: return one of them, run.outputs[0]"
+        return "that is a whole run, not an array. Its `outputs` are the ranks' results.", "result", "", "a `Run`"
     mean, length = np.asarray(mean), original.shape[1]
-    if mean.shape == original.shape:
-        return "that is a mean for every rank. They are all alike: return one of them, run.outputs[0]"
     if mean.shape != (length,) or mean.dtype.kind not in "iufV":
-        return f"an array of {length} numbers is expected, shaped like each rank's gradient"
-    if wide := [call.wire for call in seen if call.wire != "float16"]:
-        return f"an all-reduce was sent in {wide[0]}\nThe exercise asks for fp16 on the wire."
-    tolerance = [CLOSE[abs(value)] for value in values] * 2 + [0.01] * ranks
+        text = f"an array of {length} numbers is expected, shaped like each rank's gradient"
+        text += "\nYour result has one such array for every rank." * (mean.shape == original.shape)
+        return text, "result", "", f"an array of shape {mean.shape}" if mean.ndim > 1 else f"`{literal(mean)}`"
+    wide = next((call.wire for call in seen if call.wire != "float16"), "")
+    wire = f'all-reduce was sent in {wide}. To send fp16, that call of `rl.run` needs `wire_dtype="fp16"`.'
     with np.errstate(all="ignore"):
         exact = original.mean(axis=0)
         right = abs(mean.astype(float) - exact) <= tolerance * abs(exact)
         if not right.all():
             at = int(right.argmin())
-            return f"{_symptom(original[:, at], float(mean[at]))}\n{_cause(original, mean, at, seen)}".strip()
+            lines = (
+                _symptom(original[:, at], float(mean[at])),
+                _cause(original, mean, at, seen),
+                wide and f"Also, an {wire}",
+            )
+            expected = f"`{exact[at]:.4g}`" + f", to within {tolerance[at]:.0%}" * bool(exact[at])
+            return "\n".join(filter(None, lines)), f"element {at}", expected, f"`{float(mean[at]):.4g}`"
+    if wide:
+        return f"an {wire}", "format on the wire", "float16", wide
     if not seen:
-        return "the mean is correct, but no all-reduce was seen. Compute the sum with rl.run."
-    return "" if np.array_equal(grads, original) else "right, but it changed the gradients it was given"
+        return "the mean is correct, but no all-reduce was seen", "calls of rl.run", "at least 1", "0"
+    if np.array_equal(grads, original):
+        return []
+    return "right, but it changed the gradients it was given", "grads afterwards", "unchanged", f"`{literal(grads, 4)}`"
 
 
 def _symptom(column, said):
@@ -141,24 +194,26 @@ def _cause(original, mean, at, seen):
     passed, total = seen[0].inputs[:, at], seen[0].results[0, at]
     if len(passed) != len(original):
         return f"The all-reduce ran on {len(passed)} ranks, but `grads` has {len(original)} arrays."
+    narrow = seen[0].wire == "float16"
     if not np.isfinite(said):
         if np.isfinite(seen[0].results).all():
             limit = f" Your result is in fp16, and {_LARGEST}." * (mean.dtype == np.float16)
             return f"The all-reduce returned {total:g}, so this happened in your arithmetic after it.{limit}"
-        if not np.isfinite(sent := passed.astype(np.float16)).all():
+        if narrow and not np.isfinite(sent := passed.astype(np.float16)).all():
             return f"The all-reduce was given {passed[np.isfinite(sent).argmin()]:g}, which is not finite in fp16."
-        if np.isinf(total) and abs(passed.sum()) > 65_504:
-            return f"A partial sum overflowed: the inputs of the all-reduce add up to {passed.sum():g}, and {_LARGEST}."
+        if np.isinf(total) and np.isfinite(passed).all() and abs(passed.sum()) > 65_504:
+            which = "A partial sum" if narrow else "The sum"
+            return f"{which} overflowed: the inputs of the all-reduce add up to {passed.sum():g}, and {_LARGEST}."
     if said == 0 and original[:, at].all():
         if total != 0:
             return f"The all-reduce returned {total:.3g}, so the element became 0 in your arithmetic after it."
-        if not passed.astype(np.float16).any():
+        if not (passed.astype(np.float16) if narrow else passed).any():
             rounded = ", which is 0 in fp16" * bool(passed[0])
             return f"The element was lost before it was summed: rank 0 gave the all-reduce {passed[0]:.2g}{rounded}."
     ordinary = abs(exact) > 0.1  # elements that no reasonable scaling loses
     ratios = mean.astype(float)[ordinary] / exact[ordinary]
     if np.allclose(ratios, ratio := np.median(ratios), rtol=0.01) and abs(ratio - 1) > 0.01:
-        return f"Your results are {ratio:.3g} times the mean."
+        return f"Apart from tiny elements, your results are {ratio:.3g} times the mean."
     if np.ptp(original[:, at]):  # the first wrong element, and those that are alike come first
         return "Your result is right wherever all ranks hold the same value."
     coarse = " fp16 numbers this small are 6e-08 apart." * bool(0 < abs(passed[0]) < 1e-6)

@@ -5,10 +5,13 @@ from typing import Any
 
 import numpy as np
 
+from .._feedback.example import NO_RESULT, Example, Words, literal
+from ._feedback import choose, point_to
 from .case_checks import Answer, Case, check_cases, is_vector, returned
 from .outcome import Outcome, judged
 
 QUESTIONS: list[Case] = [([0.3, 1.0, 0.7], 4), ([0.5, -2.0, -0.2, 0.0], 1), ([-3.1, 7.0, 0.4], 15), ([0.0, 0.0], 4)]
+_SMALL: list[Case] = [([1.0, 20.0, 13.0], 4), ([3.0, -20.0, -11.0, 0.0], 4), ([2.0, -10.0], 1), QUESTIONS[-1]]
 DRAWS = 1500
 TOLERANCE = 0.08  # of the spacing: over six standard errors of the mean, so a correct answer does not fail by chance
 
@@ -27,33 +30,66 @@ def check(quantize: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
     """Check that `quantize` rounds to a neighbouring level and is unbiased, in each of `questions`."""
 
     def sample(x: list[float], levels: int) -> list[Any] | None:
+        """The distinct results, each with the first call that gave it and its count."""
         rng = np.random.default_rng(0)
-        draws = [np.asarray(quantize(np.array(x), levels, rng)).tolist() for _ in range(DRAWS)]
-        return None if draws[0] is None else draws
+        tally: dict[str, list[Any]] = {}
+        for number in range(DRAWS):
+            draw = np.asarray(quantize(np.array(x), levels, rng)).tolist()
+            if draw is None and not number:
+                return None
+            tally.setdefault(repr(draw), [draw, number, 0])[2] += 1
+        return list(tally.values())
 
     success = f"every element goes to a neighbouring level, and {DRAWS:,} draws show no bias"
-    return check_cases("quantize(x, levels, rng)", quantize, questions, _diagnose, success, sample)
+    return check_cases(
+        "quantize(x, levels, rng)",
+        quantize,
+        choose(questions, _SMALL),
+        lambda *run: fault[0] if (fault := _fault(*run)) else None,
+        success,
+        sample,
+        example=_example,
+        fix="The spacing is the largest magnitude divided by `levels`. An element that is the fraction f of the way "
+        "from one multiple to the next is rounded up with probability f.",
+    )
 
 
-def _diagnose(draws: Any, x: list[float], levels: int) -> str | None:
+def _example(tally: Any, x: list[float], levels: int) -> Example:
+    call, spacing = f"`quantize(x={literal(x)}, levels={levels}, rng=rng)`", max(map(abs, x)) / levels or 1
+    options = (sorted({spacing * to(round(one / spacing, 9)) for to in (np.floor, np.ceil)}) for one in x)
+    allowed = Words(f"`[{', '.join(' or '.join(map(literal, pair)) for pair in options)}]`")
+    if tally is NO_RESULT or (fault := _fault(tally, x, levels)) is None:
+        return Example(call, allowed)
+    _, number, value, i = fault
+    point_to(call=number)
+    if i is None:
+        return Example(call, allowed, value)
+    return Example(call, x[i], value, f"mean of element {i} over {DRAWS:,} calls")
+
+
+def _fault(tally: Any, x: list[float], levels: int) -> tuple[str, int, Any, int | None] | None:
+    """What is wrong, the call that shows it, the wrong result or mean, and the biased element if there is one."""
     spacing = max(map(abs, x)) / levels
-    for draw in draws or [None]:
-        if not spacing and draw != x:
-            return returned(draw, "A zero gradient must stay zero. Do you divide by its largest magnitude?")
+    draws, numbers, counts = zip(*tally or [(None, 0, 1)])
+    for number, draw in zip(numbers, draws):
         if not is_vector(draw, len(x)):
-            return returned(draw, "Return an array of finite numbers with the shape of `x`.")
+            return f"{returned(draw)}, which is not an array of {len(x)} finite numbers", number, draw, None
+        if not spacing and draw != x:
+            return f"{returned(draw)}, but a zero gradient must stay zero", number, draw, None
     if not spacing:
         return None
     units, exact = np.array(draws, float) / spacing, np.array(x) / spacing
     misplaced = (np.abs(units - units.round()) > 1e-4) | (np.abs(units - exact) > 1 - 1e-4)
     if misplaced.any():
         row, i = np.argwhere(misplaced)[0]
-        return f"turned {x[i]} into {draws[row][i]:.4g}\nRound to one of the two nearest multiples of {spacing:.4g}."
-    bias = np.abs(units.mean(axis=0) - exact)
+        nearest = "is not one of its two nearest multiples" if exact[i] % 1 else "changes an exact multiple"
+        text = f"turned {x[i]:g} into {draws[row][i]:.6g}, which {nearest} of {spacing:.4g}"
+        return text, numbers[row], draws[row], None
+    means = np.average(units, axis=0, weights=counts)
+    bias = np.abs(means - exact)
     if bias.max() < TOLERANCE:
         return None
-    i = bias.argmax()
-    hint = "The closer an element is to the upper level, the more often it must be rounded up."
-    if not np.ptp(units, axis=0).any():
-        hint = "Every call gave the same result. Use `rng` to choose between the two levels."
-    return f"is biased: {x[i]} becomes {spacing * units[:, i].mean():.3g} on average\n{hint}"
+    i = int(bias.argmax())
+    same = "" if np.ptp(units, axis=0).any() else "\nEvery call gave the same result."
+    mean = float(f"{spacing * means[i]:.3g}")
+    return f"is biased: {x[i]:g} becomes {mean:g} on average{same}", 0, mean, i

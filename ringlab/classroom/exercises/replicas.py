@@ -7,36 +7,37 @@ import numpy as np
 
 from ...numerics import normals
 from ...runs.run import run
+from .._feedback.example import Example
+from ._feedback import choose, point_to
 from .arrays import listed
-from .case_checks import results_of
-from .outcome import Outcome, judged
+from .case_checks import check_cases, is_vector, returned
+from .outcome import judged
 
 
 def cases():
     """(outputs, the ranks that differ, what it is a case of, what to look at), the simplest first."""
-    x = normals(7, 40).astype(np.float32)
     huge = [np.full(3, value, np.float32) for value in (1e8, -1e8, 1)]
-    last, zero, swapped, hole = x.copy(), x.copy(), x.copy(), x.copy()
-    last[-1] = np.nextafter(last[-1], np.float32(9))
-    swapped[[3, 4]] = swapped[[4, 3]]
-    plus = x.copy()
-    plus[5], zero[5], hole[8] = 0.0, -0.0, np.nan
     inputs = [part.astype(np.float32) for part in normals(8, (4, 40))]
     lossy = run("ring", inputs, wire="virtual", wire_dtype="float16", adopt=False).outputs
     around = run("pass_around", huge, wire="virtual").outputs
     return [
         (around, [1], "the pass-around of 1e8, -1e8 and 1", "Rank 0 and rank 2 hold 0, rank 1 holds 1."),
-        ([x, x.copy(), x.copy()], [], "three equal replicas", "No rank differs from rank 0 here."),
-        (
-            [x, x.copy(), x.copy(), last],
-            [3],
-            "one last bit",
-            "A tolerance hides a difference of one ulp. Compare the bits.",
-        ),
-        ([x, swapped, swapped], [1, 2], "two elements swapped", "Compare element by element, and with rank 0."),
-        ([hole, hole.copy()], [], "NaN in the same place", "NaN == NaN is false, even when the bits are identical."),
-        ([plus, plus.copy(), zero], [2], "0 and -0", "0 == -0 is true, but the bits differ: 1/x tells them apart."),
+        *_variations(normals(7, 40).astype(np.float32)),
         (lossy, [1, 2, 3], "a lossy wire whose owners keep their exact copy", "There all ranks differ from rank 0."),
+    ]
+
+
+def _variations(x):
+    last, plus, zero, swapped, hole = (x.copy() for _ in range(5))
+    last[-1] = np.nextafter(last[-1], np.float32(9))
+    swapped[[1, 2]] = swapped[[2, 1]]
+    plus[1], zero[1], hole[1] = 0.0, -0.0, np.nan
+    return [
+        ([x, x.copy(), x.copy()], [], "three equal replicas", "No rank differs from rank 0 here."),
+        ([x, swapped, swapped], [1, 2], "two elements swapped", "A rank differs if any element differs from rank 0's."),
+        ([x, x.copy(), x.copy(), last], [3], "one last bit", "A difference of one ulp counts."),
+        ([hole, hole.copy()], [], "NaN in the same place", "NaN == NaN is false, even when the bits are identical."),
+        ([plus, plus.copy(), zero], [2], "0 and -0", "0 == -0 is true, but the bits differ."),
     ]
 
 
@@ -71,14 +72,40 @@ def check(drifted, questions=None):
 
     questions: others than those of `cases`.
     """
-    every = questions or cases()
-    labels = [f"{name}: it" for _, _, name, _ in every]
-    answers = results_of(
-        "drifted(outputs)", drifted, [(outputs,) for outputs, *_ in every], listed(drifted), labels=labels
+    every = choose(questions, _variations(np.float32([5, 6, 7]))) or cases()
+    about = {id(outputs): (right, hint) for outputs, right, _, hint in every}
+    return check_cases(
+        "drifted(outputs)",
+        drifted,
+        [(outputs,) for outputs, *_ in every],
+        lambda said, outputs: _diagnose(said, *about[id(outputs)]),
+        f"{len(every)} sets of replicas, all classified correctly",
+        listed(drifted),
+        example=lambda said, outputs: Example(_call(outputs), about[id(outputs)][0], said),
+        mistakes=_mistakes,
+        labels=[f"{name}: it" for _, _, name, _ in every],
     )
-    for said, (_, right, name, hint) in zip(answers, every):
-        if not isinstance(said, list) or sorted(map(repr, said)) != sorted(map(repr, right)):
-            return Outcome(
-                False, f"not right yet: {name}: you return {said}, but the ranks that differ are {right}\n{hint}"
-            )
-    return Outcome(True, f"passed: {len(every)} sets of replicas, all classified correctly")
+
+
+def _diagnose(said, right, hint):
+    if is_vector(said, len(right)) and sorted(said) == sorted(right):
+        return None
+    point_to(fix=hint)
+    return f"{returned(said)}, but the ranks that differ are {right}"
+
+
+def _call(outputs):
+    rows = (f"[{', '.join(map(str, row[:6]))}{', ...' * (len(row) > 6)}]" for row in outputs)  # with every bit
+    return f"`drifted(outputs=[{', '.join(rows)}])`, in float32"
+
+
+def _mistakes(outputs):
+    def differ(equal, first=0, **options):
+        return [rank for rank in range(first, len(outputs)) if not equal(outputs[rank], outputs[0], **options)]
+
+    start = "That equals the result of comparing"
+    return {
+        f"{start} numbers, not bits. As a number, NaN differs from itself.": differ(np.array_equal),
+        f"{start} numbers, not bits. As numbers, any two NaNs differ.": differ(np.array_equal, 1),
+        f"{start} numbers, not bits. As numbers, 0 and -0 are equal.": differ(np.array_equal, equal_nan=True),
+    }

@@ -11,12 +11,15 @@ import numpy as np
 from ...algorithms.chunks import bounds
 from ...ranks.reduction import numbers
 from ...verdicts import BadInput
+from .._feedback.example import NO_RESULT, Example, Words, literal
+from ._feedback import choose, point_to
 from .outcome import Outcome, judged, not_written
 from .playing import play, takes, two
 
 TWO = "return two things: params, state"
-NOT_SUMMED = "Each shard was updated with one rank's gradient. Use reduce_scatter to sum over all ranks."
+NOT_SUMMED = "That equals updating each shard with only one rank's gradient."
 RATE, MOMENTUM, STEPS, LENGTHS = 0.1, 0.9, 3, {4: 24, 3: 10, 2: 7}
+_SMALL = {2: 4, 3: 4, 4: 8}
 
 
 def gradient(rank, step, length):
@@ -24,9 +27,13 @@ def gradient(rank, step, length):
     return np.array([(5 * i + 7 * rank + 3 * step) % 11 - 4 for i in range(length)], float)
 
 
+def _start(length):
+    return choose(np.arange(length) / 8, 10.0 * np.arange(1, length + 1))
+
+
 def expected(ranks, length):
     """The weights after every step of plain data parallelism."""
-    params, velocity, found = np.arange(length) / 8, np.zeros(length), []
+    params, velocity, found = _start(length), np.zeros(length), []
     for step in range(STEPS):
         velocity = MOMENTUM * velocity + sum(gradient(rank, step, length) for rank in range(ranks)) / ranks
         params = params - RATE * velocity
@@ -34,21 +41,22 @@ def expected(ranks, length):
     return found
 
 
-def _case(comm, sharded_step, length):
-    params, state, found = np.arange(length) / 8, 0.0, []
+def _case(comm, sharded_step, params):
+    length, state, found = len(params), 0.0, []
     for step in range(STEPS):
         # a copy: a step may work in place, and what the one before returned is judged later
         answer = sharded_step(comm, params.copy(), gradient(comm.rank, step, length), state)
         if answer is None or answer is NotImplemented:
-            return None
+            return [*found, None]
         found_both = two(answer)
         if found_both is None or not isinstance(found_both[0], (np.ndarray, list)):
-            return f"it returns {type(answer).__name__}; {TWO}"
+            kind = f"{type(found_both[0]).__name__} as params" if found_both else type(answer).__name__
+            return [*found, f"it returns {kind}, but should {TWO}"]
         params, state = numbers(found_both[0], "the answer", real=True).astype(float), found_both[1]
         try:
             found.append([params, _size(state)])
         except BadInput as error:
-            return "; ".join(error.lines)
+            return [*found, "; ".join(error.lines)]
         if params.shape != (length,):
             break  # the next step could not go on from there
     return found
@@ -84,42 +92,63 @@ def check(sharded_step, questions=None):
     wrong = takes(sharded_step, "comm", "params", "grad", "state")
     if wrong is not None:
         return wrong
-    for ranks, length in (questions or LENGTHS).items():
-        played = play(sharded_step, ranks, [(length,)], _case)
+    for ranks, length in choose(questions or LENGTHS, _SMALL).items():
+        played = play(sharded_step, ranks, [(_start(length),)], _case)
         if isinstance(played, Outcome):
+            last = expected(ranks, length)[-1]
+            point_to(example=Example(_inputs(ranks, length, STEPS - 1), last, what=f"params after step {STEPS - 1}"))
             return played
         returned, sent = played
         answers = [cases[0] for cases in returned]
-        if answers[0] is None:
-            return not_written("sharded_step(comm, params, grad, state) gives None", sharded_step)
         outcome = _judge(answers, sent, ranks, length)
+        if answers[0][0] is None:
+            return not_written("sharded_step(comm, params, grad, state) gives None", sharded_step)
         if outcome is not None:
             return outcome
     return Outcome(True, "passed: the same weights and traffic as DDP, with 1/P of the optimizer state")
 
 
+def _inputs(ranks, length, last):
+    steps = (
+        f"`{literal([gradient(r, step, length) for r in range(ranks)])}` in step {step}" for step in range(last + 1)
+    )
+    return (
+        f"{ranks} ranks start with `params={literal(_start(length))}`, `state=0`. By rank, `grad` is {', '.join(steps)}"
+    )
+
+
 def _judge(answers, sent, ranks, length):
-    wanted = expected(ranks, length)
-    where = f"{ranks} ranks, {length} weights"
-    for rank, answer in enumerate(answers):
-        if not isinstance(answer, list):
-            return Outcome(False, f"not right yet: {answer or f'it returns None; {TWO}'}")
-        for step, (params, _) in enumerate(answer):
-            if params.shape != (length,):
-                text = f"not right yet: {where}: rank {rank} returns params of shape {params.shape}"
-                if params.size <= -(-length // ranks):
-                    text += "\nThat is only this rank's shard. Assemble the shards with comm.all_gather."
-                return Outcome(False, text)
-            if not np.allclose(params, wanted[step], rtol=1e-12, atol=1e-12):
-                return Outcome(False, _wrong_weights(params, rank, step, ranks, length))
-    longest = max(size for answer in answers for _, size in answer)
-    if longest > -(-length // ranks):
-        text = f"the weights are right, but with {where} a rank keeps a state of {longest} numbers"
-        return Outcome(False, f"{text}\nA shard of {-(-length // ranks)} is enough: update only your own shard.")
+    def failed(text, step, rank, *compared):
+        fix = "Each rank updates its own shard of the velocity and the weights, between a reduce-scatter of the "
+        fix += "gradients and an all-gather of the weights."
+        point_to(rank=rank, call=step, fix=fix, example=Example(_inputs(ranks, length, step), *compared, 1e-12))
+        return Outcome(False, text)
+
+    wanted, where, shard = expected(ranks, length), f"{ranks} ranks, {length} weights", -(-length // ranks)
+    calls = list(itertools.product(range(STEPS), range(ranks)))
+    for step, rank in calls:
+        if not isinstance(answer := answers[rank][step], list):
+            params, text = NO_RESULT, answer or f"it returns None, but should {TWO}"
+        elif (params := answer[0]).shape != (length,):
+            text = f"{where}: rank {rank} returns params of shape {params.shape}"
+            text += "\nThat is the length of one shard." * (length // ranks <= params.size <= shard)
+        elif not (right := np.isclose(params, wanted[step], rtol=1e-12, atol=1e-12)).all():
+            text = f"{ranks} ranks, step {step}, rank {rank}: weight {(i := right.argmin())} is {params[i]:.13g}"
+            text += f", not {wanted[step][i]:.13g}"
+            text += "\nThe weights were right after step 0." if step else _known_mistake(answers, ranks, length)
+        else:
+            continue
+        what = f"params on rank {rank} after step {step}"
+        return failed(f"not right yet: {text}", step, rank, wanted[step], params, what)
+    for step, rank in calls:
+        if (size := answers[rank][step][1]) > shard:
+            text = f"the weights are right, but with {where} a rank keeps a state of {size} numbers"
+            text += f"\nA shard of {shard} is enough."
+            return failed(text, step, rank, Words(f"at most {shard}"), size, f"size of the state on rank {rank}")
     allowed = 2 * (ranks - 1) * length * 8 * STEPS
     if sent > allowed:
         text = f"right, but with {where} it sends {sent} bytes in {STEPS} steps, where DDP sends only {allowed}"
-        return Outcome(False, f"{text}\nreduce_scatter and all_gather are the two phases of one all-reduce.")
+        return failed(text, STEPS - 1, 0, Words(f"at most {allowed}"), sent, "bytes sent by all ranks")
     return None
 
 
@@ -134,24 +163,19 @@ def _not_summed(ranks, length):
     return np.concatenate([gradient((number - 1) % ranks, 0, length)[part] for number, part in parts])
 
 
-def _wrong_weights(params, rank, step, ranks, length):
-    right, before = expected(ranks, length)[step], np.arange(length) / 8
-    place = int(np.argmax(~np.isclose(params, right)))
-    text = f"not right yet: {ranks} ranks, step {step}, rank {rank}: "
-    text += f"weight {place} is {params[place]:.4f}, not {right[place]:.4f}"
-    if step == 0:
-        move = right - before
-        guesses = [
-            (before + ranks * move, "Use the mean of the gradients, not their sum: divide by comm.size."),
-            (before - move, "The gradient points uphill, so subtract the update."),
-            (before + move / RATE, "The learning rate is 0.1."),
-            (before, "The weights did not change."),
-            (before - RATE * gradient(rank, 0, length), "Each rank used its own gradient: nothing was reduced."),
-            *((before - RATE * _not_summed(ranks, length) / by, NOT_SUMMED) for by in (1, ranks)),
-        ]
-        hint = next((words for guess, words in guesses if np.allclose(params, guess)), None)
-        if hint is None and any(np.allclose(params[part], right[part]) for part in _parts(ranks, length)):
-            hint = "Some shards are right. Does every rank gather the updated shards of the others?"
-    else:
-        hint = "The first step was right. Is the new velocity 0.9 times the old one plus the mean gradient?"
-    return f"{text}\n{hint}" if hint else text
+def _known_mistake(answers, ranks, length):
+    """A line about the wrong formula that gives the weights of every rank after the first step, or ""."""
+    if not all(isinstance(first, list) and first[0].shape == (length,) for first, *_ in answers):
+        return ""
+    moves = np.array([first[0] for first, *_ in answers]) - _start(length)
+    own = -RATE * np.array([gradient(rank, 0, length) for rank in range(ranks)])
+    move = own.mean(axis=0)
+    guesses = [
+        (ranks * move, "That equals a step with the sum of the gradients, not their mean."),
+        (-move, "That equals adding the update. The gradient points uphill."),
+        (move / RATE, "That equals a step with a learning rate of 1, not 0.1."),
+        (0, "The weights did not change."),
+        (own, "That equals a step with each rank's own gradient, not the mean."),
+        *((-RATE * _not_summed(ranks, length) / by, NOT_SUMMED) for by in (1, ranks)),
+    ]
+    return next((f"\n{words}" for guess, words in guesses if np.allclose(moves, guess)), "")

@@ -13,12 +13,12 @@ import numpy as np
 
 from ...algorithms import parameter_server_allreduce
 from ...runs.run import run
-from .asking import Raised, ask
-from .case_checks import results_of
-from .outcome import Outcome, judged, not_written
+from .case_checks import _example_of, _is_close, check_cases, is_vector, returned
+from .outcome import judged
 
 FIRST = (8, 2)  # the lesson's own case, and one that tells most wrong answers apart
 RANKS = range(1, 10)
+_SUCCESS = f"matches the byte counts for P = {RANKS[0]} to {RANKS[-1]}"
 
 
 def usual():
@@ -53,19 +53,18 @@ def check(door, questions=None):
     if _takes_nbytes(door):
         return _check_star_bytes(door)
     asked = questions or usual()
-    answers = ask(door, asked)
-    if isinstance(answers, Outcome):
-        return answers
-    if answers[0] is None:
-        return not_written(f"door{asked[0]} gives None", door)
-    for question, said in zip(asked, answers):
-        if isinstance(said, Raised):
-            return Outcome(False, f"not right yet: door{question} raised {said.text}, at {said.where}")
-        if isinstance(said, bool) or not isinstance(said, (int, float)):
-            return Outcome(False, f"not right yet: door{question} gives {said}, but should return a multiple of S")
-        if not _right(said, *question):
-            return Outcome(False, _wrong(dict(zip(asked, answers)), *question))
-    return Outcome(True, f"passed: matches the byte counts for P = {RANKS[0]} to {RANKS[-1]}, one server or many")
+    return check_cases(
+        f"door{asked[0]}",
+        door,
+        asked,
+        _diagnose,
+        f"{_SUCCESS}, one server or many",
+        example=_example_of("door(p, k)", lambda p, k: sum(counted(p, k))),
+        mistakes=_mistakes,
+        same=_near,
+        fix="A shard is S/k. A server exchanges its shard with every other rank. As a worker, it also exchanges one "
+        "with every other server.",
+    )
 
 
 def _takes_nbytes(function):
@@ -74,53 +73,41 @@ def _takes_nbytes(function):
 
 
 def _check_star_bytes(star_bytes):
+    def expected(p, nbytes):
+        return sum(counted(p, 1)) * nbytes
+
+    def diagnose(said, *case):
+        return said != expected(*case) and f"{returned(said)}, but the root sends and receives {expected(*case)} bytes"
+
     asked = [(p, nbytes) for p in RANKS for nbytes in (64, 8000)]
-    answers = results_of(f"star_bytes{asked[0]}", star_bytes, asked)
-    for (p, nbytes), said in zip(asked, answers):
-        call, expected = f"not right yet: star_bytes({p}, {nbytes})", sum(counted(p, 1)) * nbytes
-        if said != expected:
-            return Outcome(False, f"{call} gives {said}, but the root sends and receives {expected} bytes")
-    return Outcome(True, f"passed: matches the byte counts for P = {RANKS[0]} to {RANKS[-1]}")
-
-
-def _right(said, p, k):
-    return isinstance(said, (int, float)) and _near(said, sum(counted(p, k)))
+    example = _example_of("star_bytes(p, nbytes)", expected)
+    return check_cases(f"star_bytes{asked[0]}", star_bytes, asked, diagnose, _SUCCESS, example=example)
 
 
 def _near(said, value):
     """Whether an answer is this value, also where it was rounded to two places."""
-    return abs(said - value) < 0.0051
+    return _is_close(said, value, atol=0.0051)
 
 
-def _wrong(answers, p, k):
-    said, (into, out) = answers[p, k], counted(p, k)
-    text = (
-        f"not right yet: door({p}, {k}) says {said:.4g} S, but a run counts {_short(into)} S in and {_short(out)} S out"
-    )
+def _diagnose(said, p, k):
+    into, out = map(float, counted(p, k))
+    if not is_vector([said], 1):
+        return f"{returned(said)}, but should return a multiple of S"
+    return not _near(said, into + out) and f"says {said:.4g} S, but a run counts {into:.4g} S in and {out:.4g} S out"
+
+
+def _mistakes(p, k):
     if p == 1:
-        return f"{text}\nA single rank sends nothing."
-    if all(_right(answers.get(question), *question) for question in usual() if question[0] == FIRST[0]):
-        return f"{text}\nIt is right for {FIRST[0]} ranks. How does it depend on p?"
-    hints = [
-        (math.floor(into + out), "`//` rounds down, and the answer need not be an integer."),
-        (into, "That is one direction. Count both the bytes received and the bytes sent."),
-        (
-            Fraction(2 * (p - 1), k),
-            "That is its traffic as a server. It is a worker, too, and exchanges shards with the other servers.",
+        return {}
+    total = 2 * (p + k - 2) / k
+    return {
+        "That equals the traffic rounded down. It need not be an integer.": math.floor(total),
+        "That equals the traffic in one direction.": total / 2,
+        "That equals its traffic as a server. It is a worker, too, with the other servers.": 2 * (p - 1) / k,
+        "That equals the traffic of the star, where one server has the whole buffer.": 2 * (p - 1),
+        "That equals a shard to and from all p ranks. A server sends nothing to itself, and is a worker, too.": (
+            2 * p / k
         ),
-        (2 * (p - 1), "That is the star, where one server has the whole buffer."),
-        (Fraction(2 * p, k), "A server sends nothing to itself. And it is a worker, too, with the other servers."),
-        (
-            Fraction(2 * (p - 1), k) + 2,
-            "Nearly: as a worker it keeps its own shard, and exchanges those of the other servers.",
-        ),
-        (2 * (p - k), "Servers are workers, too: they send each other their shards."),
-        (Fraction(2 * (p - k), k), "Servers are workers, too: they send each other their shards."),
-        (Fraction(2 * (p - 1), p), "That is one direction of the ring. Here only k ranks serve."),
-    ]
-    hint = next((words for value, words in hints if _near(said, value)), None)
-    return f"{text}\n{hint}" if hint else text
-
-
-def _short(value):
-    return f"{float(value):.4g}"
+        "That is two shards too many. A rank sends nothing to itself, as a server or as a worker.": total + 2 / k,
+        "That equals its traffic with the ranks that are not servers. Servers are workers, too.": 2 * (p - k) / k,
+    }

@@ -6,19 +6,24 @@ from typing import Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
+from .._feedback.example import Example, literal
+from ._feedback import choose, point_to
 from .arrays import listed
-from .case_checks import Answer, Case, results_of, returned
+from .case_checks import Answer, Case, check_cases, returned
 from .outcome import Outcome, judged
 
 QUESTIONS: list[Case] = [("float32", 16, 0), ("float16", 16, 1), ("float32", 100, 2), ("float32", 3, 3)]
-FORMAT = "Does your unit roundoff follow the dtype?"
+_SMALL: list[Case] = [  # the exact sum and one other element
+    (dtype, p, 0, other) for p in (4, 12) for dtype in ("float16", "float32") for other in (6, 1, 2, 3, 4, 5, 7, 8)
+]
+FORMAT = "The unit roundoff u depends on the dtype."
 
 
 class _Element(NamedTuple):
     terms: NDArray[np.float64]
     total: float
     wrong: bool
-    hint: str  # for an answer that misjudges it
+    description: str
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
@@ -33,47 +38,69 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
 def check(wrong_elements: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
     """Check that `wrong_elements` accepts worst-case rounding and rejects faults, in each of `questions`."""
 
-    def call(dtype: str, p: int, seed: int) -> Any:
-        terms, total, *_ = zip(*_elements(dtype, p, seed))
-        return listed(wrong_elements)(np.array(total, dtype), np.array(terms, dtype).T.copy())
+    def call(*case: Any) -> Any:
+        return listed(wrong_elements)(*_arguments(*case))
 
-    labels = [f"wrong_elements for {p} ranks in {dtype}" for dtype, p, _ in questions]
-    results = results_of("wrong_elements(total, terms)", wrong_elements, questions, call, labels)
-    for label, case, result in zip(labels, questions, results):
-        if hint := _diagnose(result, _elements(*case)):
-            return Outcome(False, f"not right yet: {label} {returned(result, hint)}")
-    return Outcome(True, "passed: accepts the worst rounding errors, and finds faults at every scale")
+    cases = choose(questions, _SMALL)
+    signature = "wrong_elements(total, terms)"
+    success = "accepts the worst rounding errors, and finds faults at every scale"
+    labels = [f"wrong_elements for {p} ranks in {dtype}" for dtype, p, *_ in cases]
+    return check_cases(signature, wrong_elements, cases, _diagnose, success, call, example=_example, labels=labels)
 
 
-def _elements(dtype: str, p: int, seed: int) -> list[_Element]:
-    """Correct and faulty sums of p terms, in random order. Each exposes one weakness of a test."""
+def _arguments(dtype: str, *case: Any) -> tuple[NDArray[Any], NDArray[Any]]:
+    terms, total, *_ = zip(*_elements(dtype, *case))
+    return np.array(total, dtype), np.array(terms, dtype).T.copy()
+
+
+def _example(result: Any, dtype: str, *case: Any) -> Example:
+    total, terms = _arguments(dtype, *case)
+    elements = _elements(dtype, *case)
+    shown = range(2) if len(total) == 2 else (_misjudged(result, elements) or [0])[:1]
+    columns = (f"`total[{i}]` is `{literal(total[i], 9)}` for the terms `{literal(terms[:, i], 9)}`" for i in shown)
+    call = f"`wrong_elements(total, terms)` in {dtype}, with `terms` of shape {terms.shape}. {', and '.join(columns)}"
+    return Example(call, [i for i, one in enumerate(elements) if one.wrong], result)
+
+
+def _elements(dtype: str, p: int, seed: int, other: int = 0) -> list[_Element]:
+    """Correct and faulty sums of p terms, in random order, or only the first and `other`. Each exposes one weakness."""
     rng, u = np.random.default_rng(seed), float(np.finfo(dtype).eps) / 2
-    plain = rng.integers(16, 32, p) / 16  # these add exactly in any order
+    plain = np.arange(p, 0.0, -1) if other else rng.integers(16, 32, p) / 16  # these add exactly in any order
     small, ties, cancelling = plain / 1024, np.array([1, *[u] * (p - 2), 0]), np.zeros(p)
     cancelling[:3] = 1024, 1024 * u, -1024
     late = np.zeros(p)  # the large terms are on the last ranks, so rank 0's magnitude says nothing about them
     late[[0, -2, -1]] = 1024 * u, 1024, -1024
-    deep = f"is a correct sum, in which every addition rounded down. What is the greatest possible depth? {FORMAT}"
-    cancels = f"is a correct sum of large terms that cancel. Scale the tolerance by their magnitudes. {FORMAT}"
-    tiny = f"has small terms, and over 4 times the worst rounding error. Give each its own tolerance. {FORMAT}"
+    deep = "is a correct sum: added in rank order, each small term is rounded away."
+    cancels = "is a correct sum of large terms that cancel, and a small one that is rounded away."
+    tiny = "has small terms, and over 4 times their worst rounding error."
     elements = [
-        _Element(plain, plain.sum(), False, "is the exact sum. Return the elements that are wrong."),
-        _Element(np.zeros(p), 0, False, "is a sum of zeros, and exact. An error may equal its bound."),
+        _Element(plain, plain.sum(), False, "is the exact sum."),
+        _Element(np.zeros(p), 0, False, "is a sum of zeros, and exact."),
         _Element(ties, 1, False, deep),
         _Element(cancelling, 0, False, cancels),
         _Element(-cancelling, 0, False, cancels),
         _Element(late, 0, False, cancels),
-        _Element(plain, plain[1:].sum(), True, f"lacks one rank's term, so your tolerance is too wide. {FORMAT}"),
+        _Element(plain, plain[1:].sum(), True, "lacks one rank's term."),
         _Element(small, small.sum() * (1 + 5.5 * (p - 1) * u), True, tiny),
-        _Element(plain, np.nan, True, "is NaN. Both `nan > bound` and `nan <= bound` are False."),
+        _Element(plain, np.nan, True, "is NaN, which is neither greater nor less than any bound."),
     ]
-    return [elements[index] for index in rng.permutation(len(elements))]
+    return [elements[index] for index in ((0, other) if other else rng.permutation(len(elements)))]
 
 
-def _diagnose(result: Any, elements: list[_Element]) -> str | None:
+def _misjudged(result: Any, elements: list[_Element]) -> list[int] | None:
     if not (isinstance(result, list) and all(type(i) is int and 0 <= i < len(elements) for i in result)):
-        return "Return a list of indices. np.flatnonzero makes one from a boolean mask."
-    misjudged = [(i, one) for i, one in enumerate(elements) if (i in result) != one.wrong]
+        return None
+    return [i for i, one in enumerate(elements) if (i in result) != one.wrong]
+
+
+def _diagnose(result: Any, *case: Any) -> str | None:
+    misjudged = _misjudged(result, elements := _elements(*case))
+    if misjudged is None:
+        return f"{returned(result)}, which is not a list of indices into `total`"
+    if not misjudged:
+        return None
     if len(misjudged) == len(elements):
-        return "Those are the correct elements. Return the others."
-    return next((f"Element {i} {one.hint}" for i, one in misjudged), None)
+        return returned(result, "That lists the correct elements, not the wrong ones.")
+    bound = "An element's error can be up to the greatest depth, times u, times the sum of its terms' magnitudes."
+    point_to(fix=f"{bound} {FORMAT}")
+    return returned(result, f"Element {misjudged[0]} {elements[misjudged[0]].description}")

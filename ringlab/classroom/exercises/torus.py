@@ -5,18 +5,21 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Sequence
 from functools import partial
+from typing import Any
 
 import numpy as np
 
 from ...algorithms import torus_allreduce
 from ...runs.simulate import simulate
 from ...wires.network import Network
-from .case_checks import results_of
+from ._feedback import choose, point_to
+from .case_checks import _example_of, check_cases, returned
 from .outcome import Outcome, judged
 
 Case = tuple[int, int, int, float, float]  # rows, columns, bytes, alpha, beta
 CASES = [(rows, columns, 9600, 2e-6, 1e-9) for rows, columns in ((2, 4), (4, 4), (5, 3), (1, 6), (3, 1), (1, 1))]
 CASES += [(3, 2, 480, 7e-6, 3e-9)]
+_SMALL = [(rows, columns, 480, 10.0, 5.0) for rows, columns in ((3, 4), (6, 2), (1, 4), (3, 1), (1, 1))]
 
 
 def simulated_seconds(rows: int, columns: int, nbytes: int, alpha: float, beta: float) -> float:
@@ -47,33 +50,43 @@ def check(torus_cost: Callable[..., float | None], questions: Sequence[Case] = C
     questions
         The arguments to try.
     """
-    answers = results_of(f"torus_cost{questions[0]}", torus_cost, questions)
-    for case, answer in zip(questions, answers):
-        if problem := _problem(case, answer):
-            return Outcome(False, f"not right yet: torus_cost{case} {problem}")
-    return Outcome(True, f"passed: your formula matches simulated runs on {len(questions)} grids")
+    cases = choose(questions, _SMALL)
+    return check_cases(
+        f"torus_cost{cases[0]}",
+        torus_cost,
+        cases,
+        _diagnose,
+        f"your formula matches simulated runs on {len(cases)} grids",
+        example=_example_of("torus_cost(rows, columns, nbytes, alpha, beta)", simulated_seconds),
+        mistakes=_mistakes,
+        fix="Each phase takes its number of rounds times the time of one message. A row has `columns` ranks.",
+    )
 
 
-def _problem(case: Case, answer: object) -> str | None:
+def _diagnose(answer: object, *case: Any) -> str | None:
     if isinstance(answer, bool) or not isinstance(answer, (int, float)):
-        return f"returns {answer}, but it should return a number of seconds"
+        return f"{returned(answer)}, but it should return a number of seconds"
     expected = simulated_seconds(*case)
     if math.isclose(answer, expected, rel_tol=1e-6, abs_tol=1e-15):
         return None
-    rows, columns, nbytes, alpha, beta = case
+    point_to(needs=range(5) if min(case[:2]) > 1 and all(case) else ())
+    return f"{returned(answer)}, but the simulated run takes {expected:.6g} seconds"
 
+
+def _mistakes(rows: int, columns: int, nbytes: int, alpha: float, beta: float) -> dict[str, float]:
     def ring(p: int, size: float) -> float:
         return 2 * (p - 1) * (alpha + beta * size / p)
 
     row, column = ring(columns, nbytes), ring(rows, nbytes / columns)
-    mistakes = [
-        (ring(rows * columns, nbytes), "That is one ring over all ranks. Count the rounds of each phase separately."),
-        (row + ring(rows, nbytes), "After the reduce-scatter, a rank owns only a part of the buffer."),
-        (row + ring(rows, nbytes / rows), "A row has `columns` ranks, so it splits the buffer into that many parts."),
-        (row / 2 + column, "The rows work twice: a reduce-scatter first and an all-gather last."),
-        (row + column / 2, "The columns perform a complete all-reduce, which has two phases."),
-        (2 * row + column, "A reduce-scatter or an all-gather is only half of an all-reduce."),
-    ]
-    general = "For each phase, multiply the number of rounds by the time of one message."
-    hint = next((text for value, text in mistakes if math.isclose(answer, value)), general)
-    return f"returns {1e6 * answer:.6g} µs, but the simulated run takes {1e6 * expected:.6g} µs\n{hint}"
+    return {
+        "That equals one ring over all ranks.": ring(rows * columns, nbytes),
+        "That equals the time with all `nbytes` in phase 2. By then a rank owns only a part of the buffer.": (
+            row + ring(rows, nbytes)
+        ),
+        "That equals the time with `nbytes / rows` in phase 2. A row splits the buffer among `columns` ranks.": (
+            row + ring(rows, nbytes / rows)
+        ),
+        "That equals phase 2 plus one phase of the rows. The rows work twice.": row / 2 + column,
+        "That equals the time with half of phase 2, which is a complete all-reduce.": row + column / 2,
+        "That equals three complete all-reduces. Phases 1 and 3 are each only half of one.": 2 * row + column,
+    }

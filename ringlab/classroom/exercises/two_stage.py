@@ -8,13 +8,16 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from .case_checks import Answer, Case, check_cases, is_vector, returned
+from .._feedback.example import NO_RESULT, Example, Words, literal
+from ._feedback import choose, point_to
+from .case_checks import Answer, Case, _is_close, check_cases, is_vector, returned
 from .outcome import Outcome, judged
 
 Array = NDArray[np.float64]
 GRADS = [[[4, 3, 1], [2, -5, 3]], [[-1, 2, 4], [6, 1, 0]], [[3, 1, 0], [0, 2, 7]], [[1, -7, 2], [3, 0, 1]]]
 THREE_RANKS = [[[6, 3, 0], [-3, 9, 3], [0, 6, -15]], [[3, -12, 6], [9, 0, 3], [-6, 3, 0]]]
 QUESTIONS: list[Case] = [(GRADS, [1, 1, 1, 1]), (GRADS, [1, 0.5, 2, 0.25]), (THREE_RANKS, [1, 0.5])]
+_SMALL: list[Case] = [([[[8, 0, 4], [0, 2, 6]], [[0, 2, 2], [2, 0, 0]]], [10, 5]), *QUESTIONS[::-1]]
 IDLE_STEPS = 24  # with zero gradients; top-1 empties the residuals of both stages in 6
 
 
@@ -49,12 +52,23 @@ def check(two_stage_updates: Answer, questions: Sequence[Case] = QUESTIONS) -> O
         if updates is None or updates is NotImplemented:
             return None
         rows = [np.asarray(row).tolist() for row in updates] if np.iterable(updates) else updates
-        both_stages = calls >= len(rates) * (len(grads[0]) + 1)
-        return rows, both_stages and _loses_nothing(two_stage_updates, np.array(grads, float), np.array(rates, float))
+        return rows, calls, _total(two_stage_updates, np.array(grads, float), np.array(rates, float))
 
-    signature = "two_stage_updates(grads, rates, compress)"
-    success = "neither compression loses anything, and delayed gradients keep their learning rate"
-    return check_cases(signature, two_stage_updates, questions, _diagnose, success, call)
+    cases = choose(questions, _SMALL)
+    return check_cases(
+        "two_stage_updates(grads, rates, compress)",
+        two_stage_updates,
+        cases,
+        _diagnose,
+        "neither compression loses anything, and delayed gradients keep their learning rate",
+        call,
+        example=_example,
+        mistakes=_mistakes,
+        same=lambda runs, value: bool(runs) and _near(runs[0], value),
+        labels=choose([], ["`two_stage_updates`"] * len(cases)),
+        fix="Each rank and the owner need a residual: what they had to send, minus what they sent. It keeps its "
+        "learning rate if it is measured as a change of the weights.",
+    )
 
 
 def _top_1(x: Array) -> Array:
@@ -63,14 +77,13 @@ def _top_1(x: Array) -> Array:
     return np.where(np.arange(len(x)) == np.abs(x).argmax(), x, 0.0)
 
 
-def _loses_nothing(answer: Answer, grads: Array, rates: Array) -> bool:
-    """Return whether everything is sent in the end, if steps with zero gradients follow."""
-    expected = rates @ grads.mean(axis=1)
+def _total(answer: Answer, grads: Array, rates: Array) -> Any:
+    """Return all that is sent in the end, if steps with zero gradients follow. None if that run fails."""
     grads = np.concatenate([grads, np.zeros((IDLE_STEPS, *grads.shape[1:]))])
     with contextlib.suppress(Exception), contextlib.redirect_stdout(io.StringIO()):  # the learner sees the first run
         updates = [np.array(row, float) for row in answer(grads, np.r_[rates, [1.0] * IDLE_STEPS], _top_1)]
-        return bool(np.allclose(sum(updates), expected))
-    return False
+        return sum(updates)
+    return None
 
 
 def _compressed(steps: Array, feedback: bool = True) -> Array:
@@ -82,29 +95,59 @@ def _compressed(steps: Array, feedback: bool = True) -> Array:
     return np.array(messages)
 
 
+def _near(result: Any, value: Array) -> bool:
+    return _is_close(result, value, 1e-5, 1e-8)
+
+
+def _mean_message(grads: list[Any], rates: list[float], feedback: bool = True) -> Array:
+    by_rank = np.array(grads, float).swapaxes(0, 1) * np.array(rates)[:, None]
+    return np.asarray(np.mean([_compressed(own, feedback) for own in by_rank], axis=0))
+
+
 def _diagnose(runs: Any, grads: list[Any], rates: list[float]) -> str | None:
-    result, lossless = runs or (None, False)
-    by_rank, rate = np.array(grads, float).swapaxes(0, 1), np.array(rates)[:, None]
+    result, calls, total = runs or (None, 0, None)
     if not (isinstance(result, list) and len(result) == len(rates) and all(is_vector(row, 3) for row in result)):
-        return returned(result, "Return one vector of finite numbers for each step.")
-    mean = np.mean([_compressed(rate * own) for own in by_rank], axis=0)
-    if lossless and np.allclose(result[0], _top_1(mean[0])) and np.count_nonzero(result, axis=1).max() <= 1:
+        return returned(result, "The result needs one vector of 3 finite numbers for each step.")
+    if np.count_nonzero(result, axis=1).max() > 1:
+        return returned(result, "A vector that top-1 has compressed has at most one nonzero element.")
+    if not _near(result[0], first := _top_1(_mean_message(grads, rates)[0])):
+        return returned(result, f"With top-1, the first update should be {literal(first)}.")
+    if calls < len(rates) * (len(grads[0]) + 1):
+        return returned(result, "It calls `compress` less often than once per step for each rank and the owner.")
+    if _near(total, np.dot(rates, np.mean(grads, axis=1))):
         return None
-    unscaled = np.mean([_compressed(own) for own in by_rank], axis=0)
-    lossy = np.mean([_compressed(rate * own, False) for own in by_rank], axis=0)
-    late = "A delayed gradient gets the learning rate of a later step. Keep the residuals as changes of the weights."
-    outcomes = [
-        (_compressed(mean), "These match, but `compress` is skipped somewhere, or a longer run loses something."),
-        (mean, "That is the mean of the messages. The owner must compress it again."),
-        (len(by_rank) * _compressed(mean), "Take the mean of the messages, not their sum."),
-        (-_compressed(mean), "The ranks subtract the update, so it points along the gradient."),
-        (_compressed(mean, False), "The second compression loses something too. The owner needs its own residual."),
-        (_compressed(lossy), "The first compression loses something too. Every rank needs its own residual."),
-        (_compressed(lossy, False), "What the compressions drop is never sent. Both need error feedback."),
-        (_compressed(rate * by_rank.mean(axis=0)), "Each rank must compress its contribution before the mean."),
-        (_compressed(unscaled), "The updates must include the learning rate."),
-        (rate * _compressed(unscaled), late),
-        (_compressed(rate * unscaled), late),
-    ]
-    fallback = f"With top-1 and a residual for each sender, the updates are {_compressed(mean).tolist()}."
-    return returned(result, next((hint for value, hint in outcomes if np.allclose(result, value)), fallback))
+    lost = "it fails" if total is None else "the updates do not add up to the mean gradients times their rates"
+    return returned(result, f"When {IDLE_STEPS} steps with zero gradients follow, {lost}.")
+
+
+def _example(runs: Any, grads: list[Any], rates: list[float]) -> Example:
+    call = f"`grads={literal(grads)}`, `rates={literal(rates)}`, and `compress` keeps the element of largest magnitude"
+    result, calls, total = runs if isinstance(runs, list) else (runs, 0, None)
+    updates, least = _compressed(_mean_message(grads, rates)), len(rates) * (len(grads[0]) + 1)
+    point_to(call=0)
+    if not _near(result, updates):
+        return Example(call, updates, result, "updates", 1e-5)
+    if calls < least:
+        return Example(call, Words(f"at least {least}"), calls, "calls of compress")
+    point_to(call=1)
+    call += f". Then {IDLE_STEPS} steps follow with zero gradients and a rate of 1"
+    return Example(call, np.dot(rates, np.mean(grads, axis=1)), total or NO_RESULT, "sum of the updates", 1e-5)
+
+
+def _mistakes(grads: list[Any], rates: list[float]) -> dict[str, Array]:
+    mean, lossy = _mean_message(grads, rates), _mean_message(grads, rates, False)
+    unscaled, rate = _mean_message(grads, [1] * len(rates)), np.array(rates)[:, None]
+    late = "so that a delayed gradient gets the learning rate of a later step"
+    updates = {
+        "without the owner's compression": mean,
+        "without the ranks' compression": _compressed(rate * np.mean(grads, axis=1)),
+        "for the sum of the messages, not their mean": len(grads[0]) * _compressed(mean),
+        "with the opposite sign. The ranks subtract them": -_compressed(mean),
+        "without error feedback at the owner": _compressed(mean, False),
+        "without error feedback on the ranks": _compressed(lossy),
+        "without any error feedback": _compressed(lossy, False),
+        "without the learning rate": _compressed(unscaled),
+        f"with the rate applied last, {late}": rate * _compressed(unscaled),
+        f"with the rate applied after the ranks compress, {late}": _compressed(rate * unscaled),
+    }
+    return {f"Your result equals the updates {words}.": value for words, value in updates.items()}

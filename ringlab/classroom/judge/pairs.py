@@ -1,10 +1,13 @@
 """`rl.check((compress, decompress))`: a way to send less, judged on real ranks that keep what was not sent.
 
 Four ranks compress their gradients by it for many steps, with error feedback, and hand round their last messages. All
-must come to the same sums; what is owed must not outgrow the gradients; every element must be sent some time; and it
-must be fewer bytes. The gradients are float32, have both signs, and one has more elements than a byte has numbers.
+must come to the same sums; what is owed must not outgrow the gradients; every element must be sent some time; decoded
+values must have the right magnitude; and it must be fewer bytes. The gradients are float32, have both signs, and one
+has more elements than a byte has numbers.
 """
 
+import contextlib
+import functools
 import itertools
 
 import numpy as np
@@ -14,6 +17,13 @@ from ...compression.memory import Memory
 from ...compression.own import own
 from ...programs.launch import launch
 from ...verdicts import BadInput, RinglabError, given
+from ...verdicts._autograders import is_grading
+from ...wires.codec import copied, numbers_in
+from .._feedback.example import Example, Words, literal
+from .._feedback.repeat import capturing_prints
+from ..exercises import _feedback
+from ..exercises.asking import Raised, ask
+from ..exercises.case_checks import is_vector
 from .finding import Finding
 from .hinting import LINE, remembered
 from .verdict import Milestones, Verdict
@@ -41,12 +51,16 @@ WORDS = {  # family -> (what is wrong with it, how to mend it)
         "Look for a division by 0, or for values that overflow their type.",
     ),
     "pair_never": (
-        "A dropped element should grow in the residual until it is sent. This one is dropped however large it gets.",
-        "Select by magnitude, or vary the selection. If you already do: does every index and value fit its type?",
+        "A dropped element should grow in the residual until it is sent. This one keeps growing.",
+        "Can every element be selected, whatever its sign and position? And does every index and value fit its type?",
+    ),
+    "pair_scale": (
+        "Error feedback can make up for a wrong factor over many steps, but each message should approximate its input.",
+        "Whatever factor compress applies to the values, decompress has to apply its inverse.",
     ),
     "pair_bytes": (
         "Send fewer elements, or fewer bits per element. Indices and scales count towards the size.",
-        "Indices fit in 32 or 16 bits: .astype(np.int16). Values need no float64: .astype(np.float32).",
+        "The size of a message is the sum of `nbytes` over its arrays, so it depends on their lengths and dtypes.",
     ),
 }
 
@@ -64,7 +78,7 @@ def check_pair(pair, at_most, timeout, seed=None):
         returned = launch(_try, RANKS, args=(method, (seed or 0) % 1000), timeout=timeout, progress=False)
     except RinglabError as error:
         found = Finding(error.verdict, "pair_ended", error.lines[0], error.rank, where=error.lines[0], error=error)
-        return _verdict(name, found, error.lines[:3], error.details)
+        return _verdict(name, found, error.lines[:3], error.details, _report(method, found, most, timeout))
     found, share = _look(returned)
     if found is None and share >= 1:
         found = Finding("OVER_BOUND", "pair_bytes", f"a message has {share:.2f} times the bytes of the original array")
@@ -76,10 +90,66 @@ def check_pair(pair, at_most, timeout, seed=None):
         lines = ["passed with 4 ranks: every element is eventually sent, and all ranks decode the same sums"]
         return _verdict(name, None, [*lines, f"a message has {share:.2g} of the original bytes"])
     start = {"NOT_WRITTEN": "", "OVER_BOUND": "correct, but over the limit: "}.get(found.verdict, f"{found.verdict}: ")
-    return _verdict(name, found, [start + found.text, LINE])
+    return _verdict(name, found, [start + found.text, LINE], (), _report(method, found, most, timeout))
 
 
-def _verdict(name, found, lines, details=()):
+def _report(method, found, most, timeout):
+    """The Report on the first of some round trips that shows the finding, or None if none does."""
+    if is_grading() or found.verdict not in ("WRONG_RESULT", "OVER_BOUND", "EXCEPTION"):
+        return None
+    cases = [(size, None) for size in (4, *sorted(SIZES))]
+    if found.family == "pair_bytes":  # in a short message, a scale counts for too much
+        cases = cases[-1:]
+    elif found.fill:
+        cases.append((found.fill["size"], found.fill["element"]))
+    with _feedback.collecting() as attempts, capturing_prints():
+        results = ask(functools.partial(_round_trip, method), cases, timeout)
+        for index, result in enumerate(results or ()):
+            if example := _example(found, most, result, *cases[index]):
+                _feedback.point_to(case=index, example=example)
+                text = f"the round trip raised {result.text}" if isinstance(result, Raised) else found.text
+                return _feedback.report_on(f"not right yet: {text}", attempts.last, "")
+    return None
+
+
+def _vector(size, spike):
+    x = np.resize(np.float32([2, -1.5, -1, 0.5]), size)
+    return x if spike is None else np.float32(np.arange(size) == spike) * (-8 if spike % 2 else 8)
+
+
+def _round_trip(method, *case):
+    message = copied(method.squeeze(_vector(*case)))
+    return numbers_in(message), method.expand(message)
+
+
+def _example(found, most, result, size, spike):
+    """The Example of a round trip, if it goes wrong in the way that was found."""
+    x = _vector(size, spike)
+    held = f"`{literal(x[:4])}`" + f" repeated {size // 4} times" * (size > 4)
+    held = held if spike is None else f"{size} zeros, except that `x[{spike}]` is {x[spike]:g}"
+    call, near = f"`decompress(compress(x))`, where `x` is {held}", Words(f"an approximation of `x`, of length {size}")
+    if isinstance(result, Raised):
+        return result.text.partition(":")[0] in found.text and Example(call, near)
+    nbytes, decoded = result
+    if found.family == "pair_bytes":
+        limit = int(min(most * x.nbytes, x.nbytes - 1))
+        return nbytes > limit and Example(call, Words(f"at most {limit}"), nbytes, "bytes in the message")
+    if not is_vector(decoded, size):
+        return found.family in ("pair_ended", "pair_lost") and Example(call, near, decoded)
+    useless = np.linalg.norm(decoded - x) >= np.linalg.norm(x) or (decoded * x < 0).any()
+    if spike is not None:
+        return decoded[spike] / x[spike] <= 0 and Example(
+            call, Words(f"about {x[spike]:g}"), decoded[spike], f"element {spike}"
+        )
+    shows = {"pair_grows": useless} | dict.fromkeys(
+        ("pair_scale", "pair_never"), _is_misscaled(x, np.array(decoded, float))
+    )
+    return shows.get(found.family) and Example(call, near, decoded)
+
+
+def _verdict(name, found, lines, details=(), report=None):
+    if report:
+        lines = [lines[0], *(line for line in report.lines if found.text.lower() not in line.lower()), LINE]
     what = (found.where or f"{found.text[0].upper()}{found.text[1:]}.", *WORDS[found.family]) if found else ()
     verdict = Verdict(
         name=name,
@@ -89,27 +159,58 @@ def _verdict(name, found, lines, details=()):
         lines=lines,
         details=details,
         hints=what,
+        report=report,
     )
     return remembered(verdict)
 
 
 def _try(comm, method, first):
-    """On a rank, for each size: what all said in the last steps, and what this one sent, had to send, and owes."""
+    """On a rank, for each size: what all said in the last steps, and what this one sent, had to send, and owes.
+
+    After those comes the factor by which decoded values are off, or None.
+    """
     if method.squeeze(np.arange(1.0, 5)) is None:
         return None
     memory, last, totals = Memory(), [], [np.zeros((3, size)) for size in SIZES]
+    trips = []
     for step in range(first, first + STEPS):
         gradients = {i: _gradient(np.arange(size), comm.rank, step) for i, size in enumerate(SIZES)}
         corrected = memory.corrected(gradients)
         last = [*last[1 - SHARED :], [method.compress(x) for x in corrected.values()]]
         sent = {i: method.decompress(message) for i, message in enumerate(last[-1])}
+        trips = [*trips[1 - SHARED :], np.array([corrected[1], sent[1]], float)]  # of the longest gradient
         memory.keep(corrected, sent)
         for i, total in enumerate(totals):
             total[1:] += sent[i], gradients[i]
     for messages in itertools.chain(*hand_round(last, comm.rank, comm.size, comm.send, comm.recv)):
         for total, message in zip(totals, messages, strict=True):
             total[0] += method.decompress(message)
-    return [[*total, memory.owed.get(i, np.full(SIZES[i], np.nan))] for i, total in enumerate(totals)]
+    sums = [[*total, memory.owed.get(i, np.full(SIZES[i], np.nan))] for i, total in enumerate(totals)]
+    return [*sums, _wrong_factor(method, *np.hstack(trips))]
+
+
+def _wrong_factor(method, x, decoded):
+    """The size of the decoded values relative to their inputs, if rounding cannot explain it."""
+    if not _is_misscaled(x, decoded):
+        return None
+    with contextlib.suppress(Exception):  # a coarse format may be biased, but exact when all magnitudes are equal
+        again = method.decompress(method.compress(np.resize(np.float32([2, -2]), max(SIZES))))
+        if again.any() and np.allclose(abs(again[again != 0]), 2, rtol=0.02):
+            return None
+    return float(abs(decoded).sum() / abs(x[decoded != 0]).sum())
+
+
+@np.errstate(all="ignore")
+def _is_misscaled(x, decoded):
+    """Whether `decoded` is smaller than the scale of least error, or larger than the unbiased one.
+
+    Top-k has the first scale and stochastic rounding the second. Rounding in one direction shifts it by about as much
+    as the rounding error, so the margin grows with that error.
+    """
+    kept, product = x[decoded != 0], x @ decoded
+    best = product / (decoded @ decoded)
+    margin = 1.02 + min(0.4, 2 * np.sqrt(max(0, 1 - best * product / (kept @ kept))))
+    return bool(best > margin or product / (x @ x) > margin)
 
 
 def _gradient(places, rank, step):
@@ -131,8 +232,9 @@ def _look(returned):
                 return Finding("WRONG_RESULT", "pair_differs", text, rank), share
         whole, debts = gradients.sum(axis=0), np.abs(owed.astype(float)).sum(axis=0)
         if debts.sum() > 1.1 * np.abs(whole).sum():
-            text = f"element {np.argmax(debts / np.abs(whole))} of {size}: the residual outgrows the gradients"
-            return Finding("WRONG_RESULT", "pair_grows", text), share
+            place = {"size": size, "element": int(np.argmax(debts / np.abs(whole)))}
+            text = f"element {place['element']} of {size}: the residual outgrows the gradients"
+            return Finding("WRONG_RESULT", "pair_grows", text, fill=place), share
         found = sent.sum(axis=0) + owed.sum(axis=0)
         (wrong,) = np.nonzero(~np.isclose(found, whole, rtol=1e-3))  # of many roundings
         if len(wrong):
@@ -140,6 +242,10 @@ def _look(returned):
             return Finding("WRONG_RESULT", "pair_lost", f"{text}, the gradients {whole[wrong[0]]:.4g}"), share
         (never,) = np.nonzero(debts > 0.9 * np.abs(whole))
         if len(never):
-            text = f"element {never[0]} of {size} is never sent: after {STEPS} steps all of it is still in the residual"
-            return Finding("WRONG_RESULT", "pair_never", text), share
+            how = "falls behind" if sent[:, never[0]].any() else "is never sent"
+            text = f"element {never[0]} of {size} {how}: after {STEPS} steps over 90% of it is still in the residual"
+            return Finding("WRONG_RESULT", "pair_never", text, fill={"size": size, "element": int(never[0])}), share
+    if (factor := returned[0][-1]) is not None:
+        text = f"the magnitudes are wrong: over a run, the nonzero decoded values are {factor:.3g} times their inputs"
+        return Finding("WRONG_RESULT", "pair_scale", text), share
     return None, share

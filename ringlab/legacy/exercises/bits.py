@@ -5,6 +5,7 @@ Judged against traces of the ring for P = 2 to 8. The first two may be swapped: 
 
 import functools
 
+from ...classroom.exercises._feedback import point_to
 from ...classroom.exercises.arrays import listed
 from ...classroom.exercises.asking import Raised, ask
 from ...classroom.exercises.outcome import Outcome, judged, not_written
@@ -39,7 +40,8 @@ def check(order, questions=None):
         return answers
     if answers[0] is None or answers[0] == []:
         return not_written(f"order{asked[0]} gives {answers[0]}", order)
-    for question, said in zip(asked, answers):
+    for index, (question, said) in enumerate(zip(asked, answers)):
+        point_to(case=index)
         chunk, p = question
         if isinstance(said, Raised):
             return Outcome(False, f"not right yet: order{question} raised {said.text}, at {said.where}")

@@ -5,7 +5,8 @@ Judged against an account of every bucket: ready, sent when the one before has g
 
 import math
 
-from ...classroom.exercises.case_checks import results_of
+from ...classroom.exercises._feedback import point_to
+from ...classroom.exercises.case_checks import _example_of, results_of
 from ...classroom.exercises.outcome import Outcome, judged
 from ...training.buckets import ring_seconds, timeline
 
@@ -39,8 +40,10 @@ def check(exposed, questions=QUESTIONS):
 
     questions: other QUESTIONS.
     """
-    answers = results_of("exposed(10, 1e9, 0.1, 8, 1e-6, 2e-11)", exposed, questions)
+    example = _example_of("exposed(n, nbytes, backward, ranks, alpha, beta)", account)
+    answers = results_of("exposed(10, 1e9, 0.1, 8, 1e-6, 2e-11)", exposed, questions, example=example)
     for question, said in zip(questions, answers):
+        point_to(example=example(said, *question))
         right = account(*question)
         if isinstance(said, bool) or not isinstance(said, (int, float)):
             return Outcome(False, f"not right yet: exposed{question} gives {said}, but must return seconds")

@@ -6,7 +6,8 @@ most 1 % more than with the best interval.
 
 import math
 
-from ...classroom.exercises.case_checks import results_of
+from ...classroom.exercises._feedback import point_to
+from ...classroom.exercises.case_checks import _example_of, results_of
 from ...classroom.exercises.outcome import Outcome, judged
 from ...verdicts.units import short
 from ..intervals import waste, young
@@ -27,8 +28,10 @@ def fresh(rng):
 @judged
 def check(interval, questions=QUESTIONS):
     """An Outcome: whether the interval loses least, for one node and for thousands. questions: other QUESTIONS."""
-    answers = results_of("interval(60, 86400, 1)", interval, questions)
+    example = _example_of("interval(cost, life, nodes)", lambda cost, life, nodes: young(cost, life / nodes))
+    answers = results_of("interval(60, 86400, 1)", interval, questions, example=example)
     for question, said in zip(questions, answers):
+        point_to(example=example(said, *question))
         if isinstance(said, bool) or not isinstance(said, (int, float)) or said <= 0:
             return Outcome(False, f"not right yet: interval{question} gives {said}, but must return seconds")
         cost, between = question[0], question[1] / question[2]

@@ -5,7 +5,8 @@ Judged against times: at the answer backward and all-reduce of a model of any si
 
 import math
 
-from ...classroom.exercises.case_checks import results_of
+from ...classroom.exercises._feedback import point_to
+from ...classroom.exercises.case_checks import _example_of, results_of
 from ...classroom.exercises.outcome import Outcome, judged
 from ...training.scaling import CHIPS
 from ...verdicts.units import short
@@ -33,8 +34,10 @@ def check(threshold, questions=QUESTIONS):
 
     questions: other QUESTIONS.
     """
-    answers = results_of("threshold(4.59e14, 1.8e11, 2)", threshold, questions)
+    example = _example_of("threshold(flops, bandwidth, itemsize)", right)
+    answers = results_of("threshold(4.59e14, 1.8e11, 2)", threshold, questions, example=example)
     for question, said in zip(questions, answers):
+        point_to(example=example(said, *question))
         if isinstance(said, bool) or not isinstance(said, (int, float)):
             return Outcome(
                 False, f"not right yet: threshold{question} gives {said}, but must return a number of tokens"

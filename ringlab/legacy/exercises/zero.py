@@ -6,7 +6,8 @@ against `ringlab.training.sharding.memory`, which the sharded training was measu
 
 import math
 
-from ...classroom.exercises.case_checks import results_of
+from ...classroom.exercises._feedback import point_to
+from ...classroom.exercises.case_checks import _example_of, results_of
 from ...classroom.exercises.outcome import Outcome, judged
 from ...training.sharding import NAMES, STAGES, memory
 
@@ -26,8 +27,10 @@ def check(kept, questions=QUESTIONS):
 
     questions: other QUESTIONS.
     """
-    answers = results_of("kept(7500000000, 64, 0)", kept, questions)
+    example = _example_of("kept(params, ranks, stage)", memory)
+    answers = results_of("kept(7500000000, 64, 0)", kept, questions, example=example)
     for question, said in zip(questions, answers):
+        point_to(example=example(said, *question))
         if isinstance(said, bool) or not isinstance(said, (int, float)):
             return Outcome(False, f"not right yet: kept{question} gives {said}, but must return a number of bytes")
         if not math.isclose(said, float(memory(*question)), rel_tol=1e-9):
