@@ -5,7 +5,9 @@ An algorithm reads and writes its gradient through this. Assigning to a part cop
 list of views.
 """
 
+import copy
 import itertools
+import operator
 import sys
 from typing import Any
 
@@ -27,12 +29,28 @@ def bounds(n, p, pieces=1):
     return [low + at for low, high in itertools.pairwise(edges) for at in bounds(high - low, pieces)[:-1]] + [n]
 
 
-class Chunks:
-    """`p` parts of the 1-D array `buffer`, in order; `chunks[i]` is a view, assigning to it copies into the buffer.
+_USE_A_LIST = "start with `chunks = list(chunks)`"
 
-    Indexes like a list: negative numbers count from the end, IndexError beyond, slices give lists of views, and take as
-    many values as they have parts, or one number for all. `chunks[0:4] += four_arrays` adds each to its part,
-    `chunks += all_arrays` too.
+
+def _refused(operation):
+    """A list method that would change the number of chunks."""
+
+    def method(self, *_):
+        """Raise TypeError: the number of chunks is fixed."""
+        raise TypeError(f"{operation} would change the number of chunks: assign to `chunks[i]`, or {_USE_A_LIST}")
+
+    return method
+
+
+class Chunks(list):
+    """A list of `p` views that together make up the 1-D array `buffer`.
+
+    Copies and slices are plain lists. It differs from a plain list in three ways:
+
+    - Assignment copies into the buffer, so an earlier `old = chunks[i]` changes too. A slice takes one value for each
+      chunk, or one number for all. Assigning a slice's own chunks to it in another order only reorders them.
+    - `chunks[0:4] += four_arrays` and `chunks += all_arrays` add each array to its chunk.
+    - Changing the number of chunks, or swapping them one assignment at a time, raises an error.
 
     >>> chunks = Chunks(np.arange(5.0), 3)
     >>> [part.tolist() for part in chunks]
@@ -42,53 +60,105 @@ class Chunks:
     [0.0, 1.0, 2.0, 3.0, 9.0]
     """
 
+    _reordered = False  # whether the chunks may have left the order of `_parts`
+    _overwritten: tuple = ()  # former views of the chunks into which another chunk was copied
+
     def __init__(self, buffer, p):
-        self.buffer = buffer
-        offsets = bounds(len(buffer), p)
-        self._parts = [buffer[offsets[i] : offsets[i + 1]] for i in range(p)]
+        self._buffer = buffer
+        self._parts = [buffer[low:high] for low, high in itertools.pairwise(bounds(len(buffer), p))]
+        list.__init__(self, self._parts)
 
-    def __len__(self):
-        return len(self._parts)
-
-    def __getitem__(self, index):
-        return self._parts[index]
+    @property
+    def buffer(self):
+        """All chunks as one array: the buffer itself, or a copy while they are in another order."""
+        if self._reordered and not all(map(operator.is_, self, self._parts)):
+            return np.concatenate(self)
+        return self._buffer
 
     def __setitem__(self, index, value):
         if index.__class__ is slice:
             self._set_row(index, value)
             return
-        part = self._parts[index]
+        part = self[index] if self._reordered else self._parts[index]  # the latter is faster in subclasses
         if value is not part:  # after `chunks[i] += x` Python assigns the part to itself
             if value.__class__ is not np.ndarray or value.dtype is not part.dtype:
                 if hasattr(value, "copy_to"):  # it is still on its way, see wires/incoming.py
                     value.copy_to(part)
                     return
                 _check_value(value, part.dtype, index)
-            part[...] = value
+                if getattr(value, "base", None) is part.base:
+                    self._note_moves([index], [value])
+            elif value.base is part.base:
+                self._note_moves([index], [value])
+            try:
+                part[...] = value
+            except ValueError:
+                if getattr(value, "shape", None) in [one.shape for one in self if one.shape != part.shape]:
+                    raise _does_not_fit(value, part, index) from None
+                raise
+
+    def _note_moves(self, places, values):
+        """Where a value is another chunk, refuse a move that loses data, and remember the view that it overwrites."""
+        if any(_among(self._overwritten, x) for x in values):
+            raise ValueError(f"the chunk being moved has already been overwritten: to swap chunks, {_USE_A_LIST}")
+        for place, x in [(place, x) for place, x in zip(places, values) if _among(self, x) and x is not self[place]]:
+            part = self[place]
+            if len(x) != len(part):
+                raise _does_not_fit(x, part, place)
+            view = part[:]  # a new object, which tells later reads of this chunk from earlier ones
+            self._overwritten = (part, *self._overwritten[: len(self)])
+            self._parts = [view if one is part else one for one in self._parts]
+            list.__setitem__(self, place, view)
 
     def _set_row(self, index, values):
-        places = range(len(self))[index]
+        places, mine = range(len(self))[index], self[index]
         values = [values] * len(places) if _is_single(values) else list(values)
-        mine = [self._parts[place] for place in places]
         if mine and len(values) == 2 * len(mine) and all(x is part for x, part in zip(values, mine)):
             # `chunks[0:4] += came`: a list's += puts the arrays behind our own, where a learner means to add them
             values = [part + x for part, x in zip(mine, values[len(mine) :])]
         if len(places) != len(values):
             joined = len(values) > len(mine) > 0 and all(x is part for x, part in zip(values, mine))
-            hint = ": a list's += appends, add an array to each chunk" if joined else ""
-            raise ValueError(f"{len(values)} arrays do not go into {len(places)} chunks{hint}")
+            hint = "a list's += appends, add an array to each chunk" if joined else f"give one each, or {_USE_A_LIST}"
+            raise ValueError(f"{len(values)} arrays do not go into {len(places)} chunks: {hint}")
+        if set(map(id, values)) == set(map(id, mine)):
+            list.__setitem__(self, index, values)
+            self._reordered = True
+            return
+        if any(isinstance(x, np.ndarray) and np.may_share_memory(x, self._buffer) for x in values):
+            self._note_moves(places, values)
+            values = [copy.copy(x) for x in values]  # read all before writing any
         for place, one in zip(places, values):
             self[place] = one
+
+    def reverse(self):
+        """Reverse the order of the chunks."""
+        self[:] = self[::-1]
+
+    def sort(self, *, key=None, reverse=False):
+        """Sort the chunks by `key`."""
+        self[:] = sorted(self, key=key, reverse=reverse)
+
+    append, extend, insert = _refused("append()"), _refused("extend()"), _refused("insert()")
+    pop, remove, clear = _refused("pop()"), _refused("remove()"), _refused("clear()")
+    __delitem__, __imul__ = _refused("del"), _refused("*=")
+    __copy__ = list.copy
+
+    def __deepcopy__(self, memo):
+        return [copy.deepcopy(part, memo) for part in self]
+
+    def __reduce__(self):  # by default, pickle would fill the list with `extend`
+        return Chunks, (self._buffer, len(self)), (self[:], self._parts, self._reordered)
+
+    def __setstate__(self, state):
+        parts, self._parts, self._reordered = state
+        list.__init__(self, parts)
 
     def __iadd__(self, arrays):
         self[:] += [arrays] * len(self) if _is_single(arrays) else arrays
         return self
 
-    def __iter__(self):
-        return iter(self._parts)
-
     def __repr__(self):
-        return f"Chunks({[part.tolist() for part in self._parts]})"
+        return f"Chunks({[part.tolist() for part in self]})"
 
 
 class Row(list):
@@ -127,6 +197,15 @@ class RowChunks(Chunks):
     def holds(self, row):
         """Whether a Row is one of these chunks, and so lives as long as they do."""
         return any(one is row for one in self._rows.values())
+
+
+def _among(arrays, x):
+    return id(x) in map(id, arrays)
+
+
+def _does_not_fit(value, part, index):
+    lengths = f"an array of length {len(value)} does not fit chunk {index} of length {len(part)}"
+    return ValueError(f"{lengths}: check the index or, to move chunks, {_USE_A_LIST}")
 
 
 def _is_single(value):
@@ -180,7 +259,8 @@ def viewed(message, adder):
     if isinstance(message, np.ndarray):
         return message.view(adder)
     if type(message) in (list, tuple):
-        return type(message)([viewed(part, adder) for part in message])
+        labelled = any(isinstance(part, np.ndarray) for part in message)  # an int beside an array is its index
+        return type(message)([part if labelled and type(part) is int else viewed(part, adder) for part in message])
     if isinstance(message, (int, float, complex, np.number)) and not isinstance(message, bool):
         return np.asarray(message).view(adder)
     return message
@@ -205,8 +285,6 @@ def returned_buffer(returned, chunks):
         return chunks.buffer.view(np.ndarray)
     if has_mask(returned):
         return {"returned": "a masked array, whose mask would be lost"}
-    if isinstance(returned, Chunks):
-        return np.asarray(returned.buffer)
     if isinstance(returned, np.ndarray):
         return returned.ravel().view(np.ndarray)
     if isinstance(returned, (list, tuple)) and returned and all(isinstance(part, np.ndarray) for part in returned):

@@ -105,7 +105,7 @@ class _Seam:
 
     def out(self, x):
         """A message of the algorithm, as it travels."""
-        if type(x) in (list, tuple):
+        if isinstance(x, (list, tuple)):
             return [self.out(part) for part in x]
         if not isinstance(x, np.ndarray) or x.dtype.kind != "f":
             return x

@@ -106,6 +106,13 @@ def _describe(error: BaseException | None, rank: int) -> dict[str, Any]:
     return {"kind": kind, "rank": rank, "code": code, **{key: told[key] for key in TOLD}}
 
 
+def _parts(message: Any) -> list[Any]:
+    """The values in a message, however its lists, tuples and dicts are nested."""
+    if not isinstance(message, (list, tuple, dict)):
+        return [message]
+    return [part for one in (message.values() if isinstance(message, dict) else message) for part in _parts(one)]
+
+
 class TracedChunks(Chunks):
     """Chunks of marks. The homework adapters use `shared`, which all ranks see, to report "deadlocks" of their own."""
 
@@ -202,7 +209,7 @@ class _RankTracer:
     def _as_rows(self, value: Any) -> list[NDArray[Any]] | None:
         if isinstance(value, np.ndarray) and value.size == self.rows.size:
             value = list(value.reshape(self.ranks, -1))
-        if not isinstance(value, (Chunks, list, tuple)) or len(value) != self.ranks:
+        if not isinstance(value, (list, tuple)) or len(value) != self.ranks:
             return None
         try:
             shape = self.pieces, self.rows.shape[1]
@@ -228,7 +235,7 @@ class _RankTracer:
         return frame.f_lineno if frame else int(decode(calling_line()))
 
     def _after_call(self, line: int, message: Any, sent: bool) -> None:
-        parts = message if isinstance(message, (list, tuple)) else [message]
+        parts = _parts(message)
         if len(parts) > 1 and getattr(parts[-1], "ndim", 0) > 2 and not parts[-1].size:  # an adapter's envelope
             parts = parts[:-1]
         if self.diagnose:
@@ -238,7 +245,10 @@ class _RankTracer:
             self.lines.append(line)
             self.lent.append(sorted({chunk for array in arrays for chunk in self._chunks_under(array)}))
             self.rewritten.append(None)
-        self.messages.append([contents(part, self.ranks, self.pieces) for part in parts])
+        held = [contents(part, self.ranks, self.pieces) for part in parts]
+        if None in held and any(held):  # a number or a word beside a chunk only labels it
+            held = [one for one, part in zip(held, parts) if one is not None or getattr(part, "size", 1) > 1]
+        self.messages.append(held)
         self.changes.append([])
 
     def _chunks_under(self, array: NDArray[Any]) -> range:
@@ -249,7 +259,7 @@ class _RankTracer:
         return range((low - begin) // size, -((begin - high) // size))
 
     def _find_changes(self, everywhere: bool = False) -> None:
-        if isinstance(self.chunks, _AccessedChunks) and not everywhere:
+        if isinstance(self.chunks, _AccessedChunks) and not (everywhere or self.chunks._reordered):
             (candidates,) = self.chunks.accessed.repeat(self.pieces).nonzero()
             self.chunks.accessed[:] = False
             changed = candidates[(self.rows[candidates] != self._before[candidates]).any(axis=1)]

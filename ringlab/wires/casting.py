@@ -2,6 +2,7 @@
 
 import numpy as np
 
+from ..algorithms.chunks import Chunks
 from .codec import base
 from .dtypes import dtype_of
 
@@ -26,6 +27,7 @@ class Casting:
     def out(self, x):
         """A message (an array, or a list of arrays) as it travels; with `adopt` the arrays themselves change."""
         if not isinstance(x, np.ndarray):
+            x = list(x) if isinstance(x, Chunks) else x
             return type(x)([self.out(part) for part in x]) if type(x) in (list, tuple) else x
         if x.dtype != self.dtype:
             return x

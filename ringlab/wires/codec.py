@@ -20,7 +20,7 @@ from fractions import Fraction
 
 import numpy as np
 
-from ..algorithms.chunks import Chunks, Row, has_mask
+from ..algorithms.chunks import Row, has_mask
 from ..verdicts.wording import with_article
 from .dtypes import dtype_of, name_of
 from .tensors import is_tensor, to_numpy, to_tensor
@@ -242,8 +242,6 @@ def _to_json(value, buffers, depth):
         raise NotPlain(with_article(kind.__name__), "use its state_dict()")
     if hasattr(kind, "to_numpy"):
         raise NotPlain(with_article(kind.__name__), "use its to_numpy() or to_dict()")
-    if isinstance(value, Chunks):
-        raise NotPlain("a Chunks", "chunks[:] sends all of them, chunks[4:8] some, chunks[i] one")
     if isinstance(value, Coroutine):
         value.close()  # or Python warns that nobody awaited it
         raise NotPlain("a coroutine", "write `def`, not `async def`")

@@ -91,7 +91,7 @@ class Exchange:
         self._free_out[port] = start + duration
         if isinstance(value, np.ndarray):
             return [np.array([start, duration, ONE]), value]
-        if type(value) is list and value and all(isinstance(part, np.ndarray) for part in value):
+        if isinstance(value, list) and value and all(isinstance(part, np.ndarray) for part in value):
             return [np.array([start, duration, SEVERAL]), *value]
         return (start, duration, value)
 

@@ -78,9 +78,10 @@ def test_what_is_not_plain_is_named(value, name):
         codec.encode(value)
 
 
-def test_chunks_say_how_they_are_sent():
-    with pytest.raises(TypeError, match=r"a Chunks cannot be sent between processes: chunks\[:\] sends all of them"):
-        codec.encode(Chunks(np.arange(4.0), 2))
+def test_chunks_arrive_as_a_list():
+    arrived = codec.copied(Chunks(np.arange(4.0), 2))
+    assert type(arrived) is list
+    assert np.array_equal(arrived, [[0, 1], [2, 3]])
 
 
 def test_an_object_array_is_refused():

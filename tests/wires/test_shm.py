@@ -377,7 +377,7 @@ def test_an_array_that_comes_in_pieces_goes_into_one_chunk_and_not_into_several(
             try:
                 chunks[0:2] = came
             except ValueError as error:
-                return type(came).__name__, str(error)
+                return type(came).__name__, str(error).partition(":")[0]
         return None
 
     assert world.launch(program, ranks=2) == [("Incoming", "1000000 arrays do not go into 2 chunks")] * 2

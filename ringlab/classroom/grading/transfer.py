@@ -42,12 +42,12 @@ def reachable(values: Iterable[object]) -> list[Any]:
 
 
 def _parts(value: Any) -> list[Any]:
+    if isinstance(value, Chunks):
+        return [value.buffer, *value[:]]
     if isinstance(value, CONTAINERS):
         return list(value)
     if isinstance(value, dict):
         return [*value, *value.values()]
-    if isinstance(value, Chunks):
-        return [value.buffer, *value[:]]
     if isinstance(value, (MethodType, BuiltinMethodType)):  # as in f(sent.append)
         return [value.__self__, getattr(value, "__func__", None)]
     if isinstance(value, FunctionType) and value.__module__ == "__main__":
@@ -159,6 +159,8 @@ def _restore(value: Any, state: Any) -> None:
         value[...] = state.reshape(value.shape)
     elif isinstance(value, np.random.Generator):
         value.bit_generator.state = state
+    elif isinstance(value, Chunks):
+        value[:] = state
     elif isinstance(value, (list, collections.deque)):
         value.clear()
         value.extend(state)

@@ -410,7 +410,7 @@ class Comm(DataMovement):
             raise
         finally:
             endpoint.leave()
-        return buffer if returned is chunks else self._returned(returned, chunks)
+        return buffer if returned is chunks and not chunks._reordered else self._returned(returned, chunks)
 
     def _returned(self, returned, chunks):
         """The flat array of what a learner's algorithm returned; WrongResult when it is no result."""

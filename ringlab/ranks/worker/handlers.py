@@ -41,7 +41,7 @@ def _play_run(rank, call, wire, block):
             finally:
                 lines_in(None)
             endpoint.settle()
-            if returned is chunks and backend.in_place:
+            if returned is chunks and backend.in_place and not chunks._reordered:
                 return "in place"
             return returned_buffer(returned, chunks)
 
