@@ -57,7 +57,7 @@ def _text(path):
     """What a file says, "" when there is none. OSError when it cannot be read; BadInput when too large or too new."""
     try:
         text = decoded(_patiently(lambda: stored_files.read_bytes(path, WHAT, max_bytes=MAX_BYTES)))
-    except FileNotFoundError:
+    except (FileNotFoundError, NotADirectoryError):
         return ""
     stored_files.check_version(_object(text), path, WHAT, VERSION)
     return text
@@ -68,7 +68,7 @@ def _patiently(act):
     for number in range(TRIES - 1):
         try:
             return act()
-        except FileNotFoundError:
+        except (FileNotFoundError, NotADirectoryError):
             raise
         except OSError:
             time.sleep(PAUSE * 2**number)
@@ -99,15 +99,21 @@ def change_json(path, change):
 
 def _say_once(path, error):
     """That a file which is there cannot be used, or who sees nothing of it would think that all is lost."""
+    if isinstance(error, BadInput):
+        note_once(path, f"{'; '.join(error.lines)}. Nothing new is saved in it.")
+        return
+    note_once(
+        path,
+        f"{path} cannot be used now ({error.strerror or error}). What is in it stays, and nothing new is saved. "
+        "Close other programs and notebooks that use it, then run this cell again.",
+    )
+
+
+def note_once(path, text):
+    """Print a note about a file, unless there has been one."""
     if str(path) not in _told:
         _told.add(str(path))
-        if isinstance(error, BadInput):
-            _note(f"{'; '.join(error.lines)}. Nothing new is saved in it.")
-            return
-        _note(
-            f"{path} cannot be used now ({error.strerror or error}). What is in it stays, and nothing new is saved. "
-            "Close other programs and notebooks that use it, then run this cell again."
-        )
+        _note(text)
 
 
 def _set_aside(path):

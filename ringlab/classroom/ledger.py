@@ -1,7 +1,8 @@
 """What a learner predicted and solved, in one small JSON file beside their notebooks.
 
 A file that is damaged counts as empty, and is kept under another name. A folder that cannot be written to is no error:
-then things last as long as the kernel. Outside a notebook, and in the folder of the masters, nothing is kept.
+one note says so, and the entries last as long as the kernel. Outside a notebook, and in the folder of the masters,
+nothing is kept.
 """
 
 import contextlib
@@ -10,7 +11,7 @@ from functools import partial
 from pathlib import Path
 
 from ..views.widgets.frontend import in_jupyter
-from .jsonfiles import change_json, read_json
+from .jsonfiles import change_json, note_once, read_json
 from .lab.copies import ROOT
 from .poll import sending
 from .question_ids import question_id
@@ -23,6 +24,7 @@ NOT_KEPT = (
 )
 
 _folder: list = []  # where this kernel started, once it is known
+_unsaved: dict = {}  # path -> the changes that could not be written there yet, each a function of its contents
 _noticed: list = []  # not empty once NOT_KEPT has been shown
 
 
@@ -48,7 +50,21 @@ def notice():
 
 def read(path):
     """{"predictions": {...}, "exercises": {...}} from `path` (None: empty)."""
-    return _entries(read_json(path) if path is not None else {})
+    return _entries(_applied(_unsaved.get(path, ()), read_json(path)) if path is not None else {})
+
+
+def _applied(changes, found):
+    for change in changes:
+        found = change(found)
+    return found
+
+
+def _change(path, change):
+    """Apply a change to the file, after any that are still unsaved; gives whether it could be written."""
+    changes = [*_unsaved.pop(path, ()), change]
+    if not (saved := change_json(path, partial(_applied, changes))):
+        _unsaved.setdefault(path, []).extend(changes)
+    return saved
 
 
 def _entries(found):
@@ -74,7 +90,14 @@ def keep(kind, key, value):
             entries = {text: entry for text, entry in entries.items() if question_id(text, entry) != same}
         return found | _entries(found) | {kind: entries | {key: before is True or value}}
 
-    if not change_json(path, enter):
+    with contextlib.suppress(OSError):  # not its parents: they may be a drive that has yet to be mounted
+        path.parent.mkdir(exist_ok=True)
+    if not _change(path, enter):
+        note_once(
+            path,
+            f"Your progress cannot be saved in {path.parent}, so it lasts only until this kernel stops. "
+            "Make sure that this folder exists, is writable and has free space.",
+        )
         return False
     if before is not True:
         sending.tell(path.parent, partial(read, path), (kind, key))
@@ -92,4 +115,4 @@ def forget(folder, **keys):
             }
         return found | left
 
-    change_json(Path(folder) / FILE, leave_out)
+    _change(Path(folder) / FILE, leave_out)

@@ -1,7 +1,9 @@
 """`rl.progress()`: the lessons are the register, the ledger says what became of it."""
 
 import errno
+import inspect
 import json
+import re
 import subprocess
 import sys
 import threading
@@ -12,6 +14,7 @@ from IPython.lib.pretty import pretty
 import ringlab as rl
 from ringlab.classroom import jsonfiles, ledger, progress
 from ringlab.classroom.grading.asked import lessons as graded_lessons
+from ringlab.classroom.judge import _credit
 from ringlab.classroom.lab.copies import ROOT
 from ringlab.verdicts import BadInput
 
@@ -226,13 +229,13 @@ def test_a_ledger_that_cannot_be_read_is_left_as_it_is_and_that_is_said_once(kep
     assert ledger.keep("exercises", "bytes", True) is False
     ledger.forget(kept_here.parent, exercises=["star"])
     assert failing == []
-    assert ledger.read(kept_here)["exercises"] == {"star": True}
+    assert jsonfiles.read_json(kept_here)["exercises"] == {"star": True}
     assert capsys.readouterr().err == (
         f"Note: {kept_here} cannot be used now (Permission denied). What is in it stays, and nothing new is saved. "
         "Close other programs and notebooks that use it, then run this cell again.\n"
     )
-    assert ledger.keep("exercises", "bytes", True)
-    assert ledger.read(kept_here)["exercises"] == {"star": True, "bytes": True}
+    assert ledger.keep("exercises", "cost", True)
+    assert jsonfiles.read_json(kept_here)["exercises"] == {"bytes": True, "cost": True}
 
 
 def test_two_notebooks_at_once_lose_nothing(kept_here, monkeypatch):
@@ -286,12 +289,91 @@ def test_where_nothing_can_be_locked_nobody_waits(kept_here, monkeypatch):
     assert ledger.read(kept_here)["exercises"] == {"star": True}
 
 
-def test_a_folder_that_cannot_be_written_to_is_no_error(kept_here, monkeypatch):
+def test_a_folder_that_cannot_be_written_to_is_no_error(kept_here, monkeypatch, capsys):
     def refuse(*args, **kwargs):
         raise PermissionError(13, "Permission denied")
 
     monkeypatch.setattr(jsonfiles, "atomic_write", refuse)
-    assert ledger.keep("exercises", "star", True) is False
+    for name, solved in [("star", True), ("star", False), ("cost", True)]:
+        assert ledger.keep("exercises", name, solved) is False
+    ledger.forget(kept_here.parent, exercises=["cost"])
+    assert [name for *_, solved in rl.progress().rows for name in solved] == ["star"]
+    assert capsys.readouterr().err.count(f"cannot be saved in {kept_here.parent},") == 1
+
+
+def test_a_missing_folder_is_made_once_its_parent_exists(kept_here, monkeypatch, capsys):
+    folder = kept_here.parent / "drive" / "course"
+    monkeypatch.setenv("RINGLAB_PROGRESS_DIR", str(folder))
+    assert not ledger.keep("exercises", "star", True)
+    assert str(folder) in capsys.readouterr().err
+    folder.parent.mkdir()
+    assert ledger.keep("exercises", "cost", True)
+    assert jsonfiles.read_json(folder / ledger.FILE)["exercises"] == {"star": True, "cost": True}
+
+
+def ring_called(name, extra_rounds=0):
+    def ring(chunks, rank, send, recv):
+        p = len(chunks)
+        for k in range(2 * p - 2 + extra_rounds):
+            send(chunks[(rank - k) % p], (rank + 1) % p)
+            c, got = (rank - k - 1) % p, recv((rank - 1) % p)
+            chunks[c] = chunks[c] + got if k < p - 1 else got
+        return chunks
+
+    ring.__name__ = name
+    return ring
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("ring", "options", "counts"),
+    [
+        (ring_called("my_ring"), {}, True),  # as the first release's lesson calls it
+        (ring_called("my_ring", extra_rounds=1), {}, False),
+        (ring_called("my_ring"), {"ranks": 2, "at_most": "ring"}, False),
+        (ring_called("my_ring"), {"what": "reduce_scatter"}, False),
+        (ring_called("my_ring"), {"op": "max"}, False),
+        (ring_called("my_ring"), {"wire": "virtual"}, False),
+        (ring_called("my_ring"), {"timeout": 60}, False),
+        (ring_called("my_allreduce"), {"ranks": 8, "at_most": "ring"}, False),
+        (ring_called("torus"), {"ranks": 2}, False),
+        (ring_called("in_a_teachers_own_lesson"), {"ranks": 2}, True),
+    ],
+)
+def test_a_weaker_check_solves_nothing(kept_here, ring, options, counts):
+    assert rl.check(ring, **options)
+    assert ledger.read(kept_here)["exercises"] == ({ring.__name__: True} if counts else {})
+
+
+@pytest.mark.slow
+def test_a_compressor_counts_only_with_the_lessons_limit(kept_here):
+    def compress(x):
+        return (x * 20).round().astype("int8")
+
+    for limit, solved in [(0.5, {}), (0.25, {"compress": True})]:
+        assert rl.check((compress, lambda x: x / 20), at_most={"bytes": limit})
+        assert ledger.read(kept_here)["exercises"] == solved
+
+
+@pytest.mark.slow
+def test_a_learners_own_questions_solve_nothing(kept_here):
+    assert rl.exercises.bf16_wire.check(lambda: None, lambda: None, (None, False))
+    assert ledger.read(kept_here)["exercises"] == {}
+
+
+def test_progress_demands_what_the_lessons_checks_do():
+    found = {}
+    for path in (ROOT / "notebooks").glob("[0-9]*.ipynb"):
+        for cell in json.loads(path.read_bytes())["cells"]:
+            if cell["cell_type"] == "code" and "demo" not in cell["metadata"].get("tags", ()):
+                for name, rest in re.findall(r"(?m)^rl\.check\(\(?(\w+)(?:, \w+\))?,?(.*)\)$", "".join(cell["source"])):
+                    found[name] = eval(f"dict({rest})")
+    assert found.pop(_credit.COMPRESSOR) == {"at_most": {"bytes": _credit.COMPRESSED_SHARE}}
+    defaults = inspect.signature(rl.check).parameters
+    assert defaults["timeout"].default == _credit.TIMEOUT
+    for name, options in found.items():
+        ranks = (options.pop("ranks"),) if "ranks" in options else defaults["ranks"].default
+        assert _credit.ALLREDUCES[name] == (ranks, *options.values())
 
 
 def test_nothing_is_kept_in_the_masters_nor_outside_a_notebook(kept_here, monkeypatch):

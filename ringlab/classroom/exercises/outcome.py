@@ -1,6 +1,7 @@
 """What a check of an exercise gives back."""
 
 import functools
+import inspect
 import re
 from collections.abc import Callable
 from html import escape
@@ -75,6 +76,13 @@ def _run(check: Callable[[], Any], small: bool = False) -> tuple[Any, _feedback.
     return outcome, attempts, printed.getvalue()
 
 
+def _has_own_cases(check, answer, options):
+    """Whether this call uses the exercise's own cases. Other `questions` may be easier, and are no progress."""
+    signature = inspect.signature(check)
+    given = signature.bind(*answer, **options).arguments
+    return "questions" not in given or given["questions"] is signature.parameters["questions"].default
+
+
 def judged(check: Function) -> Function:
     """An exercise's `check`, whose outcome is written into the learner's ledger under the name of its file."""
 
@@ -90,7 +98,7 @@ def judged(check: Function) -> Function:
                     if not small and set(ERRORS.findall(small.text)) <= set(ERRORS.findall(text)):
                         text, failing, printed = small.text, again.last, its_prints
                 outcome._report = _feedback.report_on(text, failing, printed)
-        if outcome or not repr(outcome).startswith(STUB):
+        if (outcome or not repr(outcome).startswith(STUB)) and _has_own_cases(check, answer, options):
             ledger.keep("exercises", check.__module__.rpartition(".")[2], bool(outcome))
         return outcome
 

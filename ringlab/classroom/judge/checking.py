@@ -18,9 +18,8 @@ from ...runs.warm import single_world
 from ...trace import source
 from ...verdicts import BadInput, RankExited, RankKilled, RinglabError, given
 from ...verdicts.door import door
-from .. import ledger
 from .._feedback.repeat import capturing_prints
-from . import data, grades
+from . import _credit, data, grades
 from .diagnosis import diagnose
 from .endings import line_in_own_file
 from .experiments import CARDS, check_experiment
@@ -107,13 +106,19 @@ def check(
     if check_op(op) != "sum" and given.choice("what", what, (*WHATS, *CARDS)) not in (*REDUCTIONS, op):
         raise BadInput(f"op={op!r} does not go with what={given.shown(what)}", "leave one of them out")
     if isinstance(what, str) and what in CARDS:
-        return check_experiment(f, what, check_options(wire, timeout))
+        verdict = check_experiment(f, what, timeout := check_options(wire, timeout))
+        if verdict:
+            _credit.record(verdict.name, verdict, timeout, verdict.name == what)
+        return verdict
     if isinstance(f, (tuple, list)):
         asked = {"ranks": ranks, "what": what, "wire": wire, "shift": shift, "same_bits": same_bits, "op": op}
         for name, value in asked.items():
             if given.shown(value) != given.shown(inspect.signature(check).parameters[name].default):
                 raise BadInput(f"{name}={given.shown(value)} does not go with a pair", "leave it out")
-        return check_pair(f, at_most, check_options(wire, timeout), seed)
+        verdict = check_pair(f, at_most, timeout := check_options(wire, timeout), seed)
+        if source.name_of(f[0]) == _credit.COMPRESSOR and at_most:
+            _credit.record(_credit.COMPRESSOR, verdict, timeout, at_most["bytes"] <= _credit.COMPRESSED_SHARE)
+        return verdict
     function, sizes = resolve(f, plain=False), _sizes(ranks)  # what a generator gives is judged
     given.choice("what", what, (*WHATS, *CARDS))
     timeout = check_options(wire, timeout) + getattr(function, "startup_seconds", 0.0)
@@ -130,9 +135,21 @@ def check(
         if confirm and not judged.wrong and hasattr(function, "homework"):
             judged.confirm(timeout - function.startup_seconds)
         verdict = remembered(tell(judged, record=seed is None))
-    if not verdict.borrowed and verdict.verdict != "NOT_WRITTEN":
-        ledger.keep("exercises", verdict.name, verdict.passed)
+    timeout -= getattr(function, "startup_seconds", 0.0)
+    _credit.record(verdict.name, verdict, timeout, _as_in_lesson(judged, wire))
     return verdict
+
+
+def _as_in_lesson(judged, wire):
+    """Whether the check in the lesson that asks for this function would end as this one did."""
+    if judged.name not in _credit.ALLREDUCES or (judged.what, judged.op) != ("allreduce", "sum"):
+        return False
+    sizes, at_most = _credit.ALLREDUCES[judged.name]
+    if judged.wrong:
+        return True
+    if wire == "virtual" or any(ranks not in judged.grades or judged.over(ranks, at_most) for ranks in sizes):
+        return False
+    return judged.name != "ring_sum" or not any(grades.not_a_ring(judged.seen[ranks]) for ranks in sizes)
 
 
 def _assumption(judged, wire, timeout):
@@ -268,9 +285,17 @@ class Check:
 
     def _grade(self, wire, timeout):
         self.grades = {ranks: grades.grade(self.seen[ranks], self.what) for ranks in sorted(self.sizes)}
+        for ranks, graded in self.grades.items():
+            if not graded.best and grades.has_labels(self.seen[ranks]) and not hasattr(self.function, "homework"):
+                traffic = data.traffic(self.function, self.seen[ranks], wire, timeout)
+                self.grades[ranks] = grades.without_labels(graded, traffic)
         for ranks in self.sizes if self.at_most is not None else ():
-            model = _grade_of(resolve(self.at_most), ranks) if isinstance(self.at_most, str) else None
-            self.findings[ranks] = grades.over(self.grades[ranks], self.at_most, self.what, model)
+            self.findings[ranks] = self.over(ranks, self.at_most)
+
+    def over(self, ranks, at_most):
+        """The Finding of a correct function that exceeds this limit with `ranks` ranks, or None."""
+        model = _grade_of(resolve(at_most), ranks) if isinstance(at_most, str) else None
+        return grades.over(self.grades[ranks], at_most, self.what, model)
 
 
 @functools.cache

@@ -25,6 +25,7 @@ from .finding import Finding
 
 LARGE = 100_000  # elements of the case that rounds
 LARGE_FOR_HOMEWORK = 10_000  # which often loops over the elements in Python
+LONG_CHUNK = 8192  # elements, beside which an index or a header is negligible
 EXTREMES = {"max": "maximum", "min": "minimum"}
 
 
@@ -124,6 +125,21 @@ def _judge(function, seen, what, shift, wire, timeout, seed, op):
         if found is not None:
             return found._replace(buffers=case.buffers)
     return None
+
+
+def traffic(function, seen, wire, timeout):
+    """Per rank (chunks sent, chunks received, messages sent) in a run with long chunks; None if that run fails."""
+    buffers = [np.ones(seen.ranks * LONG_CHUNK) for _ in range(seen.ranks)]
+    spec = RunSpec(function, buffers, buffers, Dtypes.of(buffers[0].dtype), wire, given.limits(timeout, None), "sum")
+    try:
+        with warnings.catch_warnings(action="ignore"):
+            programs = execute(spec, seen.data).programs
+    except (NoResource, StartupFailed):
+        raise
+    except RinglabError:
+        return None
+    sent, received, messages = counted([[one for one in mine if one[1] != rank] for rank, mine in enumerate(programs)])
+    return [n / (8 * LONG_CHUNK) for n in sent], [n / (8 * LONG_CHUNK) for n in received], messages
 
 
 def _owners(seen, case, returned):

@@ -10,10 +10,13 @@ import functools
 import itertools
 import sys
 import types
+from dataclasses import replace
 from typing import Any
 
 from ...runs.arguments import check_function
-from .. import ledger
+from ...verdicts._autograders import is_grading
+from .._feedback.example import NO_RESULT, Example, Words
+from ..exercises._feedback import collecting, report_on
 from ..exercises.asking import Raised, ask
 from ..exercises.hand import CARDS
 from ..exercises.outcome import Outcome
@@ -28,14 +31,25 @@ def check_experiment(function, what, timeout):
     """The Verdict on an experiment for the claim `what`, a key of `CARDS`."""
     check_function(function, "f", "give an experiment without arguments, as in lesson 16")
     card, name = CARDS[what], getattr(function, "__name__", "your experiment")
-    answers = ask(function, [()], timeout)
-    if isinstance(answers, Outcome):
-        return _verdict(name, card, Finding("EXCEPTION", "experiment", answers.text))
-    (answer,) = answers
+    with collecting() as attempts:
+        answers = ask(function, [()], timeout)
+        answer = NO_RESULT if isinstance(answers, Outcome) else answers[0]
     if answer is None:
         return _verdict(name, card, Finding("NOT_WRITTEN", "experiment", f"not written yet: {name}() gives None"))
-    text = _wrong(card, answer, card.found, function) or _blind(card, answer, function, timeout)
-    return _verdict(name, card, Finding("WRONG_RESULT", "experiment", f"not yet: {text}") if text else None)
+    if isinstance(answers, Outcome):
+        finding = Finding("EXCEPTION", "experiment", answers.text)
+    elif text := _wrong(card, answer, card.found, function) or _blind(card, answer, function, timeout):
+        finding = Finding("WRONG_RESULT", "experiment", f"not yet: {text}")
+    else:
+        return _verdict(name, card, None)
+    if is_grading() or attempts.last is None:
+        return _verdict(name, card, finding)
+    wanted = Words("a measurement of the quantity in the claim")  # its value is what the student is to find
+    example = Example(
+        f"`{name}()`, for the claim: {card.says}", wanted, NO_RESULT if isinstance(answer, Raised) else answer
+    )
+    report = report_on(finding.text, replace(attempts.last, example=example), "")
+    return _verdict(name, card, finding, replace(report, printed=""))  # the run has shown its prints
 
 
 def _wrong(card, answer, found, function):
@@ -66,7 +80,7 @@ def _blind(card, answer, function, timeout):
         return ""
     if answer == card.printed:
         return f"it gives {answer:g}, as claimed. Would it give anything else if the claim were wrong?"
-    return f"it gives {answer:g} for any algorithm: make it measure the quantity in the claim"
+    return f"it gives {answer:g} also when the checker substitutes {card.instead!r}, for which that is false"
 
 
 def _elsewhere(function, instead, every):
@@ -121,14 +135,20 @@ def _names(code):
     return [*code.co_names, *(name for part in within for name in _names(part))]
 
 
-def _verdict(name, card, finding):
+def _verdict(name, card, finding, report=None):
     if finding is None:
-        ledger.keep("exercises", name, True)
         stands = "as claimed: the claim stands" if card.found == card.printed else f"and refutes the {card.printed}"
         lines = [f"passed: it gives {card.found:g}, {stands}"]
     else:
         lines = [finding.text, LINE]
     none = Milestones((0, 0), (0, 0), (0, 0))
     return remembered(
-        Verdict(name=name, milestones=none, finding=finding, lines=lines, hints=(APART, *card.hints) if finding else ())
+        Verdict(
+            name=name,
+            milestones=none,
+            finding=finding,
+            lines=lines,
+            hints=(APART, *card.hints) if finding else (),
+            report=report,
+        )
     )

@@ -112,6 +112,23 @@ def grade(seen, what="allreduce"):
     return Grade(ranks, tuple(sent), tuple(received), tuple(messages), seen.rounds, bound, ranks - 1)
 
 
+def has_labels(seen):
+    """Whether some message holds anything but whole chunks, such as an index."""
+    return any(None in step.parts or step.nbytes != 8 * seen.ranks**2 * len(step.parts) for step in seen.steps)
+
+
+def without_labels(graded, traffic):
+    """The Grade without the bytes that do not grow with the buffer, as `data.traffic` shows, whatever their form."""
+    if traffic is None or traffic[2] != graded.messages:
+        return graded
+
+    def data_only(share, chunks):
+        return min(share, Fraction(int(chunks), graded.ranks)) if chunks <= 1.01 * int(chunks) else share
+
+    sent, received = map(data_only, graded.sent, traffic[0]), map(data_only, graded.received, traffic[1])
+    return graded._replace(sent=tuple(sent), received=tuple(received))
+
+
 def check_at_most(at_most):
     """BadInput when `at_most` is none of: None, the name of an algorithm, a dict of limits."""
     if at_most is None or (isinstance(at_most, str) and at_most in ALGORITHMS):
@@ -156,3 +173,21 @@ def over(graded, at_most, what="allreduce", model=None):
         needed = plural(int(graded.bound * graded.ranks), "message")
         mend = f"Each message is one chunk already, but each rank needs only {needed}. Check the bounds of the loops."
     return Finding("OVER_BOUND", "over", text, rank=rank, where=where, fill={"mend": mend})
+
+
+def not_a_ring(seen):
+    """The Finding of a schedule that has more neighbours or rounds than a ring, or None."""
+    for rank, steps in enumerate(seen.programs):
+        if len(peers := {step.peer for step in steps} - {rank}) > 2:
+            text = f"rank {rank} exchanges messages with {len(peers)} ranks; in a ring it has 2 neighbours"
+            fix = "Send only to the next rank, and let it pass the partial sums on."
+            return Finding("OVER_BOUND", "over", text, rank, where="Look at the peers.", fill={"mend": fix})
+    # The trace gives each direction of a two-way ring a round of its own. On 2 ranks they cannot be told apart.
+    ways = max(len({step.peer for step in steps if step.kind == "send"}) for steps in seen.programs)
+    if 2 * sum(any(step.parts) for step in seen.steps) == len(seen.steps):  # each index has a message of its own
+        ways *= 2
+    if seen.ranks > 2 and seen.rounds > (rounds := 2 * (seen.ranks - 1)) * ways:
+        text = f"it takes {seen.rounds} rounds; a ring takes {rounds}"
+        fix = "In every round, every rank sends one whole chunk and then receives one."
+        return Finding("OVER_BOUND", "over", text, 0, where="Look at who waits for whom.", fill={"mend": fix})
+    return None
