@@ -18,6 +18,7 @@ from ..wires import codec
 from ..wires.pipe import ready
 from ..wires.socket_errors import SocketErrors
 
+HAND_OVER_SECONDS = 60
 FRAME = struct.Struct("<IQ")  # length of the header, length of the payload
 
 
@@ -55,7 +56,10 @@ class Channel:
         self.queue({**order, "ends": len(ends)})
         if not ends:
             return
+        deadline = time.monotonic() + HAND_OVER_SECONDS
         while self.open and (self.writing or not ready((), [self.sock], 0)):
+            if time.monotonic() > deadline:
+                raise OSError(errno.ETIMEDOUT, f"process {pid} did not take its links within {HAND_OVER_SECONDS} s")
             pump([self], 0.02)
         for attempts_left in reversed(range(500)):
             try:

@@ -37,3 +37,5 @@ if __name__ == "__kernel__":
     events = sys.modules["IPython"].get_ipython().events
     events.register("pre_run_cell", note_activity)
     events.register("post_run_cell", explain_name_error)
+    with contextlib.suppress(Exception):  # or, with the debugger on, a learner's own processes wait for it forever
+        sys.modules["debugpy"].configure(subProcess=False)

@@ -1,6 +1,7 @@
 """The kernel's side of the fork server: how it is started and asked for ranks, and what the kernel holds of each."""
 
 import contextlib
+import errno
 import json
 import os
 import socket
@@ -9,6 +10,7 @@ import sys
 import threading
 import time
 
+from ...verdicts._debugger import without_debugger
 from ...wires.pipe import ready
 from ...wires.segment import nameless_file
 from . import FATE, HEAD
@@ -25,6 +27,7 @@ sys.path += [path for path in sys.argv[4:] if path not in sys.path]
 from ringlab.ranks.launching import forkserver
 forkserver.main()
 """
+ANSWER_SECONDS = 60  # after which a server that takes no request is killed
 starting = threading.Lock()  # held while any worker starts: spawning changes os.environ, forking needs the server
 _servers: list["Server"] = []  # the one fork server of this process, once there is one
 
@@ -68,6 +71,12 @@ class Forked:
             if self.alive:
                 self._server.ask({"kill": self.pid})
 
+    def give_up(self):
+        """If the server has still not forked this rank, kill the server and return True."""
+        if stuck := not self._listen(FATE.size):
+            self._server.kill()
+        return stuck
+
     def close(self):
         """Let go of the line to the server."""
         if self._fate >= 0:
@@ -106,13 +115,14 @@ class Server:
         self.loaded = set()  # names of libraries that it was asked to load
         self._lock = threading.Lock()  # one request after the other, from whatever thread
         self._line, theirs = pair()
+        self._line.settimeout(ANSWER_SECONDS)
         self._identity = identity(self._line.fileno())
         self._words = nameless_file()  # what it says on its way up, for `last_words`
         errors = _descriptor_of_errors()
         now = here()
         paths = [os.path.join(now["folder"], entry) for entry in now["path"]]
         numbers = [str(number) for number in (theirs.fileno(), errors, os.getpid())]
-        with contextlib.closing(theirs):
+        with contextlib.closing(theirs), without_debugger():
             self._process = subprocess.Popen(
                 [_python(), *_flags(), "-P", "-c", START, *numbers, *paths, PACKAGE],
                 stdin=subprocess.DEVNULL,
@@ -154,14 +164,25 @@ class Server:
         """Send a request (plain JSON) with descriptors."""
         text = json.dumps(request).encode()
         with self._lock:
-            socket.send_fds(self._line, [HEAD.pack(len(text))], lines)
-            self._line.sendall(text)
+            try:
+                socket.send_fds(self._line, [HEAD.pack(len(text))], lines)
+                self._line.sendall(text)
+            except TimeoutError:
+                self.kill()
+                raise OSError(errno.ETIMEDOUT, f"the fork server did not answer within {ANSWER_SECONDS} s") from None
+
+    def kill(self):
+        """End a server that does not answer. Its ranks die with it."""
+        self._process.kill()
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            self._process.wait(5)
 
     def close(self):
         """Let it end, with all its ranks."""
         self._let_go()
         with contextlib.suppress(subprocess.TimeoutExpired):
             self._process.wait(5)
+        self.kill()
 
     def forget(self):
         """In a forked process: it serves our parent."""

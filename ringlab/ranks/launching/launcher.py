@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from ...verdicts import NoResource, StartupFailed, machine, shadows
+from ...verdicts._debugger import without_debugger
 from ...verdicts.interrupts import held_back
 from ...wires.record import Block, Record
 from ..channel import Channel, pump
@@ -44,7 +45,9 @@ class Launcher:
                     raise error
                 self.dismiss(slot)
             for slot in sorted(self.starting):
-                raise StartupFailed(f"rank {slot} was not up after {STARTUP_SECONDS} s", rank=slot)
+                stuck = self.method == "forkserver" and self.workers[slot].process.give_up()
+                who = "the fork server, which starts the ranks," if stuck else f"rank {slot}"
+                raise StartupFailed(f"{who} was not up after {STARTUP_SECONDS} s", DOCTOR, rank=slot)
 
     def fill(self) -> list[int]:
         """Start a worker in every empty slot without waiting for it, and return those slots."""
@@ -125,7 +128,7 @@ class Launcher:
         theirs, ours = multiprocess.Pipe(duplex=False)
         args = (slot, self.size, self._record.segment, self._memory, theirs, [] if os.name == "nt" else sockets)
         process = multiprocess.get_context("spawn").Process(target=rank.spawned, args=args, daemon=True)
-        with theirs, environment():
+        with theirs, without_debugger(), environment():
             process.start()
             if sys.platform == "win32":
                 job = portable.Job(process.sentinel)

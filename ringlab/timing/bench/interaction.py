@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 import numpy as np
 
+from ...verdicts._debugger import without_debugger
 from ...verdicts.units import time_text
 from .table import Status, save
 
@@ -46,9 +47,10 @@ def in_fresh_processes(code, times):
     """What `code` prints, a number, in so many new Pythons."""
     found = []
     for _ in range(times):
-        done = subprocess.run(
-            [sys.executable, "-c", code], capture_output=True, text=True, timeout=120, check=True, env=environment()
-        )
+        with without_debugger():
+            done = subprocess.run(
+                [sys.executable, "-c", code], capture_output=True, text=True, timeout=120, check=True, env=environment()
+            )
         found.append(float(done.stdout))
     return found
 

@@ -16,6 +16,7 @@ from typing import NamedTuple
 from ...backends.mpi import mpiexec
 from ...backends.mpi.leftovers import mapped_by_job, remove
 from ...verdicts import given
+from ...verdicts._debugger import without_debugger
 
 UP_SECONDS = 120  # until all processes of a peer have met
 ANSWER_SECONDS = 300  # for one measurement
@@ -66,10 +67,11 @@ class PeerJob:
         self._back = os.open(os.path.join(self._folder, "back"), os.O_RDWR | os.O_NONBLOCK)
         self._orders = [os.open(os.path.join(self._folder, f"to-{rank}"), os.O_RDWR) for rank in range(ranks)]
         self._rest = b""
-        self._processes = [
-            subprocess.Popen(command, stdout=self._errors, stderr=self._errors, stdin=subprocess.DEVNULL, env=env)
-            for command, env in self._commands()
-        ]
+        with without_debugger():
+            self._processes = [
+                subprocess.Popen(command, stdout=self._errors, stderr=self._errors, stdin=subprocess.DEVNULL, env=env)
+                for command, env in self._commands()
+            ]
         names = self._answers(UP_SECONDS)
         self._segments = [file for process in self._processes for file in mapped_by_job(process.pid)]
         if names:
