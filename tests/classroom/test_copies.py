@@ -13,6 +13,7 @@ from ipykernel.ipkernel import IPythonKernel
 from ringlab import __main__
 from ringlab.classroom import jsonfiles
 from ringlab.classroom.lab import copies, start
+from ringlab.classroom.lab.masters import _names
 
 
 def cell(source, count=None, outputs=()):
@@ -264,3 +265,25 @@ def test_the_lab_tells_of_newer_lessons(masters, tmp_path, monkeypatch, capsys):
         "There is a newer version of 00_start_here. "
         "Your work is unchanged; to get the new version beside it: ringlab new-copy 00\n"
     )
+
+
+@pytest.mark.parametrize("name", ["ring homework.ipynb", "03_ada.ipynb"])
+@pytest.mark.parametrize("lost", ["metadata", "cells"])
+def test_a_renamed_lesson_is_opened_instead_of_its_blank_replacement(tmp_path, name, lost):
+    copies.make(folder=tmp_path)
+    (lesson,) = tmp_path.glob("03_*.ipynb")
+    notebook = json.loads(lesson.read_bytes())
+    notebook[lost].clear()
+    lesson.rename(tmp_path / name).write_text(json.dumps(notebook))
+    os.utime(tmp_path / name, (1000, 1000))
+    (tmp_path / copies.LAST_RUN).mkdir(parents=True)
+    (tmp_path / copies.LAST_RUN / lesson.stem).touch()  # a kernel keeps the name that it started with
+    (tmp_path / "Untitled.ipynb").write_text('{"cells": [], "metadata": {}}')
+    assert copies.make(folder=tmp_path) == [lesson]
+    assert start._lesson_to_open(tmp_path) == name
+
+
+@pytest.mark.parametrize(("word", "numbers"), [("03", ["03"]), ("3", ["03"]), ("03b", ["03b"]), ("capstone", ["19"])])
+def test_refresh_takes_a_number_exactly(word, numbers):
+    chosen = [path for path in copies.masters_folder().glob("*.ipynb") if _names(word, path)]
+    assert [path.name.partition("_")[0] for path in chosen] == numbers

@@ -160,3 +160,14 @@ def test_advice_uses_the_python_command_of_the_platform(platform, typed, tmp_pat
     monkeypatch.setattr(machine, "sys", argparse.Namespace(platform=platform))
     assert doctor.pytorch().says.endswith(f": {typed} install torch")
     assert f"`{typed}`" in doctor.packages(["numpy"]).todo
+
+
+@pytest.mark.parametrize(
+    ("kernel", "page", "level"),
+    [("7.7.1", "3.0.15", "bad"), ("8.1.7", "1.1.11", "bad"), ("7.8.5", "1.1.11", "ok"), ("8.1.7", "3.0.15", "ok")],
+)
+def test_widget_packages_must_be_of_one_generation(monkeypatch, kernel, page, level):
+    monkeypatch.setattr(doctor.importlib.metadata, "version", {"ipywidgets": kernel, "jupyterlab_widgets": page}.get)
+    monkeypatch.delenv("COLAB_RELEASE_TAG", raising=False)
+    assert doctor.widgets().level == level
+    assert f"ipywidgets {kernel} and jupyterlab_widgets {page}" in doctor.widgets().says

@@ -14,6 +14,7 @@ from pathlib import Path
 from ...verdicts.atomic_write import atomic_write
 from ...verdicts.wording import listed
 from ..jsonfiles import change_json, read_json
+from ._kernel import LAST_RUN
 
 FOLDER, AT_HOME = "my-lessons", "ringlab-lessons"
 FIRST = "00_start_here.ipynb"
@@ -79,6 +80,8 @@ def make(masters=None, folder=None):
         copy, name = folder / place, place.as_posix()
         copy.parent.mkdir(parents=True, exist_ok=True)
         known = written.get(name, {})
+        if not copy.exists():  # renamed or deleted: no cell has run in the blank copy that takes its name
+            (folder / LAST_RUN / copy.stem).unlink(missing_ok=True)
         if known.get("copy") == _mark(copy) is not None and known.get("master") != _mark(master):
             copy.unlink()  # it is as we wrote it, and its master has changed
         if write_new(master, copy):
@@ -116,10 +119,20 @@ def outdated(masters=None, folder=None):
 
 
 def _has_work(copy, written):
-    """Whether the learner has saved anything in a copy. One that the index does not know counts if a cell has run."""
+    """Whether the learner has saved anything in a copy. One that the index does not know counts if a cell has run,
+    or if they renamed it."""
     if known := written.get(copy.name, {}).get("copy"):
         return known != _mark(copy)
-    return re.search(rb'"execution_count": *\d', copy.read_bytes()) is not None
+    renamed = not (masters_folder() / re.sub(r"-\d+(?=\.ipynb$)", "", copy.name)).exists()
+    return renamed or re.search(rb'"execution_count": *\d', copy.read_bytes()) is not None
+
+
+def _is_lesson(path):
+    """Whether a notebook is a lesson: by its name, by its metadata or, in older copies, by its numbered title."""
+    try:
+        return path.match("[0-9]*_*") or "lesson" in json.loads(path.read_bytes())["metadata"]["ringlab"]
+    except (OSError, ValueError, LookupError, TypeError, RecursionError):
+        return any(re.match(r"# \d\d[a-z]? · ", text) for text in _prose(path))
 
 
 def _prose(path):

@@ -44,6 +44,7 @@ def examine(self_test=True):
     findings = [
         python(),
         packages(),
+        widgets(),
         pytorch(),
         names(),
         cores(),
@@ -91,6 +92,20 @@ def packages(wanted=None):
     if wrong:
         return Finding("bad", "packages", "; ".join(wrong), todo)
     return Finding("ok", "packages", f"all {len(needed)}, in their ranges")
+
+
+def widgets():
+    """Whether JupyterLab's widget extension is of the generation that can draw what ipywidgets sends."""
+    try:
+        kernel, page = map(importlib.metadata.version, ("ipywidgets", "jupyterlab_widgets"))
+    except importlib.metadata.PackageNotFoundError as error:
+        return Finding("note", "widgets", f"{error.name} is missing: a JupyterLab started from here shows no buttons")
+    said = f"ipywidgets {kernel} and jupyterlab_widgets {page}"
+    colab = "COLAB_RELEASE_TAG" in os.environ  # it draws widgets itself
+    if (int(kernel.split(".")[0]) >= 8) != (int(page.split(".")[0]) >= 3) and not colab:
+        todo = 'pip install "ipywidgets>=8" "jupyterlab_widgets>=3", then restart JupyterLab'
+        return Finding("bad", "widgets", f"{said} do not work together: predictions have no buttons", todo)
+    return Finding("ok", "widgets", said)
 
 
 def pytorch():

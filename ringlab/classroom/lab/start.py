@@ -126,7 +126,7 @@ def settings(folder):
 def _lesson_to_open(folder):
     """The name of the lesson in which a cell last ran or a change was last saved; the first lesson if there is none."""
     written, dates = copies.read_written(folder), [(0, copies.FIRST)]
-    for path in folder.glob("[0-9]*_*.ipynb"):
+    for path in filter(copies._is_lesson, folder.glob("[!.]*.ipynb")):
         with contextlib.suppress(OSError):
             dates.append(((folder / _kernel.LAST_RUN / path.stem).stat().st_mtime_ns, path.name))
         with contextlib.suppress(OSError):
