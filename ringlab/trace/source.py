@@ -1,5 +1,6 @@
 """Which line of source acted, and the text of that source."""
 
+import contextlib
 import functools
 import inspect
 import os
@@ -118,6 +119,8 @@ def skip_libraries(prefixes):
 
 
 def _whose(file):
+    if file == contextlib.contextmanager.__code__.co_filename:  # between a `with` statement and its generator
+        return OURS
     if os.path.normcase(file).startswith(_skipped) and not file.startswith(PACKAGE):
         return OURS
     if not file.startswith(PACKAGE) or file == MEASURED:

@@ -271,3 +271,15 @@ def test_threads_of_one_rank_can_message_each_other(wire, eager, first):
         return got[0].tolist()
 
     assert rl.launch(program, 2, wire, timeout=10, eager=eager) == [[0, 1, 2]] * 2
+
+
+@pytest.mark.slow
+def test_a_deadlock_at_the_end_of_a_block_is_placed_on_its_with_statement():
+    def swap(comm):
+        with comm.lending([x := comm.empty(2**20)]):
+            comm.send(x, 1 - comm.rank)
+        comm.recv(1 - comm.rank)
+
+    with pytest.raises(rl.verdicts.Deadlock, match=rf"\b{swap.__code__.co_firstlineno + 1}\b") as caught:
+        rl.launch(swap, ranks=2, wire="shm", timeout=30)
+    assert "contextlib" not in str(caught.value)
