@@ -17,6 +17,98 @@ class Bug(NamedTuple):
 
 
 BUGS = [
+    # other ways of working: styles of answer, the debugger, progress
+    Bug(
+        "a swap loses a chunk",
+        "algorithms/chunks.py",
+        "if any(_among(self._overwritten, x) for x in values):",
+        "if False:",
+        "algorithms/test_chunks_as_a_list.py::test_chunks_agree_with_a_list_or_refuse",
+    ),
+    Bug(
+        "a slice of chunks is overwritten before it is read",
+        "algorithms/chunks.py",
+        "[copy.copy(x) for x in values]",
+        "values",
+        "algorithms/test_chunks_as_a_list.py::test_assignment_changes_an_earlier_view",
+    ),
+    Bug(
+        "reordered chunks are returned in their old order",
+        "ranks/worker/handlers.py",
+        " and not chunks._reordered",
+        "",
+        "algorithms/test_chunks_as_a_list.py::test_ranks_return_what_a_list_would_hold",
+    ),
+    Bug(
+        "an index counts as traffic",
+        "classroom/judge/grades.py",
+        "1.01 * int(chunks)",
+        "int(chunks)",
+        "classroom/test_ring_styles.py::test_an_index_is_free_but_another_chunk_is_not",
+    ),
+    Bug(
+        "a check without the lesson's limit solves it",
+        "classroom/judge/checking.py",
+        " or judged.over(ranks, at_most)",
+        "",
+        "classroom/test_progress.py::test_a_weaker_check_solves_nothing",
+    ),
+    Bug(
+        "easier questions solve an exercise",
+        "classroom/exercises/outcome.py",
+        '"questions" not in given or',
+        "True or",
+        "classroom/test_progress.py::test_a_learners_own_questions_solve_nothing",
+    ),
+    Bug(
+        "progress that cannot be saved is dropped",
+        "classroom/ledger.py",
+        ".extend(changes)",
+        "",
+        "classroom/test_progress.py::test_a_folder_that_cannot_be_written_to_is_no_error",
+    ),
+    Bug(
+        "the fork server waits for the debugger",
+        "ranks/launching/forked.py",
+        ", without_debugger():",
+        ":",
+        "ranks/test_startup.py::test_ranks_start_under_the_debugger_and_breakpoints_still_work",
+    ),
+    Bug(
+        "spawned ranks wait for the debugger",
+        "ranks/launching/launcher.py",
+        " without_debugger(),",
+        "",
+        "ranks/test_startup.py::test_ranks_start_under_the_debugger_and_breakpoints_still_work",
+    ),
+    Bug(
+        "a learner's process waits for the debugger",
+        "classroom/lab/_kernel.py",
+        "subProcess=False",
+        "subProcess=True",
+        "ranks/test_startup.py::test_a_learners_own_process_starts_under_the_labs_debugger",
+    ),
+    Bug(
+        "a stuck fork server is left running",
+        "ranks/launching/forked.py",
+        "self._server.kill()",
+        "pass",
+        "ranks/test_startup.py::test_a_start_that_hangs_is_reported_and_ended",
+    ),
+    Bug(
+        "a blank copy inherits a renamed lesson's last run",
+        "classroom/lab/copies.py",
+        "if not copy.exists():  # renamed",
+        "if False:  # renamed",
+        "classroom/test_copies.py::test_a_renamed_lesson_is_opened_instead_of_its_blank_replacement",
+    ),
+    Bug(
+        "a deadlock is placed in contextlib",
+        "trace/source.py",
+        "file == contextlib.contextmanager.__code__.co_filename",
+        "False",
+        "ranks/test_loans.py::test_a_deadlock_at_the_end_of_a_block_is_placed_on_its_with_statement",
+    ),
     # the algorithm and its chunks
     Bug(
         "the ring replaces where it must add",
