@@ -6,11 +6,13 @@ from typing import Any
 
 import numpy as np
 
+from ._feedback import choose
 from .arrays import listed
-from .case_checks import Answer, Case, check_cases, is_vector, returned
+from .case_checks import Answer, Case, _example_of, _is_close, check_cases, is_vector, returned
 from .outcome import Outcome, judged
 
 QUESTIONS: list[Case] = [(2, 300, 86400), (5, 120, 11000), (0.5, 400, 11000)]
+_SMALL: list[Case] = [(5, 400, 100_000), (5, 2000, 100_000)]
 TOLERANCE = 0.05  # leaves room for a search, and for terms beyond the first order
 
 
@@ -28,29 +30,55 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
 def check(background_saves: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
     """Check the interval and the waste that `background_saves` returns, to within 5%, in each of `questions`."""
     signature, success = "background_saves(pause, write, mtbf)", "right for both fast and slow storage"
-    return check_cases(signature, background_saves, questions, _diagnose, success, listed(background_saves))
+    fix = "Every save costs one pause. A failure destroys the work since the start of the last complete write."
+    return check_cases(
+        signature,
+        background_saves,
+        choose(questions, _SMALL),
+        _diagnose,
+        success,
+        listed(background_saves),
+        example=_example_of(signature, _best, tolerance=TOLERANCE),
+        mistakes=_mistakes,
+        same=_starts_with,
+        fix=fix,
+        needs=(0, 1, 2),
+    )
+
+
+def _waste(interval: float, pause: float, write: float, mtbf: float) -> float:
+    return pause / interval + (interval / 2 + write) / mtbf
+
+
+def _best(pause: float, write: float, mtbf: float) -> list[float]:
+    interval = max(write, math.sqrt(2 * pause * mtbf))
+    return [interval, _waste(interval, pause, write, mtbf)]
+
+
+def _mistakes(pause: float, write: float, mtbf: float) -> dict[str, list[float]]:
+    interval, waste = _best(pause, write, mtbf)
+    return {
+        "That interval would be best if a save stopped training for `write`.": _best(write, write, mtbf)[:1],
+        "That interval would be best if a save stopped training for `pause + write`.": _best(
+            pause + write, write, mtbf
+        )[:1],
+        "That equals the waste in percent, not as a fraction.": [interval, 100 * waste],
+        "That equals the waste if a checkpoint were usable before it is written.": [interval, waste - write / mtbf],
+        "That equals the waste if a checkpoint were usable when half written.": [interval, waste - write / mtbf / 2],
+    }
+
+
+def _starts_with(result: Any, values: list[float]) -> bool:
+    return is_vector(result, 2) and _is_close(result[: len(values)], values, 1e-4)
 
 
 def _diagnose(result: Any, pause: float, write: float, mtbf: float) -> str | None:
-    def near(a: float, b: float) -> bool:
-        return math.isclose(a, b, rel_tol=TOLERANCE)
-
     if not is_vector(result, 2) or min(result) <= 0:
-        return returned(result, "Return two positive numbers: the interval in seconds, and the fraction wasted.")
+        return returned(result, "It must be two positive numbers: the interval in seconds, and the fraction wasted.")
     interval, waste = result
-    if not near(interval, max(write, math.sqrt(2 * pause * mtbf))):
-        if interval < write:
-            return returned(result, "The next save would start before this one has been written.")
-        if any(near(interval, math.sqrt(2 * cost * mtbf)) for cost in (write, pause + write)):
-            return returned(result, "Training continues during the write. Only the pause is paid for every save.")
-        return returned(result, "Another interval wastes less. Which terms of the waste depend on the interval?")
-    blocking = pause / interval + interval / (2 * mtbf)
-    outcomes = [
-        (blocking + write / mtbf, None),
-        (100 * (blocking + write / mtbf), "Return the waste as a fraction, not in percent."),
-        (blocking, "A checkpoint is usable only once it is written. How old is it by then?"),
-        (blocking + write / (2 * mtbf), "Every checkpoint is a whole write old when it becomes usable, not half."),
-    ]
-    fallback = "The interval is right. At that interval, add the pauses to the work that a failure destroys."
-    hint = next((hint for value, hint in outcomes if near(waste, value)), fallback)
-    return hint and returned(result, hint)
+    if not math.isclose(interval, _best(pause, write, mtbf)[0], rel_tol=TOLERANCE):
+        early = "The next save would start before this one has been written."
+        return returned(result, early if interval < write else "Another interval wastes less.")
+    if not math.isclose(waste, _waste(interval, pause, write, mtbf), rel_tol=TOLERANCE):
+        return returned(result, "The interval is right, but the waste is not.")
+    return None

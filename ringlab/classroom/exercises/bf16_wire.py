@@ -7,8 +7,11 @@ from typing import Any
 import ml_dtypes
 import numpy as np
 
+from .._feedback.example import Example, Words, literal
 from . import reference, ring_sum, stages
-from .case_checks import results_of
+from ._feedback import choose, point_to
+from ._problems import Problem, as_array, as_data, call_on_ranks, is_stub
+from .case_checks import _example_of, _known_mistake, results_of
 from .outcome import Outcome, judged, not_written
 from .stages import Answer
 
@@ -19,6 +22,14 @@ RANKS = (4, 2, 3, 8)
 BOUND_RANKS = (4, 8, 2, 3, *range(5, 8), *range(9, 201))  # the textbook's p u / (1 - p u) ends at 256
 SLACK, TIGHT_RANKS = 1.5, 64  # how far a bound may exceed the worst error, up to so many ranks
 SCALES = 2.0 ** np.array([0, -20, -3, 5, 40])
+_BOUND = "error_bound(magnitude, p)"
+_SMALL_SCALES = np.array([256.0, 2560.0])  # with these, u A is 1 and 10
+_SMALL = (  # a row per rank
+    [[10, 20, 40], [30, 50, 70], [60, 80, 90]],  # nothing is rounded
+    [[101, 103, 105], [110, 110, 110], [120, 130, 140]],  # only the complete sums are
+    [[10, 20, 32768], [30, 50, 32768], [60, 80, 65536]],  # beyond fp16
+    [[257.75, 1.75, 1.75], [1.75, 257.75, 1.75], [1.75, 1.75, 257.75]],  # every message is rounded
+)
 PASSED = "passed: half the bytes, identical replicas, and a bound that holds and is nearly attained"
 
 
@@ -35,14 +46,17 @@ def check(ring_bf16: Answer, error_bound: Answer, questions: tuple[int | None, b
     seed, with_bound = questions
     if seed is not None and not (outcome := _examine_with_a_ring(ring_bf16, seed)):
         return outcome
-    if with_bound:
-        cases = [(p,) for p in BOUND_RANKS]
+    prefix = "not right yet: " + "ring_bf16 is correct. " * (seed is not None)
+    for scales in choose([SCALES], [_SMALL_SCALES, SCALES]) if with_bound else ():
+        cases = [(scales, p) for p in BOUND_RANKS]
         labels = [f"error_bound(magnitude, {p})" for p in BOUND_RANKS]
-        call = functools.partial(_bound, error_bound)
-        bounds = dict(zip(BOUND_RANKS, results_of("error_bound(magnitude, p)", error_bound, cases, call, labels)))
-        for diagnose, p in itertools.product((_diagnose_validity, _diagnose_slack), BOUND_RANKS):
-            if problem := diagnose(bounds[p], p):
-                return stages.wrong("ring_bf16 is correct. " * (seed is not None) + f"With {p} ranks, {problem}")
+        call, example = functools.partial(_bound, error_bound), _example_of(_BOUND, _allowed)
+        bounds = list(results_of(_BOUND, error_bound, cases, call, labels, example))
+        for diagnose, (index, p) in itertools.product((_diagnose_validity, _diagnose_slack), enumerate(BOUND_RANKS)):
+            if problem := diagnose(bounds[index], scales, p):
+                fix = "Each rounding that changes a value can cost u A, with u = 2**-8, and all can have the same sign."
+                point_to(case=index, example=example(bounds[index], scales, p), fix=fix)
+                return Outcome(False, f"{prefix}With {p} ranks, {problem}{_known_mistake(_mistakes, cases, bounds)}")
     return Outcome(True, PASSED)
 
 
@@ -57,15 +71,16 @@ def _examine_with_a_ring(ring_bf16: Answer, seed: int) -> Outcome:
 
 
 def _examine(ring_bf16: Answer, replaced: dict[str, Any], seed: int) -> Outcome:
-    for p in RANKS:
-        x = _inputs(p, np.random.default_rng(seed))
-        run = stages.simulate(_reduce, p, stages.using(ring_bf16, replaced), x)
+    small = [np.array(x, np.float32) for x in _SMALL]
+    for x in choose([], small) + [_inputs(p, np.random.default_rng(seed)) for p in RANKS]:
+        run = stages.simulate(_reduce, len(x), stages.using(ring_bf16, replaced), x)
         if isinstance(run, Outcome):
+            point_to(example=Example(_describe(x), x.sum(axis=0), what="sums"))
             return run
-        if not any(run.sent):
+        if not any(run.sent) and is_stub(ring_bf16):
             return not_written("ring_bf16(chunks, rank, send, recv) sends nothing", ring_bf16)
         if problem := _diagnose_ring(run, x):
-            return stages.wrong(f"with {p} ranks, {problem}")
+            return problem.outcome(_describe(x), f"not right yet: with {len(x)} ranks, ")
     return Outcome(True, PASSED)
 
 
@@ -82,35 +97,75 @@ def _reduce(comm: Any, ring_bf16: Answer, x: Any) -> Any:
     return comm.allreduce(x[comm.rank], algorithm=ring_bf16)
 
 
-def _diagnose_ring(run: Any, x: Any) -> str | None:
+def _describe(x: Any) -> str:
+    if x.shape[1] > len(x):
+        return f"`ring_bf16` on {len(x)} ranks with {x.shape[1]} elements each."
+    call = call_on_ranks("ring_bf16", [{"chunks": row[:, None]} for row in x])
+    return f"{call} Rounding may change a sum by about {len(x) * U:.0%}."
+
+
+def _diagnose_ring(run: Any, x: Any) -> Problem | None:
     p, exact, magnitude = len(run), x.sum(axis=0, dtype=float), abs(x).sum(axis=0, dtype=float)
-    if (per_element := sum(run.sent) / (2 * (p - 1) * exact.size)) > 2:
+    outputs, elements = np.array(list(run)), 2 * (p - 1) * exact.size
+
+    def differs(text: str, where: Any, expected: Any = exact, fix: str = "", note: str = "") -> Problem:
+        rank, index = np.argwhere(where)[0].tolist()
+        part, what = (slice(None), "sums") if exact.size == p else (index, f"sum of `{literal(x[:, index])}`")
+        tolerance = 0.0 if note else 1.1 * p * U
+        return Problem(
+            text + note.format(rank),
+            expected[part],
+            outputs[rank, part],
+            f"{what} on rank {rank}",
+            rank,
+            fix,
+            tolerance,
+        )
+
+    if sum(run.sent) > 2 * elements:
         rule = "A ring sends each element 2(p - 1) times, and bf16 takes 2 bytes in both phases."
-        return f"the messages take {per_element:.3g} bytes per element and round\n{rule}"
+        text = f"the messages take {sum(run.sent) / (2 * elements):.3g} times the bytes of a bf16 ring\n{rule}"
+        return Problem(text, 2 * elements, sum(run.sent), "bytes sent by all ranks")
     if (peers := len({event.peer for event in run.trace.events if event.rank == 0} - {0})) > 2:
-        return f"rank 0 exchanges messages with {peers} ranks, so this is not a ring\nBuild it on `ring_sum`."
-    if not (finite := np.isfinite(list(run)).all(axis=0)).all():
-        if magnitude[~finite].min() > float(np.finfo(np.float16).max):
-            return "large sums overflow\nThey exceed the range of fp16. Use `ml_dtypes.bfloat16`."
-        return "some sums are not finite"
-    relative = (np.array(list(run)) - exact) / magnitude
-    if (worst := abs(relative).max()) > 1.1 * p * U:
-        truncates = worst < 2.2 * p * U and relative[:, x.min(axis=0) > 0].max() <= 0
-        hint = "Positive sums are never too large: round to the nearest bf16 number, not towards zero."
-        hint = hint if truncates else "That is more than rounding each message to bf16 explains."
-        return f"an element is off by {worst:.1%} of its inputs' magnitude\n{hint}"
-    if any(not np.array_equal(output, run[0]) for output in run):
-        rounded = [output.astype(ml_dtypes.bfloat16) for output in run]
-        hint = "\nThe owner of a chunk keeps its float32 sum, while the others get a rounded copy."
-        return "the ranks end with different sums" + hint * all(np.array_equal(one, rounded[0]) for one in rounded)
+        return Problem(f"rank 0 exchanges messages with {peers} ranks, so this is not a ring", 2, peers, "neighbours")
+    if not (finite := np.isfinite(outputs)).all():
+        large = bool(magnitude[~finite.all(axis=0)].min() > float(np.finfo(np.float16).max))
+        hint = "\nTheir inputs' magnitude exceeds the range of fp16, but not that of bf16."
+        return differs("some sums are not finite" + hint * large, ~finite)
+    if (wrong := (error := abs(outputs - exact) / magnitude) > 1.1 * p * U).any():
+        hint = "That is more than rounding each message to the nearest bf16 number explains."
+        hint = hint if any(run.sent) else "No message was sent."
+        return differs(f"an element is off by {error[wrong][0]:.1%} of its inputs' magnitude\n{hint}", wrong)
+    if (outputs != outputs[0]).any():
+        text, rounded = "the ranks end with different sums", outputs.astype(ml_dtypes.bfloat16).astype(np.float32)
+        if (rounded != rounded[0]).any():
+            return differs(text, outputs != outputs[0], outputs[0], note="\nRank {} differs from rank 0.")
+        fix = "The owner of a chunk computes its sum in float32, while the others get a rounded copy."
+        note = "\nRank {} holds a sum that is not a bf16 number. Rounded to bf16, all ranks would agree."
+        return differs(text, outputs != rounded, rounded[0], fix, note)
     return None
 
 
-def _bound(error_bound: Answer, p: int) -> Any:
-    bound = error_bound(SCALES.copy(), p)
-    return None if bound is None else np.asarray(bound, float).tolist()
+def _bound(error_bound: Answer, scales: Any, p: int) -> Any:
+    return as_data(as_array(error_bound(scales.copy(), p)))
 
 
+def _allowed(scales: Any, p: int) -> Words:
+    worst = _worst_error(p) * U * scales
+    return Words(f"from the worst error, about `{literal(worst, 3)}`, to {SLACK} times that (u = 2**-8)")
+
+
+def _mistakes(scales: Any, p: int) -> dict[str, Any]:
+    return {
+        "That equals (p - 1) u A, which is one rounding short.": (p - 1) * U * scales,
+        "That equals u A for all 2(p - 1) messages, but rounding a bf16 number again is exact.": 2
+        * (p - 1)
+        * U
+        * scales,
+    }
+
+
+@functools.cache
 def _worst_error(p: int) -> float:
     """The error in units of u A when a chunk starts at 1, and every rank adds just too little to round it up."""
     x = np.full(p, U * (1 - 2.0**-12), np.float32)
@@ -121,27 +176,19 @@ def _worst_error(p: int) -> float:
     return float(abs(partial / x.sum(dtype=float) - 1) / U)
 
 
-def _diagnose_validity(bound: Any, p: int) -> str | None:
-    if not isinstance(bound, list) or [type(one) in (int, float) for one in bound] != [True] * len(SCALES):
-        return "the bound is not a finite array like `magnitude`\nReturn one bound on the absolute error per element."
-    claimed, worst = np.array(bound) / SCALES / U, _worst_error(p)
+def _diagnose_validity(bound: Any, scales: Any, p: int) -> str | None:
+    if not isinstance(bound, list) or [type(one) in (int, float) for one in bound] != [True] * len(scales):
+        return "the bound is not a finite array like `magnitude`\nEach element has a bound on its absolute error."
+    claimed, worst = np.array(bound, float) / scales / U, _worst_error(p)
     if np.ptp(claimed) > 0.1 * abs(claimed).max():
         return "the bound is not proportional to `magnitude`\nDoubling an element's inputs doubles its absolute error."
     if claimed.min() < worst:
-        hint = "Count every rounding on a chunk's way, and add up their errors: they can all have the same sign."
-        if np.isclose(claimed[0], p - 1, rtol=0.02) and p < 10:
-            hint = "That is one rounding short. Have you counted that of the complete sum?"
-        elif claimed.max() < 0.9:
-            hint = "That is less than one rounding, which can cost u A, with u = 2**-8."
-        return f"an error reaches {worst:.3g} u A, but your bound is {claimed.min():.3g} u A\n{hint}"
+        return f"an error reaches {worst:.3g} u A, but your bound is {claimed.min():.3g} u A"
     return None
 
 
-def _diagnose_slack(bound: list[float], p: int) -> str | None:
-    claimed = np.array(bound) / SCALES / U
+def _diagnose_slack(bound: list[float], scales: Any, p: int) -> str | None:
+    claimed = np.array(bound, float) / scales / U
     if p <= TIGHT_RANKS and claimed.max() > SLACK * p * 1.001:
-        hint = f"A useful bound is at most {SLACK} times the worst error."
-        if np.isclose(claimed[0], 2 * (p - 1), rtol=0.05):
-            hint = "Count only the messages that change a value: rounding a bf16 number again does not."
-        return f"your bound is {claimed.max():.3g} u A, but the worst error is only {_worst_error(p):.3g} u A\n{hint}"
+        return f"your bound is {claimed.max():.3g} u A, but the worst error is only {_worst_error(p):.3g} u A"
     return None

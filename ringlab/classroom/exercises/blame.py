@@ -4,8 +4,10 @@ waiting: pairs (rank, whom it waits for) of all ranks that can still say so. The
 and that is not in the list itself: it says nothing.
 """
 
+from .._feedback.example import literal
+from ._feedback import point_to
 from .arrays import listed
-from .case_checks import results_of
+from .case_checks import _example_of, results_of
 from .outcome import Outcome, judged
 
 
@@ -45,23 +47,21 @@ def fresh(rng):
 def check(blame, questions=CASES):
     """An Outcome: whether the silent rank is found in a ring, a star and a tree. questions: other CASES."""
     labels = [f"{name}: it" for _, _, name, _ in questions]
-    answers = results_of(
-        "blame(waiting)", blame, [(waiting,) for waiting, *_ in questions], listed(blame), labels=labels
-    )
+    cases = [(waiting,) for waiting, *_ in questions]
+    example = _example_of("blame(waiting)", lambda waiting: questions[cases.index((waiting,))][1])
+    answers = results_of("blame(waiting)", blame, cases, listed(blame), labels, example)
     for said, (waiting, right, name, hint) in zip(answers, questions):
         if isinstance(said, bool) or said != right:
-            text = f"not right yet: {name}, {waiting}: you say {said}, it is rank {right}"
-            return Outcome(False, f"{text}\n{_by(said, waiting) or hint}")
+            point_to(example=example(said, waiting), fix=hint)
+            text = f"not right yet: {name}, {waiting}: you say {literal(said)}, it is rank {right}"
+            return Outcome(False, f"{text}\n{_by(said, waiting)}")
     return Outcome(True, f"passed: found in {len(questions)} of {len(questions)} stalls, in rings and trees")
 
 
 def _by(said, waiting):
-    """What to look at, by the kind of mistake, or ""."""
-    asked = [peer for _, peer in waiting]
-    if isinstance(said, list):
-        return "One rank is to blame: return its number, not a list."
-    if isinstance(said, bool) or said not in asked:
-        return "No rank is waiting for that one, so it cannot be the cause."
-    if asked.count(said) > max([0, *(asked.count(other) for other in asked if other != said)]):
-        return ""  # who is asked most: the cases speak of that one
-    return f"Rank {said} is itself waiting for rank {dict(waiting)[said]}. Follow the chain to its end."
+    """Why that answer cannot be the cause."""
+    if type(said) is not int:
+        return "The result must be the number of one rank."
+    if said in dict(waiting):
+        return f"Rank {said} is itself waiting for rank {dict(waiting)[said]}."
+    return "No rank is waiting for that one, so it cannot be the cause."

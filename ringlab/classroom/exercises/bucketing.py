@@ -1,5 +1,6 @@
 """Capstone stage 2: `make_buckets(sizes, cap)` groups gradients, and `start_bucket` reduces one group."""
 
+import functools
 import math
 from collections.abc import Sequence
 from itertools import pairwise
@@ -7,7 +8,11 @@ from typing import Any
 
 import numpy as np
 
-from . import stages
+from ...verdicts.wording import plural
+from .._feedback.example import Example, literal
+from . import reference, stages
+from ._feedback import choose, point_to
+from ._problems import Problem, as_data
 from .arrays import listed
 from .case_checks import check_cases, returned
 from .outcome import Outcome, judged, not_written
@@ -24,6 +29,12 @@ GROUPINGS = (
 )
 SHAPES = ((3,), (2, 3), (1,), (4, 1, 2), (5, 2), (1, 1))
 RANKS = (3, 2, 5)
+_Case = tuple[int, Sequence[Sequence[Any]], bool]  # ranks, the shapes in each bucket, and whether the case is small
+_SMALL: list[_Case] = [
+    (3, [[(2,), (2, 3), (1,)]], True),
+    (3, [[(2,)]], True),
+    (2, [[(2,), (1,)], [(2, 1, 2)], [(2,), (1,)]], True),
+]
 PASSED = "passed: the buckets are as full as the cap allows, and each takes one nonblocking all-reduce"
 
 
@@ -45,40 +56,65 @@ def check(
     groupings, shapes = questions
     if groupings and not (outcome := examine_grouping(make_buckets, groupings)):
         return outcome
-    return examine_start(start_bucket, shapes) if shapes else Outcome(True, PASSED)
+    return _examine_start(start_bucket, choose([], _SMALL) + _cases(shapes)) if shapes else Outcome(True, PASSED)
 
 
 def examine_grouping(make_buckets: Answer, groupings: Sequence[tuple[list[int], int]] = GROUPINGS) -> Outcome:
     """Check `make_buckets` alone."""
 
     def as_lists(sizes: list[int], cap: int) -> Any:
-        buckets = listed(make_buckets)(list(sizes), cap)
-        return [listed(lambda one: one)(one) for one in buckets] if isinstance(buckets, (list, tuple)) else buckets
+        return listed(make_buckets)(list(sizes), cap)
 
-    return check_cases("make_buckets(sizes, cap)", make_buckets, groupings, _diagnose, "", as_lists)
+    signature = "make_buckets(sizes, cap)"
+    return check_cases(signature, make_buckets, groupings, _diagnose, "", as_lists, expected=reference.make_buckets)
 
 
 def examine_start(start_bucket: Answer, shapes: Sequence[Any] = SHAPES) -> Outcome:
     """Check `start_bucket` alone."""
-    for ranks in RANKS:
-        run = stages.simulate(_three_buckets, ranks, start_bucket, shapes)
+    return _examine_start(start_bucket, _cases(shapes))
+
+
+def _cases(shapes: Sequence[Any]) -> list[_Case]:
+    return [(ranks, [shapes, [(2,)], shapes], False) for ranks in RANKS]
+
+
+def _examine_start(start_bucket: Answer, cases: Sequence[_Case]) -> Outcome:
+    for case in cases:
+        run = stages.simulate(_start_and_finish, case[0], start_bucket, *case[1:])
         if isinstance(run, Outcome):
-            hint = "\nThe gradients differ in shape: flatten each one before you concatenate them."
-            return Outcome(False, run.text + hint * ("all the input array" in run.text))
-        if run[0] == "stub":
-            return not_written("start_bucket(comm, grads, algorithm) gives None", start_bucket)
-        if problem := next(filter(None, run), None):
-            return stages.wrong(f"in `start_bucket` on {ranks} ranks, {problem}")
-        if any(region.end > region.start for region in run.trace.regions if region.name == "starting buckets"):
-            return stages.wrong("`start_bucket` blocks\nStart with `comm.iallreduce`, and wait only inside `finish`.")
+            fix = "The gradients differ in shape. They travel as one flat array, and get their shapes back in `finish`."
+            point_to(example=_example(*case), fix=fix)
+            return run
+        problem = next((Problem(*one) for one in run if one), None)
+        waited = max(one.end - one.start for one in run.trace.regions if one.name == "starting buckets")
+        if waited and not problem:
+            text = "the call blocks\nOnly `finish` may wait for the all-reduce."
+            problem = Problem(text, 0, round(waited / stages.NETWORK.alpha), "rounds waited before `finish`")
+        if problem:
+            outcome = problem.outcome(_example(*case).call, f"not right yet: in `start_bucket` on {case[0]} ranks, ")
+            stub = "start_bucket(comm, grads, algorithm) gives None"
+            return not_written(stub, start_bucket) if problem.actual is None and problem.what == "result" else outcome
     return Outcome(True, PASSED)
+
+
+def _in_buckets(buckets: Sequence[Sequence[Any]], ranks: Sequence[int], small: bool) -> list[list[Any]]:
+    grads = iter(stages._gradients_of([shape for bucket in buckets for shape in bucket], ranks, small))
+    return [[next(grads) for _ in bucket] for bucket in buckets]
+
+
+def _example(ranks: int, buckets: Sequence[Sequence[Any]], small: bool) -> Example:
+    inputs = _in_buckets(buckets, [0], small)
+    grads = ", then ".join(f"`grads={literal(one)}`" for one in inputs) if small else f"buckets of shapes {buckets}"
+    call = f"`start_bucket` with {stages._describe_gradients(grads, ranks, small)}"
+    call += f" All are started, and then finished{' in reverse order' * (ranks == 2)}." * (len(buckets) > 1)
+    return Example(call, [one for sums in _in_buckets(buckets, range(ranks), small) for one in sums], what="sums")
 
 
 def _diagnose(buckets: Any, sizes: list[int], cap: int) -> str | None:
     if not isinstance(buckets, list) or not all(isinstance(bucket, list) for bucket in buckets):
-        return returned(buckets, "Return a list of buckets, each a list of indices.")
+        return returned(buckets, "The result must be a list of buckets, each a list of indices.")
     if [] in buckets:
-        hint = " What happens when the very first gradient exceeds the cap?" * (not buckets[0] and sizes[0] > cap)
+        hint = " Here the very first gradient exceeds the cap." * (not buckets[0] and sizes[0] > cap)
         return returned(buckets, f"A bucket is empty.{hint}")
     indices, expected = [i for bucket in buckets for i in bucket], list(range(len(sizes)))
     if indices != expected or any(type(i) is not int for i in indices):
@@ -95,28 +131,36 @@ def _diagnose(buckets: Any, sizes: list[int], cap: int) -> str | None:
     return None
 
 
-def _three_buckets(comm: Any, start_bucket: Answer, shapes: Sequence[Any]) -> str | None:
-    """Start a bucket, a single gradient, and a bucket like the first. On 2 ranks, finish them in reverse order."""
+def _start_and_finish(comm: Any, *case: Any) -> tuple[Any, ...]:
+    return tuple(_first_problem(comm, *case) or ())
+
+
+def _first_problem(comm: Any, start_bucket: Answer, buckets: Sequence[Sequence[Any]], small: bool) -> Problem | None:
+    """Start all buckets, and then finish them. On 2 ranks, finish them in reverse order."""
     calls: list[int] = []
-    count, shapes = len(shapes), [*shapes, (2,), *shapes]
-    grads, algorithm = stages.gradients(shapes, comm.rank + 1), stages.counted(calls)
-    parts = slice(count), slice(count, count + 1), slice(count + 1, None)
+    algorithm, count, problem = stages.counted(calls), len(buckets), functools.partial(Problem, rank=comm.rank)
     with comm.region("starting buckets"):
-        finishes = [start_bucket(comm, grads[part], algorithm) for part in parts]
-    if finishes[0] is None:
-        return "stub"
-    if not all(map(callable, finishes)):
-        return "the result is not a function\nDefine `finish` inside `start_bucket`, and return it uncalled."
+        finishes = [start_bucket(comm, grads, algorithm) for grads in _in_buckets(buckets, [comm.rank], small)]
+    if others := [one for one in finishes if not callable(one)]:
+        text = "the result is not a function\nIt must be `finish` itself, which the caller calls later."
+        return problem(text, "<function>", as_data(others[0]))
     comm.barrier()  # lets every all-reduce that has been started run
     started, order = len(calls), -1 if comm.size == 2 else 1
     results = [finish() for finish in finishes[::order]][::order]
-    if not calls:
-        return "`algorithm` never ran\nPass `algorithm=algorithm` to `comm.iallreduce`."
-    if len(calls) != len(parts):
-        return f"{len(parts)} buckets took {len(calls)} all-reduces\nEach bucket takes one, of one flat array."
-    if started != len(parts):
-        return "the all-reduce starts only when `finish` is called\nStart it before `start_bucket` returns."
-    if not all(isinstance(result, (list, tuple)) for result in results):
-        return "`finish` does not return a list\nReturn one array per gradient, even if there is only one."
-    totals = [sum(map(math.prod, shapes[part])) for part in parts]
-    return stages.diagnose_sums([one for result in results for one in result], shapes, comm, totals)
+    if len(calls) != count:
+        text = (
+            f"{plural(count, 'bucket')} took {plural(len(calls), 'all-reduce')}" if calls else "`algorithm` never ran"
+        )
+        fix = "Each bucket takes one `comm.iallreduce(x, algorithm=algorithm)`, of one flat array."
+        return problem(text, count, len(calls), "runs of `algorithm`", fix=fix)
+    if started != count:
+        return problem(
+            "an all-reduce starts only when `finish` is called", count, started, "all-reduces before `finish`"
+        )
+    for number, result in enumerate(results):
+        if not isinstance(result, (list, tuple)):
+            text = f"`finish` does not return a list\nIts result has the type `{type(result).__name__}`."
+            sums = _in_buckets(buckets, range(comm.size), small)[number]
+            return problem(text, as_data(sums), as_data(result), "result of `finish()`")
+    shapes, totals = [shape for one in buckets for shape in one], [sum(map(math.prod, one)) for one in buckets]
+    return stages._compare_sums([one for result in results for one in result], shapes, comm, totals, small)

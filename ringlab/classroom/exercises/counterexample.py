@@ -6,6 +6,7 @@ from typing import Any
 import numpy as np
 
 from ...runs.run import run
+from .._feedback.example import Words, literal
 from .arrays import listed
 from .case_checks import Answer, check_cases, is_vector, returned
 from .outcome import Outcome, judged
@@ -19,17 +20,27 @@ LARGEST = 1e30  # so that no sum overflows
 def check(ring_wins: Answer) -> Outcome:
     """Run the ring and the tree on the numbers that the answer gives for each rank count."""
     success = "on your inputs the ring is exact and the tree is not, so the claim holds only for typical data"
-    return check_cases("ring_wins(p)", ring_wins, [(p,) for p in RANKS], _diagnose, success, listed(ring_wins))
+    cases = [(p,) for p in RANKS]
+    return check_cases("ring_wins(p)", ring_wins, cases, _diagnose, success, listed(ring_wins), expected=_wanted)
+
+
+def _wanted(p: int) -> Words:
+    return Words(f"{p} nonzero numbers whose float32 sum is exact from left to right, but not in pairs")
 
 
 def _diagnose(numbers: Any, p: int) -> str | None:
     if not is_vector(numbers, p) or max(map(abs, numbers)) > LARGEST:
-        return returned(numbers, f"Return a list of {p} numbers, one per rank, none larger than {LARGEST:g}.")
+        return returned(
+            numbers, f"The result must be a list of {p} numbers, one per rank, none larger than {LARGEST:g}."
+        )
     x = np.array(numbers, np.float32)
     if not x.all():
         return returned(numbers, "In float32, none of the numbers may be zero.")
     exact = sum(map(Fraction, x.tolist()))
     ring, tree = (float(run(name, list(x[:, None]), wire="virtual").outputs[0][0]) for name in ("ring", "tree"))
     if ring != exact:
-        return returned(numbers, f"The ring gives {ring!r}, which is not their exact sum.")
-    return returned(numbers, f"The tree gives the exact sum too, {tree!r}.") if tree == exact else None
+        error = literal(float(Fraction(ring) - exact))
+        return returned(
+            numbers, f"The ring gives {literal(ring, 10)}, which is not their exact sum: it is off by {error}."
+        )
+    return returned(numbers, f"The tree gives the exact sum too, {literal(tree, 10)}.") if tree == exact else None

@@ -5,8 +5,9 @@ from typing import Any
 
 import numpy as np
 
+from .._feedback.example import literal
 from .arrays import listed
-from .case_checks import Answer, Case, check_cases, is_vector, returned
+from .case_checks import Answer, Case, _is_close, check_cases, is_vector, returned
 from .outcome import Outcome, judged
 
 QUESTIONS: list[Case] = [
@@ -38,24 +39,43 @@ def check(aggregate: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
         return aggregate(np.array(weights, float), arrays, counts)
 
     success = "the clients that replied count in proportion to their samples"
-    return check_cases("aggregate(weights, updates, counts)", aggregate, questions, _diagnose, success, listed(call))
+    signature = "aggregate(weights, updates, counts)"
+    fix = "The new model is `weights` plus the mean of the updates that arrived, weighted by their numbers of samples."
+    return check_cases(
+        signature, aggregate, questions, _diagnose, success, listed(call), expected=_model, mistakes=_mistakes, fix=fix
+    )
+
+
+def _samples(updates: list[list[int] | None], counts: list[int]) -> int:
+    return sum(count for update, count in zip(updates, counts) if update is not None)
+
+
+def _model(weights: list[int], updates: list[list[int] | None], counts: list[int]) -> Any:
+    total = sum(count * np.array(update) for update, count in zip(updates, counts) if update is not None)
+    return np.array(weights) + total / (_samples(updates, counts) or 1)
+
+
+def _mistakes(weights: list[int], updates: list[list[int] | None], counts: list[int]) -> dict[str, Any]:
+    if not (samples := _samples(updates, counts)):
+        return {}
+    mean = _model(weights, updates, counts) - weights
+    return {
+        "That equals the mean update, without `weights`.": mean,
+        "That equals `weights` minus the mean update. An update is a change, not a gradient.": weights - mean,
+        "That equals the mean of the models, whatever their number of samples.": _model(
+            weights, updates, [1] * len(counts)
+        ),
+        "That equals dividing by all samples, not by those of the clients that replied.": weights
+        + mean * samples / sum(counts),
+    }
 
 
 def _diagnose(result: Any, weights: list[int], updates: list[list[int] | None], counts: list[int]) -> str | None:
-    changes = np.array([update for update in updates if update is not None], float)
-    sizes = [count for update, count in zip(updates, counts) if update is not None]
-    if not sum(sizes):
-        return None if result == weights else returned(result, "No samples contributed, so keep the weights.")
+    if not _samples(updates, counts):
+        return (
+            None if result == weights else returned(result, "No samples contributed, so the weights must not change.")
+        )
     if not is_vector(result, len(weights)):
-        return returned(result, "Return an array of finite numbers with the shape of `weights`.")
-    mean = np.average(changes, axis=0, weights=sizes)
-    outcomes = [
-        (weights + mean, None),
-        (mean, "That is the mean update. Add it to the weights."),
-        (weights - mean, "An update is a change of the weights, not a gradient. Add it."),
-        (weights + changes.mean(axis=0), "Weight each client by its number of samples."),
-        (weights + mean * sum(sizes) / sum(counts), "Divide by the samples of the clients that replied, not of all."),
-    ]
-    fallback = f"The weighted mean of the models that arrived is {(weights + mean).round(4).tolist()}."
-    hint = next((hint for value, hint in outcomes if np.allclose(result, value)), fallback)
-    return hint and returned(result, hint)
+        return returned(result, "The result must be an array of finite numbers with the shape of `weights`.")
+    model = _model(weights, updates, counts)
+    return None if _is_close(result, model, 1e-5, 1e-8) else f"{returned(result)} instead of {literal(model)}"

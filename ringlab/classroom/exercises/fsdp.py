@@ -5,7 +5,9 @@ from collections.abc import Callable, Sequence
 
 import numpy as np
 
-from .case_checks import results_of
+from .._feedback.example import literal
+from ._feedback import choose
+from .case_checks import _example_of, check_cases
 from .outcome import Outcome, judged
 
 Shapes = Sequence[tuple[int, ...]]
@@ -17,6 +19,14 @@ QUESTIONS: list[Question] = [
     ([(10, 64), (10,)], 4, True),
     ([(5, 3, 3, 3), (1,), (7, 5)], 3, False),
     ([(6, 6)], 1, True),
+]
+_SMALL: list[Question] = [
+    ([(8, 5)], 4, True),
+    ([(8, 5)], 4, False),
+    ([(8, 5), (4,)], 4, True),
+    ([(5, 10)], 4, True),
+    ([(4, 5, 2), (1,)], 3, False),
+    ([(8, 5)], 1, True),
 ]
 
 
@@ -49,21 +59,28 @@ def check(fsdp_bytes: Callable[..., object], questions: list[Question] = QUESTIO
     questions
         The arguments to try.
     """
-    answers = results_of(f"fsdp_bytes{questions[0]}", fsdp_bytes, questions)
-    for question, answer in zip(questions, answers):
-        call = f"not right yet: fsdp_bytes{question}"
-        if isinstance(answer, bool) or not isinstance(answer, (int, float)):
-            return Outcome(False, f"{call} should return a number of bytes")
-        if not math.isclose(answer, expected := sent_bytes(*question)):
-            return Outcome(False, f"{call} gives {answer}, but a rank sends {expected}\n{_hint(answer, *question)}")
-    return Outcome(True, "passed: your byte counts match FSDP2, padding included")
+    cases, success = choose(questions, _SMALL), "your byte counts match FSDP2, padding included"
+    example = _example_of("fsdp_bytes(shapes, p, reshard)", sent_bytes)
+    fix = (
+        "A rank sends p - 1 padded shards per collective: 2 bytes per element in an all-gather, 4 in a reduce-scatter."
+    )
+    return check_cases(
+        f"fsdp_bytes{cases[0]}", fsdp_bytes, cases, _diagnose, success, example=example, mistakes=_mistakes, fix=fix
+    )
 
 
-def _hint(answer: float, shapes: Shapes, p: int, reshard: bool) -> str:
-    if math.isclose(answer, p * sent_bytes(shapes, p, reshard)):
-        return "That is the total of all ranks. Count what one rank sends."
-    if math.isclose(answer, sent_bytes(shapes, p, not reshard)):
-        return "Parameters are gathered a second time only if they were resharded after the forward pass."
-    if any(rows % p for rows, *_ in shapes):
-        return "Round the first dimension of each parameter up to a multiple of p, one parameter at a time."
-    return "A rank sends p - 1 shards per collective: 2 bytes per element in an all-gather, 4 in the reduce-scatter."
+def _diagnose(answer: object, shapes: Shapes, p: int, reshard: bool) -> str | None:
+    if isinstance(answer, bool) or not isinstance(answer, (int, float)):
+        return "should return a number of bytes"
+    expected = sent_bytes(shapes, p, reshard)
+    return None if math.isclose(answer, expected) else f"gives {literal(answer)}, but a rank sends {expected}"
+
+
+def _mistakes(shapes: Shapes, p: int, reshard: bool) -> dict[str, float]:
+    return {
+        "That equals the total of all ranks.": p * sent_bytes(shapes, p, reshard),
+        "That equals the bytes with two all-gathers, whatever `reshard` is.": sent_bytes(shapes, p, True),
+        "That equals the bytes with one all-gather, whatever `reshard` is.": sent_bytes(shapes, p, False),
+        "That equals the bytes for the opposite value of `reshard`.": sent_bytes(shapes, p, not reshard),
+        "That equals the bytes without padding.": sent_bytes([(p, *shape) for shape in shapes], p, reshard) / p,
+    }

@@ -6,10 +6,13 @@ from typing import Any
 
 import numpy as np
 
+from .._feedback.example import literal
+from ._feedback import choose, point_to
 from .case_checks import Answer, Case, check_cases, returned
 from .outcome import Outcome, judged
 
 QUESTIONS: list[Case] = [(60, 1.6e8, 0, 0.1), (60, 1.6e8, 900, 0.1), (5, 3e7, 120, 0.02)]
+_SMALL: list[Case] = [(50, 4_000_000, 0, 0.1), (50, 4_000_000, 300, 0.13), (50, 300_000_000, 300, 0.13)]
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
@@ -25,18 +28,25 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
 def check(max_nodes: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
     """Check that a job of `max_nodes` nodes wastes its budget, to within 1%, in each of `questions`."""
     success = "each job just meets its budget"
-    return check_cases("max_nodes(cost, life, restart, budget)", max_nodes, questions, _diagnose, success)
+    signature = "max_nodes(cost, life, restart, budget)"
+    return check_cases(signature, max_nodes, choose(questions, _SMALL), _diagnose, success, expected=_largest)
+
+
+def _largest(cost: float, life: float, restart: float, budget: float) -> int:
+    root = 2 * budget / (math.sqrt(2 * cost) + math.sqrt(2 * cost + 4 * restart * budget))
+    return math.floor(life * root**2 + 1e-6)
 
 
 def _diagnose(result: Any, cost: float, life: float, restart: float, budget: float) -> str | None:
     if type(result) not in (int, float) or result < 1:
-        return returned(result, "Return a number of nodes, at least 1.")
+        return returned(result, "The result must be a number of nodes, at least 1.")
     mtbf = life / result
     checkpointing, restarting = math.sqrt(2 * cost / mtbf), restart / mtbf
     if math.isclose(checkpointing + restarting, budget, rel_tol=0.01):
         return None
+    point_to(needs=(0, 1, 2, 3) if restart else (0, 1, 3))
     return returned(
         result,
-        f"That job has an MTBF of {mtbf:.4g} s. It spends {100 * checkpointing:.3g}% of its time on saving and "
+        f"That job has an MTBF of {literal(mtbf)} s. It spends {100 * checkpointing:.3g}% of its time on saving and "
         f"repeated work, and {100 * restarting:.3g}% on restarts. Together they should equal {budget:.0%}.",
     )

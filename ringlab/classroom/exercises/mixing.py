@@ -8,6 +8,9 @@ import numpy as np
 from ...training.gossip import graph_of, run
 from ...training.gossip.graphs import mixing, rounds_to
 from ...verdicts import BadInput, given
+from .._feedback.example import NO_RESULT, Example, Words, call_of, literal
+from ._feedback import point_to
+from ._problems import is_stub
 from .arrays import listed
 from .asking import Raised, ask
 from .outcome import Outcome, judged, not_written
@@ -31,6 +34,8 @@ def check(links, questions=RANKS):
     chords = [(rank, (rank + round(ranks**0.5)) % ranks) for rank in range(ranks)] * (ranks > RANKS)
     most = max(MOST, rounds_to(graph_of(ring + chords))) if chords else MOST
     answers = ask(listed(links), [(ranks,)])
+    wanted = Words(f"links with at most {NEIGHBOURS} neighbours per rank, on which gossip takes at most {most} rounds")
+    _point_to_links(0, answers, wanted, ranks=ranks)
     if isinstance(answers, Outcome):
         return answers
     graph = graph_from(answers[0], links, ranks)
@@ -39,14 +44,21 @@ def check(links, questions=RANKS):
     crowded = max(range(ranks), key=lambda rank: len(graph.neighbours[rank]))
     if len(graph.neighbours[crowded]) > NEIGHBOURS:
         text = f"not right yet: rank {crowded} has {len(graph.neighbours[crowded])} neighbours"
-        return Outcome(False, f"{text}\nFour are allowed: each of them costs a message in every round.")
+        neighbours = literal(sorted(graph.neighbours[crowded]))
+        return Outcome(False, f"{text}: {neighbours}\nFour are allowed, and a link counts for both of its ranks.")
     if rounds_to(graph) > most:
         text = f"not right yet: it takes {rounds_to(graph)} rounds, and {most} are allowed"
-        return Outcome(False, f"{text}\nThe spectral gap is too small. Choose links that shorten the longest paths.")
+        gap = 1 - np.sort(abs(np.linalg.eigvalsh(mixing(graph))))[-2]
+        return Outcome(False, f"{text}\nThe spectral gap is {gap:.3g}, and must exceed {1 - 1e-3 ** (1 / most):.3g}.")
     _, vectors = np.linalg.eigh(mixing(graph))  # the slowest start is one of its columns
     rounds = max(run("neighbours", graph, most, vectors[:, i]).rounds_to() or 0 for i in (0, -2))
     torus = " and a torus of 4 x 4 takes 14" * (ranks == RANKS)
     return Outcome(True, f"passed: {rounds} rounds, where a ring takes {rounds_to(graph_of(ring))}{torus}")
+
+
+def _point_to_links(case, answers, wanted, **arguments):
+    failed = isinstance(answers, Outcome) or isinstance(answers[case], Raised)
+    point_to(case=case, example=Example(call_of("links", **arguments), wanted, NO_RESULT if failed else answers[case]))
 
 
 def graph_from(said, links, ranks, *more):
@@ -54,12 +66,14 @@ def graph_from(said, links, ranks, *more):
     called = f"links({', '.join(map(str, (ranks, *more)))})"
     if isinstance(said, Raised):
         return Outcome(False, f"not right yet: {called} raised {said.text}, at {said.where}")
-    if said is None or said == []:
+    if said is None or (said == [] and is_stub(links)):
         return not_written(f"{called} gives {said}", links)
-    pairs = isinstance(said, list) and all(isinstance(pair, list) and len(pair) == 2 for pair in said)
-    known = pairs and all(type(rank) is int and 0 <= rank < ranks for pair in said for rank in pair)
-    if not known:
-        return Outcome(False, f"not right yet: {called} must return a list of pairs of ranks 0 to {ranks - 1}")
+    form = f"not right yet: {called} must return a list of pairs of ranks 0 to {ranks - 1}"
+    if not isinstance(said, list):
+        return Outcome(False, form)
+    for pair in said:
+        if not isinstance(pair, list) or [type(rank) is int and 0 <= rank < ranks for rank in pair] != [True, True]:
+            return Outcome(False, f"{form}\nIt contains {literal(pair)}.")
     missing = sorted(set(range(ranks)) - {rank for pair in said for rank in pair})
     if missing:
         return Outcome(

@@ -6,6 +6,8 @@ from typing import Any
 
 import numpy as np
 
+from .._feedback.example import Example, literal
+from ._feedback import point_to
 from .case_checks import Answer, results_of
 from .outcome import Outcome, judged
 
@@ -60,16 +62,30 @@ def check(looks_correct: Answer) -> Outcome:
     names = [*CORRECT, *BROKEN]
     labels = [f"on an all-reduce that {name}, looks_correct" for name in names]
     call = functools.partial(_verdict, looks_correct)
-    verdicts = results_of("looks_correct(allreduce)", looks_correct, [(name,) for name in names], call, labels)
-    accepted = [name for name, verdict in zip(names, verdicts) if verdict is True]
-    if rejected := [name for name in CORRECT if name not in accepted]:
-        hint = "\nIt accepts another order of addition. How close can floating-point sums be required to be?"
-        text = f"not right yet: your test does not return True for a correct all-reduce that {rejected[0]}"
-        return Outcome(False, text + hint * (len(rejected) < len(CORRECT)))
-    if missed := [name for name in BROKEN if name in accepted]:
-        text = f"not right yet: your test catches {len(BROKEN) - len(missed)} of {len(BROKEN)} broken all-reduces"
-        return Outcome(False, f"{text}\nIt accepts one that {missed[0]}. What would expose that?")
+    cases = [(name,) for name in names]
+    verdicts = dict(zip(names, results_of("looks_correct(allreduce)", looks_correct, cases, call, labels, _example)))
+    if wrong := [name for name in names if (verdicts[name] is True) != (name in CORRECT)]:
+        name = wrong[0]
+        point_to(case=names.index(name), example=_example(verdicts[name], name))
+        if name in CORRECT:
+            hint = "\nIt accepts another order of addition, whose sums can differ in the last bits."
+            text = f"not right yet: your test does not return True for a correct all-reduce that {name}"
+            return Outcome(False, text + hint * any(verdicts[other] is True for other in CORRECT))
+        text = f"not right yet: your test catches {len(BROKEN) - len(wrong)} of {len(BROKEN)} broken all-reduces"
+        return Outcome(False, f"{text}\nIt accepts one that {name}.")
     return Outcome(True, f"passed: it accepts {len(CORRECT)} correct all-reduces and rejects {len(BROKEN)} broken ones")
+
+
+def _example(verdict: Any, name: str) -> Example:
+    """Describe an all-reduce, with the first of a few calls that it gets wrong on rank 0."""
+    call = f"`looks_correct(allreduce)`, where `allreduce` {name}."
+    plain, wide = np.array([[1.0, -2], [10, 20], [100, 200]]), np.array([[2.0**24 + 1], [10]])
+    for x, previous in ((plain, None), (wide, None), (plain, plain)):
+        output = np.broadcast_to((CORRECT | BROKEN)[name](x, previous), x.shape)[0]
+        if (output != x.sum(axis=0)).any():
+            call += f" On the inputs `{literal(x)}`, {'it' if previous is None else 'a second call'} gives rank 0"
+            return Example(f"{call} `{literal(output)}` instead of `{literal(x.sum(axis=0))}`.", False, verdict)
+    return Example(call, name in CORRECT, verdict)
 
 
 def _verdict(looks_correct: Answer, name: str) -> bool | None:

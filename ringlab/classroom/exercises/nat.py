@@ -6,9 +6,10 @@ Judged by runs on the virtual wire of such a network.
 from ...training.gossip import run
 from ...verdicts import Deadlock
 from ...wires.network import Network
+from .._feedback.example import Words
 from .arrays import listed
 from .asking import ask
-from .mixing import graph_from
+from .mixing import _point_to_links, graph_from
 from .outcome import Outcome, judged
 
 CASES = ((4, [3]), (4, [1, 2, 3]), (6, [0, 2, 4]), (8, [0, 1, 2, 3, 4, 6, 7]))
@@ -29,7 +30,9 @@ def check(links, questions=CASES):
     answers = ask(listed(links), [(ranks, list(nat)) for ranks, nat in questions])
     if isinstance(answers, Outcome):
         return answers
-    for said, (ranks, nat) in zip(answers, questions):
+    wanted = Words("links that connect all ranks, each with at least one end outside `nat`")
+    for case, (said, (ranks, nat)) in enumerate(zip(answers, questions)):
+        _point_to_links(case, answers, wanted, ranks=ranks, nat=nat)
         graph = graph_from(said, links, ranks, nat)
         if isinstance(graph, Outcome):
             return graph
@@ -38,17 +41,7 @@ def check(links, questions=CASES):
             run("neighbours", graph, 3, network=Network(1, 0, nat=tuple(nat)))
         except Deadlock as error:
             text = f"not right yet: links({ranks}, {nat}): {error.lines[0].partition(' (network')[0]}"
-            return Outcome(False, f"{text}\n{_hint(graph.edges, shut, ranks, nat)}")
+            return Outcome(False, f"{text}\nOf the two ranks in {shut}, neither can accept a connection.")
     return Outcome(
         True, f"passed: gossip ran on all {len(questions)} networks, with no incoming connection through NAT"
     )
-
-
-def _hint(edges, shut, ranks, nat):
-    """What to look at, by the kind of links; `shut` is a pair that cannot talk."""
-    hubs = set(edges[0]).intersection(*edges) & set(nat)
-    if hubs:
-        return f"All links lead to rank {min(hubs)}, which cannot be reached through its NAT. Choose another hub."
-    if len(edges) == ranks * (ranks - 1) // 2:
-        return "Leave out the pairs in which both ranks are behind NAT."
-    return f"Of the two ranks in {shut}, neither can accept a connection."

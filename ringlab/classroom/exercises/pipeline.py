@@ -11,6 +11,8 @@ from typing import Any
 import numpy as np
 
 from ...verdicts import given
+from .._feedback.example import NO_RESULT, Example, Words, call_of
+from ._feedback import choose, point_to
 from .arrays import listed
 from .asking import Raised, ask
 from .outcome import Outcome, judged, not_written
@@ -19,6 +21,7 @@ from .playing import takes
 Case = tuple[int, int, int]  # stages, microbatches, limit
 
 CASES = ((4, 8, 2), (4, 8, 3), (2, 3, 1), (3, 2, 5), (1, 3, 2), (6, 13, 4))
+_SMALL = ((2, 2, 1), (2, 4, 2), (2, 3, 2), (2, 2, 3), (3, 4, 2), (3, 5, 3), (1, 3, 2))
 MILLISECONDS = {"F": 10, "B": 20}
 
 
@@ -38,18 +41,49 @@ def check(limited_schedule: Callable[..., Any], questions: Sequence[Case] = CASE
     refused: Outcome | None = takes(limited_schedule, "stage", "p", "m", "limit")
     if refused is not None:
         return refused
+    questions = choose(questions, _SMALL)
     answers = ask(listed(limited_schedule), [(stage, *case) for case in questions for stage in range(case[0])])
     if isinstance(answers, Outcome):
         return answers
-    if answers[0] is None:
-        stub: Outcome = not_written("limited_schedule(stage, p, m, limit) gives None", limited_schedule)
-        return stub
+    first = 0
     for p, m, limit in questions:
-        orders, answers = answers[:p], answers[p:]
-        local = (f"stage {i} {text}" for i, order in enumerate(orders) if (text := _stage_problem(order, m, limit)))
-        if problem := next(local, None) or _pipeline_problem(orders, m, limit):
-            return Outcome(False, f"not right yet: with p={p}, m={m} and limit={limit}, {problem}")
+        orders, prefix = answers[first : first + p], f"not right yet: with p={p}, m={m} and limit={limit}, "
+        for stage, order in enumerate(orders):
+            if text := _stage_problem(order, m, limit):
+                call = call_of("limited_schedule", stage=stage, p=p, m=m, limit=limit)
+                wanted = Words(f"Fi and later Bi, once for each i < {m}, holding at most {limit} at a time")
+                point_to(case=first + stage, example=Example(call, wanted, _shown(order)))
+                stub = "limited_schedule(stage, p, m, limit) gives None"
+                return (
+                    not_written(stub, limited_schedule)
+                    if answers[0] is None
+                    else Outcome(False, f"{prefix}stage {stage} {text}")
+                )
+        if text := _pipeline_problem(orders, m, limit):
+            call = f"`limited_schedule(stage, p={p}, m={m}, limit={limit})` for every stage."
+            call += " A forward pass takes {F} ms, and a backward pass {B} ms.".format(**MILLISECONDS)
+            actual = Words("; ".join(f"stage {stage}: {_shown(order)}" for stage, order in enumerate(orders)))
+            point_to(
+                case=first, example=Example(call, Words(f"schedules that end within {_bound(p, m, limit)} ms"), actual)
+            )
+            return Outcome(False, prefix + text)
+        first += p
     return Outcome(True, f"passed: within the memory limit and the time bound on {len(questions)} pipelines")
+
+
+def _shown(order: Any) -> Any:
+    """A well-formed schedule as "F0 F1 B0 B1", and anything else as it is."""
+    if (
+        order
+        and isinstance(order, list)
+        and all(isinstance(one, list) and list(map(type, one)) == [str, int] for one in order)
+    ):
+        return Words(" ".join(f"{kind}{i}" for kind, i in order))
+    return NO_RESULT if isinstance(order, Raised) else order
+
+
+def _bound(p: int, m: int, limit: int) -> int:
+    return (m + -(-m // limit) * (p - 1)) * sum(MILLISECONDS.values())
 
 
 def _stage_problem(order: Any, m: int, limit: int) -> str | None:
@@ -57,7 +91,7 @@ def _stage_problem(order: Any, m: int, limit: int) -> str | None:
         return f"raised {order.text}, at {order.where}"
     passes, form = (
         [[kind, i] for kind in "FB" for i in range(m)],
-        f'Return a list of `("F", i)` and `("B", i)` for i < {m}.',
+        f'A schedule is a list of `("F", i)` and `("B", i)` for i < {m}.',
     )
     if not isinstance(order, list):
         return f"returns {given.shown(order)}\n{form}"
@@ -94,10 +128,5 @@ def _pipeline_problem(orders: list[Any], m: int, limit: int) -> str | None:
                     queue.popleft()
         if len(finished) == before:
             return f"the pipeline deadlocks\n{'; '.join(waits)}."
-    bound = (m + -(-m // limit) * (p - 1)) * sum(MILLISECONDS.values())
-    if max(clocks) > bound:
-        return (
-            f"the step takes {max(clocks)} ms, and the bound is {bound} ms\n"
-            "Look at the timeline: does a stage wait for one pass while another is ready to run?"
-        )
-    return None
+    bound = _bound(p, m, limit)
+    return f"the step takes {max(clocks)} ms, and the bound is {bound} ms" if max(clocks) > bound else None

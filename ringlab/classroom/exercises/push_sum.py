@@ -4,14 +4,20 @@
 one way and unevenly: nothing may be made or lost in any round, and in the end value / weight is the mean everywhere.
 """
 
+import functools
+
 import numpy as np
 
+from .._feedback.example import NO_RESULT, Example, call_of, literal
+from ._feedback import choose, point_to
+from ._problems import Mistakes, as_array, as_data, has_shape
 from .outcome import Outcome, judged, not_written
 from .playing import play, takes, two
 
 VALUES = (7.0, 1.0, 4.0, 0.0, 13.0)  # with mean 5
+_SMALL = (20.0, 2.0, 8.0, 40.0, 100.0)
 ROUNDS = 60
-ESTIMATE = "Return the value and the weight separately. They are divided only to read off the estimate."
+ESTIMATE = "The value and the weight are halved, sent and added alike. They are divided only to read off the estimate."
 
 
 def calls(k):
@@ -22,26 +28,15 @@ def calls(k):
 def _case(comm, step, values, rounds):
     value, weight, held = values[comm.rank], 1.0, []
     for k in range(rounds):
-        called = calls(k)
-        sources = [src for src, dst in enumerate(called) if dst == comm.rank]
-        told = _told(step(value, weight, comm.send, comm.recv, called[comm.rank], sources))
-        if isinstance(told, list):
-            value, weight = told
-        held.append(told)  # and on, whatever it is: others wait for what this rank sends in the next round
+        answer = step(value, weight, comm.send, comm.recv, calls(k)[comm.rank], _sources(k, comm.rank))
+        if has_shape(told := as_array(two(answer) or answer), (2,)):
+            value, weight = told = tuple(told.tolist())
+        held.append(as_data(told))  # and on, whatever it is: others wait for what this rank sends in the next round
     return held
 
 
-def _told(answer):
-    """What a step returned as plain data: [value, weight], or in words what is no such pair."""
-    if answer is None or answer is NotImplemented:
-        return "None"
-    pair = two(answer)
-    if pair is None:
-        return type(answer).__name__
-    try:
-        return [float(part) for part in pair]
-    except (TypeError, ValueError):
-        return "a value that is not a number"
+def _sources(k, rank):
+    return [src for src, dst in enumerate(calls(k)) if dst == rank]
 
 
 def fresh(rng):
@@ -57,50 +52,75 @@ def check(push_sum_step, questions=VALUES):
     refused = takes(push_sum_step, *names)
     if refused is not None:
         return refused
-    played = play(push_sum_step, len(questions), [(questions, ROUNDS)], _case)
-    if isinstance(played, Outcome):
-        return played
-    answers = [cases[0] for cases in played[0]]
-    if answers[0][0] == "None":
-        return not_written("push_sum_step(value, weight, ...) gives None", push_sum_step)
-    steps = ((k, rank, told) for k, every in enumerate(zip(*answers)) for rank, told in enumerate(every))
-    wrong = next((step for step in steps if isinstance(step[-1], str)), None)
-    return _judged(np.array(answers), questions) if wrong is None else _no_pair(*wrong)
-
-
-def _no_pair(k, rank, told):
-    """The Outcome of a step that did not return two numbers."""
-    text = f"not right yet: rank {rank} returns {told} in round {k}; return the pair (value, weight)"
+    values, wire = choose((questions, None), (_SMALL, "virtual"))
+    start = np.array([(value, 1.0) for value in values])
+    for rounds in choose([ROUNDS], [1, ROUNDS]):
+        example = functools.partial(_example, start, 0) if rounds == 1 else functools.partial(_whole_run, values)
+        played = play(push_sum_step, len(values), [(values, rounds)], _case, example=example, wire=wire)
+        if isinstance(played, Outcome):
+            return played
+        held = [start, *zip(*(cases[0] for cases in played[0]))]  # before each round, by rank
+        if found := _diagnose(held):
+            text, k, rank = found
+            point_to(call=k, rank=rank, example=_example(np.array(held[k]), k, rank, held[k + 1][rank]), fix=ESTIMATE)
+            if held[1][0] is None:
+                return not_written("push_sum_step(value, weight, ...) gives None", push_sum_step)
+            return Outcome(False, f"not right yet: {text}")
     return Outcome(
-        False, text if rank in calls(k) else f"{text}\nNo rank sends to it in that round: `sources` is empty."
+        True, f"passed: the sums are conserved for {ROUNDS} rounds, and all {len(values)} ranks reach the mean"
     )
 
 
-def _judged(held, values):
-    """held[rank, round]: value and weight."""
-    total, count = sum(values), len(values)
-    if (held[..., 1] == 1).all() and not np.isclose(held[:, 0, 0].sum(), total, rtol=1e-9):
-        text = "not right yet: the weight is 1 on every rank after every round"
-        return Outcome(False, f"{text}\n{ESTIMATE}")
-    sums = held.sum(axis=0)
-    for k, (value, weight) in enumerate(sums):
-        for found, right, name in ((value, total, "values"), (weight, count, "weights")):
+def _after(before, k, kept=0.5, passed=0.5):
+    """The pairs of all ranks after round k, if each keeps and passes on these shares."""
+    before = np.array(before)
+    return kept * before + passed * np.array([before[_sources(k, rank)].sum(axis=0) for rank in range(len(before))])
+
+
+def _example(before, k, rank, result=NO_RESULT):
+    (value, weight), sources = before[rank], _sources(k, rank)
+    call = call_of("push_sum_step", value=value, weight=weight, to=calls(k)[rank], sources=sources)
+    others = f" The sources start this round with `{literal([tuple(before[src]) for src in sources])}`."
+    return Example(
+        f"{call} on rank {rank} in round {k}." + others * bool(sources), tuple(_after(before, k)[rank]), result
+    )
+
+
+def _whole_run(values, rank):
+    call = f"{ROUNDS} rounds, from the values `{literal(values)}` with weight 1."
+    return Example(call, np.mean(values), what="value / weight in the end")
+
+
+def _mistakes(before, k):
+    return {
+        "Each result equals the rank's whole pair plus half of each source's.": _after(before, k, kept=1),
+        "Each result equals half of the rank's pair plus the whole of each source's.": _after(before, k, passed=1),
+        "Each result equals half of the rank's pair, with nothing from its sources.": _after(before, k, passed=0),
+    }
+
+
+def _diagnose(held):
+    """What is wrong, and the round and the rank that show it; or None."""
+    totals, mistakes = held[0].sum(axis=0), Mistakes()
+
+    def first_difference(rounds):
+        wrong = np.array([~np.isclose(held[k + 1], _after(held[k], k), rtol=1e-9, atol=0) for k in rounds])
+        index, rank, _ = np.unravel_index(wrong.argmax(), wrong.shape)
+        return rounds[index], int(rank)
+
+    for k, pairs in enumerate(held[1:]):
+        for rank, pair in enumerate(pairs):
+            if not isinstance(pair, tuple) or list(map(type, pair)) != [float, float]:
+                return f"rank {rank} returns {literal(pair)} in round {k}, not the pair (value, weight)", k, rank
+        mistakes.add(pairs, _mistakes, held[k], k)
+        for found, right, name in zip(map(sum, zip(*pairs)), totals, ("values", "weights")):
             if not np.isclose(found, right, rtol=1e-9):
-                text = f"not right yet: after round {k} the {name} of all ranks add up to {found:.4g}, not {right:g}"
-                divided = np.isclose(held[:, 0].prod(axis=1).sum(), total, rtol=1e-9)
-                return Outcome(False, f"{text}\n{ESTIMATE if divided else _hint(found / right)}")
-    estimates = held[:, -1, 0] / held[:, -1, 1]
-    worst = int(np.argmax(np.abs(estimates - total / count)))
-    if not np.isclose(estimates[worst], total / count, rtol=1e-3):
-        text = f"not right yet: the sums are conserved, but rank {worst} estimates {estimates[worst]:.4g}"
-        text += f", the mean is {total / count:.4g}"
-        return Outcome(False, f"{text}\nHalve, send and add the weight exactly as you do the value.")
-    return Outcome(True, f"passed: the sums are conserved for {ROUNDS} rounds, and all {count} ranks reach the mean")
-
-
-def _hint(share):
-    if share > 1:
-        return "The sum grew. A rank must give up the half that it sends."
-    if np.isclose(share, 0.5):
-        return "Half of the sum is missing. Do you add what you receive?"
-    return "Part of the sum is missing. Receive and add a message from every rank in `sources`."
+                text = f"after round {k} the {name} of all ranks add up to {found:.10g}, not {right:g}"
+                return text + mistakes.sentence(), *first_difference([k])
+    mean, estimates = totals[0] / totals[1], np.array([v / w if w else np.nan for v, w in held[-1]])
+    worst = int(np.argmax(np.abs(estimates - mean)))
+    if len(held) > ROUNDS and not np.isclose(estimates[worst], mean, rtol=1e-3):
+        k, rank = first_difference(range(ROUNDS))
+        text = f"the sums are conserved, but in the end rank {worst} estimates {estimates[worst]:.4g}, not {mean:.4g}"
+        return f"{text}\nThe first result that differs from push-sum's is that of rank {rank} in round {k}.", k, rank
+    return None

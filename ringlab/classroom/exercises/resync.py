@@ -1,11 +1,15 @@
 """`resync(comm, step, w)`: after a failure, bring the survivors and the spares to the newest state that any has."""
 
+import functools
 from collections.abc import Sequence
 from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
+from .._feedback.example import NO_RESULT, Example
+from ._feedback import choose, point_to
+from ._problems import as_array, as_data, call_on_ranks, has_shape
 from .case_checks import Answer
 from .outcome import Outcome, judged, not_written
 from .playing import play, takes, two
@@ -31,50 +35,61 @@ def check(resync: Answer, questions: Sequence[Sequence[int]] = QUESTIONS) -> Out
     refused: Outcome | None = takes(resync, "comm", "step", "w")
     if refused is not None:
         return refused
-    for ranks in dict.fromkeys(map(len, questions)):
-        cases = [steps for steps in questions if len(steps) == ranks]
-        played = play(resync, ranks, [(steps,) for steps in cases], _call)
+    small = choose(False, True)
+    groups = [[steps for steps in questions if len(steps) == ranks] for ranks in dict.fromkeys(map(len, questions))]
+    for cases in [[steps] for steps in questions] if small else groups:
+        example = functools.partial(_example, cases[0], small) if len(cases) == 1 else None
+        wire = "virtual" if small else None
+        played = play(resync, len(cases[0]), [(steps, small) for steps in cases], _call, example=example, wire=wire)
         if isinstance(played, Outcome):
             return played
-        if all(results[0] is None for results in played[0]):
-            stub: Outcome = not_written("resync(comm, step, w) gives None", resync)
-            return stub
-        for steps, results in zip(cases, zip(*played[0])):
+        for index, (steps, results) in enumerate(zip(cases, zip(*played[0]))):
             for rank, result in enumerate(results):
-                if problem := _diagnose(result, steps):
-                    where = f"with the ranks at steps {list(steps)}, rank {rank}"
-                    return Outcome(False, f"not right yet: {where} {problem}")
+                if problem := _diagnose(result, steps, small):
+                    fix = (
+                        "Any rank may be the one that is ahead, or several may be. All need a copy of the state of one."
+                    )
+                    point_to(case=index, rank=rank, example=_example(steps, small, rank, result), fix=fix)
+                    if all(one is None for one in results):
+                        return not_written("resync(comm, step, w) gives None", resync)
+                    return Outcome(
+                        False, f"not right yet: with the ranks at steps {list(steps)}, rank {rank} {problem}"
+                    )
     return Outcome(True, "passed: every rank continues from the newest step, with identical weights")
 
 
-def _weights(step: int) -> NDArray[np.float64]:
-    return np.full(64, np.nan) if step == SPARE else np.random.default_rng(step).normal(size=64)
+def _weights(step: int, small: bool) -> NDArray[np.float64]:
+    w = np.array([10 * step + 10, -step - 1, 0.1]) if small else np.random.default_rng(abs(step)).normal(size=64)
+    return w * np.nan if step == SPARE else w
 
 
-def _call(comm: Any, resync: Answer, steps: Sequence[int]) -> list[Any] | None:
-    result = resync(comm, steps[comm.rank], _weights(steps[comm.rank]))
-    if result is None or result is NotImplemented:
-        return None
-    try:
-        return [np.asarray(part, float) for part in two(result)]
-    except (TypeError, ValueError):
-        return []
+def _example(steps: Sequence[int], small: bool, rank: int, result: Any = NO_RESULT) -> Example:
+    call = call_on_ranks("resync", [{"step": step, "w": _weights(step, small)} for step in steps])
+    return Example(call, (max(steps), _weights(max(steps), small)), result, f"result on rank {rank}", 0.0)
 
 
-def _diagnose(result: list[Any] | None, steps: Sequence[int]) -> str | None:
-    newest = max(steps)
-    expected = _weights(newest)
-    if not result or result[0].size != 1 or result[1].shape != expected.shape:
+def _call(comm: Any, resync: Answer, steps: Sequence[int], small: bool) -> Any:
+    result = resync(comm, steps[comm.rank], _weights(steps[comm.rank], small))
+    if (pair := two(result)) is None:
+        return as_data(as_array(result))
+    step, w = map(as_array, pair)
+    return step.item() if isinstance(step, np.ndarray) and step.size == 1 else step, w
+
+
+def _diagnose(result: Any, steps: Sequence[int], small: bool) -> str | None:
+    newest, (step, w) = max(steps), two(result) or (None, None)
+    expected = _weights(newest, small)
+    if not isinstance(step, float) or not has_shape(w, expected.shape):
         return "does not return a pair (step, w) with w in its original shape"
-    step, w = result[0].item(), result[1]
     if step != newest:
-        return f"returns step {step:g}\nAny rank may be the one that is ahead. The others cannot know without asking."
+        return f"returns step {step:g}, which is not the newest"
     if np.array_equal(w, expected):
         return None
     if np.isnan(w).any():
-        return "returns NaN\nA spare's weights must not reach the result, not even multiplied by zero."
+        return "returns NaN\nA spare's weights are NaN, and so is any sum or product with them."
     if np.allclose(w, expected):
-        return "returns weights that differ in the last bits\nAveraging rounds. Copy the weights of one rank."
-    if np.allclose(w, steps.count(newest) * expected):
-        return "returns a sum of several copies\nMore than one rank can be up to date. Choose one of them."
-    return f"returns the right step, but not its weights\nTake them from a rank that has reached step {newest}."
+        return "returns weights that differ from the newest in the last bits"
+    known = {f"the weights of step {other}": _weights(other, small) for other in steps}
+    known[f"the sum of the {steps.count(newest)} newest copies"] = steps.count(newest) * expected
+    hint = next((f"\nThey equal {text}." for text, value in known.items() if np.allclose(w, value)), "")
+    return f"returns the right step, but not its weights{hint}"

@@ -1,16 +1,26 @@
 """`window_attention(comm, Q, K, V, window)`: sliding-window attention, whose blocks go only where they are needed."""
 
+import functools
 from collections.abc import Callable, Sequence
 from typing import Any
 
 import numpy as np
 
+from .._feedback.example import Example
+from ._feedback import choose
+from ._problems import Mistakes, Problem, as_array, call_on_ranks, compare_outputs
 from .outcome import Outcome, judged, not_written
 from .playing import play, takes
 
 Case = tuple[int, int, int, float]  # ranks, window, seed, and the scale of the queries
 TOKENS, WIDTH = 4, 6  # per rank
 CASES = ((2, 3, 0, 1.0), (4, 5, 1, 1.0), (4, 6, 2, 1.0), (3, 1, 3, 1.0), (4, 40, 4, 1.0), (3, 7, 5, 1000.0))
+# Ranks of 3 tokens, window, and the scale of the queries. At scale 0, an output is the mean of the visible values.
+_SMALL = ((2, 2, 0), (2, 1, 0), (3, 5, 0), (3, 4, 0), (4, 20, 0), (2, 2, 1), (3, 5, 1), (2, 2, 1000))
+_RULE = (
+    "The mask depends on positions in the whole sequence, and an output is `a` divided by the sum of the weights. "
+    "`merge` gives NaN for a query that has not seen any key yet."
+)
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
@@ -31,54 +41,69 @@ def check(window_attention: Callable[..., Any], questions: Sequence[Case] = CASE
     refused: Outcome | None = takes(window_attention, "comm", "Q", "K", "V", "window")
     if refused is not None:
         return refused
-    for ranks, window, seed, scale in questions:
-        qkv = np.random.default_rng(seed).standard_normal((3, ranks * TOKENS, WIDTH))
-        qkv[0] *= scale
-        played = play(window_attention, ranks, [(qkv, window)], _call)
+    small, mistakes = choose(False, True), Mistakes()
+    for qkv, window in (_small_case(*one) for one in _SMALL) if small else (_case(*one) for one in questions):
+        (_, ranks, tokens, width), example = qkv.shape, functools.partial(_example, qkv, window)
+        played = play(window_attention, ranks, [(qkv, window)], _call, example=example, wire=choose(None, "virtual"))
         if isinstance(played, Outcome):
             return played
         outputs, sent = [output for (output,) in played[0]], played[1]
-        if all(output is None for output in outputs):
-            return not_written("window_attention(comm, Q, K, V, window) gives None", window_attention)
-        where = f"with {ranks} ranks of {TOKENS} tokens and a window of {window}"
-        if problem := _diagnose(outputs, qkv, window):
-            return Outcome(False, f"not right yet: {where}, {problem}")
-        blocks = sum(min(rank, -(-(window - 1) // TOKENS)) for rank in range(ranks))
-        if sent > blocks * 8 * TOKENS * (2 * WIDTH + 2):  # with room for positions
-            text = f"correct, but {where}, {sent:,} bytes are sent, where {blocks} blocks are needed"
-            hint = "Stop when a block has left every later query's window, and never send from the last rank to rank 0."
-            return Outcome(False, f"{text} ({blocks * 16 * TOKENS * WIDTH:,} bytes)\n{hint}")
+        where = f"with {ranks} ranks of {tokens} tokens and a window of {window}, "
+        mistakes.add(outputs, _mistakes, qkv, window)
+        if problem := compare_outputs(outputs, _attention(qkv, window), mistakes, _RULE):
+            outcome = problem.outcome(example(0).call, f"not right yet: {where}")
+            stub = "window_attention(comm, Q, K, V, window) gives None"
+            return not_written(stub, window_attention) if all(output is None for output in outputs) else outcome
+        blocks, size = [min(rank, -(-(window - 1) // tokens)) for rank in range(ranks)], 16 * tokens * width
+        if not small and sent > sum(blocks) * (size + 16 * tokens):  # with room for positions
+            text = f"{sent:,} bytes are sent, where {sum(blocks) * size:,} are enough"
+            text += f"\nOf the other ranks' blocks, the ranks need {blocks}."
+            fix = "A rank needs a block only if the window of its first token reaches back into it."
+            call = f"`window_attention` {where}where a block of `K` and `V` has {size} bytes."
+            return Problem(text, sum(blocks) * size, sent, "bytes sent by all ranks", fix=fix).outcome(
+                call, f"correct, but {where}"
+            )
     return Outcome(True, "passed: the outputs match one process, and blocks go only to the ranks that need them")
 
 
+def _case(ranks: int, window: int, seed: int, scale: float) -> tuple[Any, int]:
+    qkv = np.random.default_rng(seed).standard_normal((3, ranks, TOKENS, WIDTH))
+    qkv[0] *= scale
+    return qkv, window
+
+
+def _small_case(ranks: int, window: int, scale: float) -> tuple[Any, int]:
+    i = np.arange(3.0 * ranks).reshape(ranks, 3, 1)
+    return np.array([scale * (1 + i % 2), i % 4, 10 + 5 * i * (i + 1)]), window
+
+
 def _call(comm: Any, window_attention: Callable[..., Any], qkv: Any, window: int) -> Any:
-    output = window_attention(comm, *np.split(qkv, comm.size, axis=1)[comm.rank].copy(), window)
-    return output if output is None or isinstance(output, np.ndarray) else []
+    return as_array(window_attention(comm, *qkv[:, comm.rank].copy(), window))
 
 
-def _diagnose(outputs: list[Any], qkv: Any, window: int) -> str | None:
-    if any(np.shape(output) != (TOKENS, WIDTH) for output in outputs):
-        return f"a result is not an array of shape {TOKENS, WIDTH}\nReturn only the outputs of this rank's tokens."
-    got, (q, k, v) = np.concatenate(outputs).astype(float), qkv
-    if not np.isfinite(got).all():
-        return "an output is not finite\nMerge the rank's own block first, and subtract the maximum before `np.exp`."
+def _example(qkv: Any, window: int, rank: int) -> Example:
+    call = call_on_ranks("window_attention", [{"window": window, "Q": q, "K": k, "V": v} for q, k, v in zip(*qkv)])
+    call += " All scores are 0, so an output is the mean of the visible values." * (not qkv[0].any())
+    return Example(call, _attention(qkv, window)[rank], what=f"result on rank {rank}")
+
+
+def _attention(qkv: Any, window: int, blocks: float = np.inf, causal: bool = True) -> Any:
+    """The outputs of each rank, if it sees at most that many earlier blocks."""
+    (q, k, v), (tokens, width) = qkv.reshape(3, -1, qkv.shape[-1]), qkv.shape[2:]
     i, j = np.indices((len(q), len(q)))
-    visible = (j <= i) & (i - j < window)
-    masks = [
-        (visible, None),
-        ((j <= i) & (i - j <= window), "The window is one token too long. It includes the token itself."),
-        (j <= i, "The window is not applied: every earlier token is visible."),
-        ((i - j < window) & (j // TOKENS <= i // TOKENS), "Later tokens are visible. The mask must also be causal."),
-        (visible & (i // TOKENS == j // TOKENS), "Only the rank's own block is used."),
-        (visible & (i // TOKENS - j // TOKENS <= max(1, (window - 1) // TOKENS)), "The earliest block is missing."),
-        (visible & (i // TOKENS - j // TOKENS <= 1), "The window can reach further back than the previous rank."),
-    ]
-    for mask, hint in masks:
-        scores = np.where(mask, q @ k.T / np.sqrt(WIDTH), -np.inf)
-        weights = np.exp(scores - scores.max(axis=1, keepdims=True))
-        if np.allclose(got, weights @ v / weights.sum(axis=1, keepdims=True), rtol=0, atol=1e-9):
-            return hint and f"the outputs are wrong\n{hint}"
-    return (
-        "the outputs are wrong\n"
-        "Build the mask from positions in the whole sequence, and divide `a` by the sum of the weights."
+    back = i // tokens - j // tokens
+    scores = np.where(
+        (j <= i if causal else back >= 0) & (i - j < window) & (back <= blocks), q @ k.T / np.sqrt(width), -np.inf
     )
+    weights = np.exp(scores - scores.max(axis=1, keepdims=True))
+    return (weights @ v / weights.sum(axis=1, keepdims=True)).reshape(qkv.shape[1:])
+
+
+def _mistakes(qkv: Any, window: int) -> dict[str, Any]:
+    return {
+        "They equal attention with a window that is one token too long.": _attention(qkv, window + 1),
+        "They equal attention over all earlier tokens, without a window.": _attention(qkv, qkv.size),
+        "They equal attention that also sees later tokens of the same block.": _attention(qkv, window, causal=False),
+        "They equal attention within each rank's own block.": _attention(qkv, window, 0),
+        "They equal attention that reaches back only one block.": _attention(qkv, window, 1),
+    }

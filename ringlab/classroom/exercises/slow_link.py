@@ -8,6 +8,8 @@ clusters that the learner has not seen. The times are made from seeds; no cluste
 from statistics import median
 
 from ...numerics.seeded import random_bits
+from .._feedback.example import Example, literal
+from ._feedback import point_to
 from .arrays import listed
 from .case_checks import results_of
 from .outcome import Outcome, judged
@@ -59,16 +61,22 @@ def check(find_slow_link, questions=CASES):
         return refused
     clusters = [samples(*case) for case in questions]
     labels = [f"with {PER_HOST * hosts} ranks it" for hosts, *_ in questions]
-    answers = results_of(
-        "find_slow_link(samples)",
-        find_slow_link,
-        [(cluster,) for cluster in clusters],
-        listed(find_slow_link),
-        labels=labels,
-    )
+
+    def example(result, cluster):
+        sick = questions[clusters.index(cluster)][1]
+        return Example(
+            f"`find_slow_link({cluster})`", tuple(sick), tuple(result) if isinstance(result, list) else result
+        )
+
+    cases = [(cluster,) for cluster in clusters]
+    answers = results_of("find_slow_link(samples)", find_slow_link, cases, listed(find_slow_link), labels, example)
     for said, cluster, (hosts, sick, *_) in zip(answers, clusters, questions):
         where = f"{PER_HOST * hosts} ranks"
         if said != list(sick):
+            fix = (
+                "The slow link is slower in every timing than the others of its kind: within a host, or between hosts."
+            )
+            point_to(example=example(said, cluster), fix=fix)
             return Outcome(False, _wrong(said, sick, cluster, where))
     return Outcome(True, f"passed: found the slow link in {len(clusters)} of {len(clusters)} new clusters")
 
@@ -81,13 +89,15 @@ def _wrong(said, sick, cluster, where):
         hint = (
             "The direction is reversed: a link goes from its first rank to its second."
             if back
-            else "Give one of the keys."
+            else "The links are the keys of `samples`."
         )
-        return f"not right yet: with {where} your function returns {said}, which is not one of the links\n{hint}"
+        return (
+            f"not right yet: with {where} your function returns {literal(said)}, which is not one of the links\n{hint}"
+        )
     times = cluster[link]
     text = f"not right yet: with {where} your function returns {link}, which took {', '.join(map(str, times))} us"
     if max(times) == LATE:
-        return f"{text}\nOnly one of its messages was delayed. Use a statistic that ignores an outlier."
+        return f"{text}\nOnly one of its messages was delayed."
     if median(times) >= BETWEEN:
-        return f"{text}\nThat is normal for a link between hosts. Compare links of the same kind."
-    return f"{text}\nThat is normal for a link within a host. Which one takes longer than others of its kind?"
+        return f"{text}\nThat is normal for a link between hosts."
+    return f"{text}\nThat is normal for a link within a host."

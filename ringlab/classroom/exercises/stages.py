@@ -17,8 +17,10 @@ from ...programs.launch import launch
 from ...runs.warm import single_world
 from ...verdicts import RinglabError
 from ...wires.network import Network
+from .._feedback import recorder
 from . import reference
 from ._feedback import Attempt, program_job, register
+from ._problems import Problem, as_data
 from .outcome import Failed, Outcome
 from .playing import failure
 
@@ -113,11 +115,23 @@ def gradients(shapes: Sequence[Any], factor: int) -> list[Any]:
     return [np.asfortranarray(part) if number % 2 else part for number, part in enumerate(parts)]  # as a transpose is
 
 
+def _gradients_of(shapes: Sequence[Any], ranks: Sequence[int], small: bool) -> list[Any]:
+    """Return the sum of these ranks' gradients. In a small case, rank r has 1, 2, 3, ... times 10**r."""
+    if small:
+        return [np.floor(abs(grad)) * sum(10**rank for rank in ranks) for grad in gradients(shapes, 1)]
+    return gradients(shapes, sum(rank + 1 for rank in ranks))
+
+
+def _describe_gradients(grads: str, ranks: int, small: bool) -> str:
+    return f"{grads} on rank 0 of {ranks}, and {'10**r' if small else 'r + 1'} times those values on rank r."
+
+
 def backward(comm: Any, grads: Sequence[Any], seconds: Sequence[float]) -> Iterator[Any]:
     """Yield each gradient after its computation time, which is recorded as a region."""
     for grad, duration in zip(grads, seconds):
         with comm.region("gradient"):
             comm.sleep(duration)
+        recorder.note("gradient")
         yield grad
 
 
@@ -128,29 +142,38 @@ def ready_times(run: Any, rank: int) -> list[float]:
 
 def diagnose_sums(sums: Any, shapes: Sequence[Any], comm: Any, buckets: Sequence[int]) -> str | None:
     """Say what is wrong with a rank's sums, given that rank r started with ``gradients(shapes, r + 1)``."""
-    total = gradients(shapes, comm.size * (comm.size + 1) // 2)
+    problem = _compare_sums(sums, shapes, comm, buckets, small=False)
+    return problem.text if problem else None
+
+
+def _compare_sums(sums: Any, shapes: Sequence[Any], comm: Any, buckets: Sequence[int], small: bool) -> Problem | None:
+    total = _gradients_of(shapes, range(comm.size), small)
+
+    def problem(text: str, fix: str = "") -> Problem:
+        return Problem(text, as_data(total), as_data(sums), f"sums on rank {comm.rank}", comm.rank, fix)
+
     if not isinstance(sums, (list, tuple)) or not all(isinstance(one, np.ndarray) for one in sums):
-        return "the result is not a list of arrays\nReturn one array per gradient, in one flat list."
+        return problem("the result is not a list of arrays\nIt must be one flat list, with one array per gradient.")
     if len(sums) != len(total):
-        hint = "\nReturn one array per gradient, not per bucket." * ([one.size for one in sums] == list(buckets))
-        return f"{len(total)} gradients went in, {len(sums)} came out{hint}"
+        hint = "\nThe sizes are those of whole buckets." * ([one.size for one in sums] == list(buckets))
+        return problem(f"{len(total)} gradients went in, {len(sums)} came out{hint}")
     if (got := [one.shape for one in sums]) != (expected := [one.shape for one in total]):
-        hint = "\nKeep the order of the gradients." * (sorted(got) == sorted(expected))
-        hint = hint or "\nThe arrays are flat: restore each shape." * (got == [(one.size,) for one in total])
-        return f"the shapes are {got} instead of {expected}{hint}"
+        hint = "\nThose are the right shapes in another order." * (sorted(got) == sorted(expected))
+        hint = hint or "\nThe arrays have the right sizes, but are flat." * (got == [(one.size,) for one in total])
+        return problem(f"the shapes are {got} instead of {expected}{hint}")
     if dtypes := {one.dtype.name for one in sums} - {"float32"}:
-        return f"the sums are {min(dtypes)}, not float32\nKeep the dtype of the gradients."
-    flat, right, own = (
-        np.concatenate([one.ravel() for one in arrays]) for arrays in (sums, total, gradients(shapes, comm.rank + 1))
-    )
+        return Problem(f"the sums are {min(dtypes)}, unlike the gradients", "float32", min(dtypes), "dtype", comm.rank)
+    flat, right = np.concatenate(sums, axis=None), np.concatenate(total, axis=None)
     if (close := np.isclose(flat, right, rtol=1e-6)).all():
         return None
+    own = np.concatenate(_gradients_of(shapes, [comm.rank], small), axis=None)
     evidence = {
-        "They are this rank's own. The all-reduce does not change its input: use the result of `wait()`.": (flat, own),
-        "They are means. Return sums; stage 6 does the averaging.": (flat, right / comm.size),
+        "They equal this rank's own gradients.": (flat, own),
+        "They equal the means.": (flat, right / comm.size),
         "They are the right numbers in the wrong places.": (np.sort(flat), np.sort(right)),
     }
-    hints = (hint for hint, (got, guess) in evidence.items() if np.allclose(got, guess, rtol=1e-6))
+    hints = (f"\n{hint}" for hint, (got, guess) in evidence.items() if np.allclose(got, guess, rtol=1e-6))
     first = int(np.argmin(close))
-    hint = next(hints, f"Element {first} is {flat[first]:.7g} instead of {right[first]:.7g}.")
-    return f"the values are not the sums over all ranks\n{hint}"
+    hint = next(hints, f"\nElement {first} is {flat[first]:.7g} instead of {right[first]:.7g}." * (not small))
+    fix = "An all-reduce does not change its input: `wait()` returns the sums, in the order of that flat array."
+    return problem(f"the values are not the sums over all ranks{hint}", fix)

@@ -4,12 +4,16 @@ Each rank gets its columns of A and C and its rows of B, and returns the complet
 the unsplit block, with a budget of two all-reduces.
 """
 
+import functools
 from collections.abc import Callable, Sequence
 from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
+from .._feedback.example import Example
+from ._feedback import choose
+from ._problems import Mistakes, Problem, as_array, call_on_ranks, has_shape
 from .outcome import Outcome, judged, not_written
 from .playing import play, takes, two
 
@@ -18,6 +22,22 @@ Case = tuple[int, int, int]  # ranks, batch size, seed
 
 CASES = ((2, 3, 0), (4, 6, 1), (3, 2, 2))
 FEATURES, HIDDEN_PER_RANK = 5, 7
+_NAMES = ("X", "A", "C", "B", "b", "dY")
+_SMALL = (  # X, dY, and each rank's A, C and B
+    (
+        [[1, 2]],
+        [[3, 1]],
+        [([[1], [1]], [[2], [0]], [[1, 2]]), ([[2], [1]], [[1], [2]], [[0, 1]]), ([[0], [1]], [[3], [0]], [[1, 1]])],
+    ),
+    (
+        [[1, 2], [0, 1]],
+        [[3, 1], [1, 0]],
+        [
+            ([[1, 0, 2], [1, 1, 0]], [[2, 1, 0], [0, 1, 2]], [[1, 2], [0, 1], [1, 0]]),
+            ([[2, 1, 0], [1, 0, 1]], [[1, 0, 3], [2, 1, 0]], [[0, 1], [2, 0], [1, 1]]),
+        ],
+    ),
+)
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
@@ -32,21 +52,24 @@ def check(gated_block: Callable[..., Any], questions: Sequence[Case] = CASES) ->
     refused: Outcome | None = takes(gated_block, "comm", "X", "A", "C", "B", "b", "dY")
     if refused is not None:
         return refused
-    for ranks, batch, seed in questions:
-        shards = _shards(ranks, batch, seed)
-        played = play(gated_block, ranks, [(shards,)], _call)
+    small = ([[np.array(one, float) for one in (x, *own, [100, 200], dy)] for own in ranks] for x, dy, ranks in _SMALL)
+    mistakes = Mistakes(), Mistakes()
+    for shards in choose((_shards(*case) for case in questions), small):
+        ranks, example = len(shards), functools.partial(_example, shards)
+        played = play(gated_block, ranks, [(shards,)], _call, example=example, wire=choose(None, "virtual"))
         if isinstance(played, Outcome):
             return played
-        returned, sent = played
-        if all(answer is None for (answer,) in returned):
-            stub: Outcome = not_written("gated_block(comm, X, A, C, B, b, dY) gives None", gated_block)
-            return stub
-        for rank, (answer,) in enumerate(returned):
-            if problem := _diagnose(answer, shards, rank):
-                return Outcome(False, f"not right yet: on rank {rank} of {ranks}, {problem}")
+        answers, sent = [answer for (answer,) in played[0]], played[1]
+        if problem := _diagnose(answers, shards, mistakes):
+            outcome = problem.outcome(example(0).call, f"not right yet: on rank {problem.rank} of {ranks}, ")
+            stub = "gated_block(comm, X, A, C, B, b, dY) gives None"
+            return not_written(stub, gated_block) if all(answer is None for answer in answers) else outcome
         if sent > (budget := 4 * (ranks - 1) * shards[0][0].nbytes):
-            text = f"correct, but {ranks} ranks send {sent:,} bytes, where two all-reduces send {budget:,}"
-            return Outcome(False, f"{text}\nAdd the two branches' contributions to `dX` before you communicate.")
+            text = f"{ranks} ranks send {sent:,} bytes, where two all-reduces send {budget:,}"
+            fix = "A rank can add its own terms first, so that `Y` and `dX` take one all-reduce each."
+            return Problem(text, budget, sent, "bytes sent by all ranks", fix=fix).outcome(
+                example(0).call, "correct, but "
+            )
     return Outcome(True, "passed: Y and dX match the unsplit block on every rank, with the bytes of two all-reduces")
 
 
@@ -62,44 +85,63 @@ def _shards(ranks: int, batch: int, seed: int) -> list[list[Array]]:
     return [[x, normal(shape), normal(shape), normal(shape[::-1]), bias, dy] for _ in range(ranks)]
 
 
-def _call(comm: Any, gated_block: Callable[..., Any], shards: list[list[Array]]) -> list[Array] | None:
+def _call(comm: Any, gated_block: Callable[..., Any], shards: list[list[Array]]) -> Any:
     answer = gated_block(comm, *(array.copy() for array in shards[comm.rank]))
-    if answer is None or answer is NotImplemented:
-        return None
-    try:
-        return [np.asarray(part, float) for part in two(answer)]
-    except (TypeError, ValueError, OverflowError):
-        return []
+    return tuple(map(as_array, pair)) if (pair := two(answer)) else as_array(answer)
 
 
-def _diagnose(answer: list[Array] | None, shards: list[list[Array]], rank: int) -> str | None:
-    ranks, shape, bias = len(shards), shards[0][0].shape, shards[0][4]
-    if not answer or any(part.shape != shape for part in answer):
-        return f"the result is not two arrays of shape {shape}\nEvery rank must `return Y, dX`."
+def _terms(shards: list[list[Array]]) -> Any:
+    """Each rank's term of Y, of dX through A and through C, and of dX with the factors exchanged."""
     terms = []
     for x, a, c, b, _, dy in shards:
         u, v, dh = x @ a, x @ c, dy @ b.T
         terms.append([(u * v) @ b, (dh * v) @ a.T, (dh * u) @ c.T, (dh * u) @ a.T + (dh * v) @ c.T])
-    own, (y, via_a, via_c, swapped) = terms[rank], np.sum(terms, axis=0)
-    times = "twice" if ranks == 2 else f"{ranks} times"
-    averaged = "The partial results were averaged. They are terms of a sum, so do not divide by `comm.size`."
-    forward = [
-        (y + ranks * bias, f"The bias was added {times}, once on each rank. Add it after the all-reduce."),
-        (y, "The bias is missing."),
-        (own[0] + bias, "It contains only this rank's hidden units. The forward pass needs an all-reduce."),
-        (y / ranks + bias, averaged),
-        (via_a + via_c, "The results are in the wrong order: `return Y, dX`."),
-    ]
-    backward = [
-        (own[1] + own[2], "It contains only this rank's hidden units. The backward pass needs an all-reduce too."),
-        (via_a, "The branch through `C` is missing."),
-        (via_c, "The branch through `A` is missing."),
-        (swapped, "By the product rule, the gradient of each factor is multiplied by the other factor."),
-        ((via_a + via_c) / ranks, averaged),
-        ((via_a + via_c) * ranks, f"It was counted {times}. `dY` is already complete and needs no all-reduce."),
-    ]
-    for name, got, right, mistakes in (("Y", answer[0], y + bias, forward), ("dX", answer[1], via_a + via_c, backward)):
-        if not np.allclose(got, right):
-            general = "Work it out for one rank first, then ask which matrix product sums over the hidden units."
-            return f"`{name}` is wrong\n" + next((hint for wrong, hint in mistakes if np.allclose(got, wrong)), general)
+    return np.array(terms)
+
+
+def _expected(shards: list[list[Array]]) -> tuple[Array, Array]:
+    y, via_a, via_c, _ = _terms(shards).sum(axis=0)
+    return y + shards[0][4], via_a + via_c
+
+
+def _example(shards: list[list[Array]], rank: int) -> Example:
+    return Example(call_on_ranks("gated_block", [dict(zip(_NAMES, own)) for own in shards]), _expected(shards))
+
+
+def _mistakes(shards: list[list[Array]], name: str) -> dict[str, Array]:
+    ranks, bias, own = len(shards), shards[0][4], _terms(shards)
+    y, via_a, via_c, swapped = own.sum(axis=0)
+    local, mean = (
+        "the result of this rank's hidden units alone",
+        "the result of averaging the ranks' terms, not adding them",
+    )
+    forward = {
+        "the result with the bias added once per rank": y + ranks * bias,
+        "the result without the bias": y,
+        local: own[:, 0] + bias,
+        mean: y / ranks + bias,
+        "the expected `dX`": via_a + via_c,
+    }
+    backward = {
+        local: own[:, 1] + own[:, 2],
+        "the branch through `A` alone": via_a,
+        "the branch through `C` alone": via_c,
+        "the result of multiplying each factor's gradient by that factor, not by the other": swapped,
+        mean: (via_a + via_c) / ranks,
+        "the expected `dX` times the number of ranks": (via_a + via_c) * ranks,
+    }
+    return {f"It equals {text}.": value for text, value in (forward if name == "Y" else backward).items()}
+
+
+def _diagnose(answers: list[Any], shards: list[list[Array]], mistakes: Sequence[Mistakes]) -> Problem | None:
+    shape, expected = shards[0][0].shape, _expected(shards)
+    for rank, answer in enumerate(answers):
+        if not all(has_shape(part, shape) for part in two(answer) or [None]):
+            return Problem(f"the result is not two arrays `Y, dX` of shape {shape}", expected, answer, rank=rank)
+    for name, parts, right, known in zip(("Y", "dX"), zip(*answers), expected, mistakes):
+        known.add(parts, _mistakes, shards, name)
+        for rank, got in enumerate(parts):
+            if not np.allclose(got, right):
+                fix = "A matrix product that sums over the hidden units gives each rank one term of the result."
+                return Problem(f"`{name}` is wrong{known.sentence()}", right, got, f"`{name}`", rank, fix)
     return None

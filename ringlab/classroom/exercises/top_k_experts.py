@@ -6,12 +6,18 @@ from typing import Any
 
 import numpy as np
 
+from ...verdicts.wording import plural
+from .._feedback.example import Example
+from ._feedback import choose
+from ._problems import Mistakes, Problem, as_array, call_on_ranks, compare_outputs
 from .outcome import Outcome, judged, not_written
 from .playing import play, takes
 
 Case = tuple[int, int, int, int, int]  # ranks, experts per rank, experts in use, k, seed
 TOKENS, WIDTH = 6, 256  # per rank; wide, so that choices and gates add little to the bytes
 CASES = ((2, 1, 2, 1, 0), (2, 2, 4, 3, 1), (4, 3, 12, 3, 2), (3, 2, 3, 2, 3))  # in the last, a rank gets no token
+_SMALL = ((2, 1, 2, 1), (2, 2, 4, 2), (2, 3, 6, 3), (3, 2, 3, 2))
+_RULE = "Each gate multiplies its expert's output, and a token's row is the sum of these products over all ranks."
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
@@ -26,50 +32,70 @@ def check(top_k_layer: Callable[..., Any], questions: Sequence[Case] = CASES) ->
     refused: Outcome | None = takes(top_k_layer, "comm", "X", "choices", "gates", "experts")
     if refused is not None:
         return refused
-    for ranks, m, used, k, seed in questions:
-        rng = np.random.default_rng(seed)
-        x, gates = rng.standard_normal((ranks, TOKENS, WIDTH)), rng.random((ranks, TOKENS, k))
-        choices = rng.random((ranks, TOKENS, used)).argsort()[..., :k]
-        played = play(top_k_layer, ranks, [(x, choices, gates, m)], _call)
+    small, mistakes = choose(False, True), Mistakes()
+    for case in (_small_case(*one) for one in _SMALL) if small else (_case(*one) for one in questions):
+        x, choices, gates, m = case
+        ranks, example = len(x), partial(_example, *case)
+        played = play(top_k_layer, ranks, [case], _call, example=example, wire=choose(None, "virtual"))
         if isinstance(played, Outcome):
             return played
         outputs, sent = [output for (output,) in played[0]], played[1]
-        if all(output is None for output in outputs):
-            return not_written("top_k_layer(comm, X, choices, gates, experts) gives None", top_k_layer)
-        where = f"with {ranks} ranks, m = {m} and k = {k}"
-        if problem := _diagnose(outputs, x, choices, gates, m):
-            return Outcome(False, f"not right yet: {where}, {problem}")
+        where = f"with {ranks} ranks, {plural(m, 'expert')} per rank and k = {choices.shape[-1]}, "
+        mistakes.add(outputs, _mistakes, *case)
+        if problem := compare_outputs(outputs, _layer(x, choices, gates), mistakes, _RULE):
+            outcome = problem.outcome(example(0).call, f"not right yet: {where}")
+            stub = "top_k_layer(comm, X, choices, gates, experts) gives None"
+            return not_written(stub, top_k_layer) if all(output is None for output in outputs) else outcome
         trips = sum(len(set(row) - {rank}) for rank in range(ranks) for row in (choices[rank] // m).tolist())
-        if sent > (2 * trips + 1) * 8 * WIDTH + 16 * ranks * choices.size:  # with room for all choices and gates
-            text = f"correct, but {where}, about {sent // (8 * WIDTH)} vectors are sent, where {2 * trips} are enough"
-            return Outcome(False, f"{text}\nSend a token once to each rank that it needs, and sum its results there.")
+        if not small and sent > (2 * trips + 1) * 8 * WIDTH + 16 * ranks * choices.size:  # room for choices and gates
+            text = f"about {sent // (8 * WIDTH)} vectors are sent, where {2 * trips} are enough"
+            fix = "A token travels once to each other rank that has one of its experts, and one sum comes back."
+            call = call_on_ranks("top_k_layer", [{"len(experts)": m, "choices": own} for own in choices])
+            problem = Problem(text, 2 * trips, sent // (8 * WIDTH), "vectors sent by all ranks", fix=fix)
+            return problem.outcome(call, f"correct, but {where}")
     return Outcome(True, "passed: the outputs match one process, and no token visits a rank twice")
 
 
-def _expert(number: Any, x: Any) -> Any:
-    return np.sin((number + 1) * np.asarray(x) + number)
+def _case(ranks: int, m: int, used: int, k: int, seed: int) -> tuple[Any, Any, Any, int]:
+    rng = np.random.default_rng(seed)
+    x, gates = rng.standard_normal((ranks, TOKENS, WIDTH)), rng.random((ranks, TOKENS, k))
+    return x, rng.random((ranks, TOKENS, used)).argsort()[..., :k], gates, m
+
+
+def _small_case(ranks: int, m: int, used: int, k: int) -> tuple[Any, Any, Any, int]:
+    rank, token, j = np.indices((ranks, 3, k))
+    x, gates = np.arange(1.0, 6 * ranks + 1).reshape(ranks, 3, 2), np.array([0.5, 0.2, 0.1])[(rank + token + j) % 3]
+    return x, (rank + token + 1 - j) % used, gates, m
+
+
+def _expert(small: bool, number: Any, x: Any) -> Any:
+    return 10 * np.asarray(x) + 100 * (number + 1) if small else np.sin((number + 1) * np.asarray(x) + number)
+
+
+def _layer(x: Any, choices: Any, gates: Any) -> Any:
+    return (gates[..., None] * _expert(x.shape[-1] < WIDTH, choices[..., None], x[:, :, None])).sum(axis=2)
 
 
 def _call(comm: Any, top_k_layer: Callable[..., Any], x: Any, choices: Any, gates: Any, m: int) -> Any:
-    experts = [partial(_expert, comm.rank * m + index) for index in range(m)]
-    output = top_k_layer(comm, *(array[comm.rank].copy() for array in (x, choices, gates)), experts)
-    return output if output is None or isinstance(output, np.ndarray) else []
+    experts = [partial(_expert, x.shape[-1] < WIDTH, comm.rank * m + index) for index in range(m)]
+    return as_array(top_k_layer(comm, *(array[comm.rank].copy() for array in (x, choices, gates)), experts))
 
 
-def _diagnose(outputs: list[Any], x: Any, choices: Any, gates: Any, m: int) -> str | None:
-    if any(np.shape(output) != (TOKENS, WIDTH) for output in outputs):
-        return "a result is not an array of the shape of `X`\nReturn one row for each of this rank's tokens."
-    results, hosts = _expert(choices[..., None], x[:, :, None]), choices // m
-    variants = [
-        (gates, None),
-        (np.ones_like(gates), "The gates are not applied."),
-        (gates * (np.arange(gates.shape[-1]) == 0), "Only each token's first choice is used."),
-        (gates * (hosts == hosts.max(axis=-1, keepdims=True)), "One rank's reply overwrites another's. Add them."),
-        (gates * (hosts != np.arange(len(x))[:, None, None]), "The experts on the token's own rank are left out."),
-        (gates * (choices == np.where(hosts[..., None] == hosts[..., None, :], choices[..., None, :], -1).max(axis=-1)),
-         "Where a token chooses two experts of one rank, one result overwrites the other. Add them."),
-    ]  # fmt: skip
-    for weights, hint in variants:
-        if np.allclose(np.array(outputs, float), (weights[..., None] * results).sum(axis=2), rtol=0, atol=1e-9):
-            return hint and f"the outputs are wrong\n{hint}"
-    return "the outputs are wrong\nApply each gate to its expert's output, and put each reply in its token's row."
+def _example(x: Any, choices: Any, gates: Any, m: int, rank: int) -> Example:
+    arguments = [{"len(experts)": m, "X": a, "choices": b, "gates": c} for a, b, c in zip(x, choices, gates)]
+    expert = "10 * x + 100 * (j + 1)" if x.shape[-1] < WIDTH else "sin((j + 1) * x + j)"
+    call = f"{call_on_ranks('top_k_layer', arguments)} Expert `j` returns `{expert}`."
+    return Example(call, _layer(x, choices, gates)[rank], what=f"result on rank {rank}")
+
+
+def _mistakes(x: Any, choices: Any, gates: Any, m: int) -> dict[str, Any]:
+    hosts = choices // m
+    highest = np.where(hosts[..., None] == hosts[..., None, :], choices[..., None, :], -1).max(axis=-1)
+    weights = {
+        "without the gates": np.ones_like(gates),
+        "over only each token's first choice": gates * (np.arange(gates.shape[-1]) == 0),
+        "over only the last of each token's ranks": gates * (hosts == hosts.max(axis=-1, keepdims=True)),
+        "without the experts on the token's own rank": gates * (hosts != np.arange(len(x))[:, None, None]),
+        "over only the last of a token's experts on each rank": gates * (choices == highest),
+    }
+    return {f"They equal the sums {text}.": _layer(x, choices, value) for text, value in weights.items()}
