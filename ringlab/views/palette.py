@@ -3,6 +3,8 @@
 Every colour has a contrast of at least 3 to 1 with white and with JupyterLab's dark page, so one value serves lines
 and marks in both themes. Colours that share a figure stay apart under protanopia and deuteranopia. There are too few
 such colours for every name, so the three families reuse them, and a figure never relies on colour alone.
+
+The style sheets take their colours from here: run `npm run build` after a change.
 """
 
 BLUE, ORANGE, GREEN, PURPLE, BROWN = "#3d8bf2", "#d97c00", "#1aa584", "#a23db8", "#8a5f2b"
@@ -85,3 +87,35 @@ def tint(colour: str, strength: float = 0.5) -> str:
     """
     channels = (int(colour[at : at + 2], 16) for at in (1, 3, 5))
     return "#" + "".join(f"{round(255 + strength * (value - 255)):02x}" for value in channels)
+
+
+# The variables of the style sheets, as (light theme, dark theme). tools/frontend/colours.js turns them into CSS.
+_FIGURE = {
+    "ink": (NEUTRALS["ink"], "#f0f0f3"),
+    "soft": (NEUTRALS["soft"], "#b3b3bd"),
+    "line": (NEUTRALS["line"], "#7a7a85"),
+    "rule": ("#c4c4cc", "#5c5c66"),
+    "faint": (NEUTRALS["faint"], "#34343b"),
+    "band": ("#f1f2f5", "#26262c"),
+    "paper": (NEUTRALS["paper"], "#131316"),
+    "bad": (shade(FAILED), tint(FAILED, 0.65)),  # with enough contrast for text
+}
+_PLAYER = {
+    "shade": ("#3f6fb5", "#5f93e0"),
+    "full": ("#14284b", "#d9e7ff"),
+    "mail": (PHASES["send"],) * 2,
+    "twice": (shade(FAILED),) * 2,
+    "on-twice": (NEUTRALS["paper"],) * 2,
+    "on-rank": (NEUTRALS["ink"],) * 2,
+} | {f"r{rank}": (colour, colour) for rank, colour in enumerate(RANKS)}
+_BOOK = {
+    "link": ("#1459a8", "#8fbdf7"),
+    "good": (shade(PASSED), tint(PASSED, 0.65)),
+    "border": (GREY, GREY),
+    "mark": ("#ffe9a8", "#5c4a10"),
+    "keyword": ("#0b6429", "#8ddba0"),
+    "value": ("#0b5394", "#9fc9ff"),
+    "text": ("#9a1d14", "#f5aea6"),
+    "operator": ("#6d28a8", "#d5b3ff"),
+}
+_LIGHT, _DARK = ({name: pair[theme] for name, pair in (_FIGURE | _PLAYER).items()} for theme in (0, 1))

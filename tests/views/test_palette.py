@@ -1,6 +1,8 @@
 """The course's colours: readable in both themes, apart for colour-blind readers, and used by the figures."""
 
+import re
 from itertools import combinations
+from pathlib import Path
 
 import numpy as np
 import pytest
@@ -54,6 +56,21 @@ def test_colours_that_share_a_figure_stay_apart(together, vision):
     seen = {name: lab(VISION[vision] @ linear(palette.colour_of(name))) for name in together.split()}
     for a, b in combinations(seen, 2):
         assert np.linalg.norm(seen[a] - seen[b]) > 15, (a, b)
+
+
+def test_style_sheets_take_their_colours_from_the_palette():
+    def colours(text):
+        return set(re.findall(r"#(?:[0-9a-f]{3,4}){1,2}\b", text, re.IGNORECASE))
+
+    generated = set()
+    for sheet in Path(rl.__file__).parent.rglob("*.css"):
+        text = sheet.read_text(encoding="utf-8")
+        if sheet.name.endswith("-colours.css"):
+            generated |= colours(text)
+        elif sheet.name != "katex.css":
+            assert not colours(re.sub(r"(?s)/\* Generated.*|/\*.*?\*/", "", text)), sheet
+    defined = [palette._FIGURE, palette._PLAYER, palette._BOOK, palette.PASSED, palette.FAILED]
+    assert generated == colours(str(defined)), "run: npm run build"
 
 
 def lines(*names, **options):

@@ -7,6 +7,7 @@ from typing import Literal
 
 from ...trace.trace import Trace
 from ...views import palette
+from ...views.built import _notebook_script
 
 Status = Literal["passed", "failed", "not attempted"]
 LOOKS = {
@@ -20,14 +21,17 @@ LARGEST = 150_000  # characters of a replay that is saved with the notebook with
 def banner(status: Status, lead: str = "") -> str:
     """Return the status as a sign, a word and a colour, with the case that the `lead` of a report names.
 
-    Inline styles also survive in an untrusted notebook.
+    Inline styles also survive in an untrusted notebook. The script scrolls the banner into view, announces it with the
+    first paragraph that follows, and keeps keys that are pressed in the report from Jupyter's shortcuts.
     """
     words, colour = LOOKS[status]
     words += escape(lead.removeprefix("not right yet,").rstrip(": ")) if lead.startswith("not right yet,") else ""
     words += ": correct, but over the limit" * lead.startswith("correct")
     red, green, blue = bytes.fromhex(colour[1:])
     style = f"border-left:5px solid {colour};background-color:rgba({red},{green},{blue},0.16);padding:4px 10px"
-    return f'<div class="ringlab-status" style="{style};margin-bottom:6px;max-width:850px"><b>{words}</b></div>'
+    style += ";margin-bottom:6px;max-width:850px"
+    html = f'<div class="ringlab-status" role="status" style="{style}"><b>{words}</b></div>'
+    return html + _notebook_script("verdict")
 
 
 def replay(trace: Trace, wrong_round: int | None) -> str:

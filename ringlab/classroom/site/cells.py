@@ -24,6 +24,7 @@ from .formulas import Formulas
 HERE = Path(__file__).parent
 PRIORITY = ["text/html", "text/markdown", "image/svg+xml", "text/latex", "image/png", "image/jpeg", "text/plain"]
 IMAGE = re.compile(r"""(<img[^>]*\ssrc=["'])([^"':]+)""")  # that lies beside the notebook
+_NOTEBOOK_SCRIPT = re.compile(r'<script class="ringlab-notebook">.*?</script>', re.DOTALL)
 
 
 class Renderer(IPythonRenderer):
@@ -120,6 +121,10 @@ def body(notebook, folder, pages, stranger=False, colab=""):
 
     folder: where its pictures are.  colab: its address in Colab, if it has one.
     """
+    for cell in notebook.cells:
+        for data in (output.get("data", {}) for output in cell.get("outputs", ())):
+            if isinstance(data.get("text/html"), str):
+                data["text/html"] = _NOTEBOOK_SCRIPT.sub("", data["text/html"])
     warnings = list(strangers.static_parts(notebook)) if stranger else []
     masters.cleaned(notebook)
     code = [cell for cell in notebook.cells if cell.cell_type == "code"]

@@ -21,7 +21,7 @@ from markupsafe import Markup
 from ...runs.run import run
 from ...verdicts import BadInput
 from ...verdicts.stored_files import MAX_NOTEBOOK_BYTES, read_text
-from ...views.built import script
+from ...views.built import _colours, script
 from ...views.player.player import show
 from ..lab import copies
 from ..lab.core_path import is_core
@@ -124,7 +124,7 @@ def _plain(markdown):
 def looks():
     """The style sheet of all pages."""
     sheets = (LOOKS / "page" / "page.css", LOOKS / "widgets" / "guess.css", LOOKS / "widgets" / "killing.css")
-    return "".join(sheet.read_text(encoding="utf-8") for sheet in sheets)
+    return _colours("book") + "".join(sheet.read_text(encoding="utf-8") for sheet in sheets)
 
 
 def plotly():

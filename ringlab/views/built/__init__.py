@@ -14,3 +14,13 @@ def script(name):
     The others are modules of widgets.
     """
     return (Path(__file__).parent / f"{name}.js").read_text(encoding="utf-8")
+
+
+def _colours(name: str) -> str:
+    """A style sheet that is generated from the palette: "book", "chart" or "widget"."""
+    return (Path(__file__).parent / f"{name}-colours.css").read_text(encoding="utf-8")
+
+
+def _notebook_script(name: str) -> str:
+    """A script element that adapts an output to Jupyter. Exported pages recognize it by its class and leave it out."""
+    return f'<script class="ringlab-notebook">{script(name).strip()}</script>'

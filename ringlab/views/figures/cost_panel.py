@@ -71,6 +71,8 @@ class CostPanel(Animation, Figure):
         scene = self._chart.scene(self._chart.stop_at(seconds)) if self._chart else self._scene
         return svg_of(scene, seconds, self._slide)
 
+    _ipython_display_ = None  # type: ignore[assignment]  # unlike a Plotly chart, it needs only one output
+
     def _repr_mimebundle_(self, include: Any = None, exclude: Any = None) -> dict[str, str]:
         return {"text/plain": self.text, "text/html": self._repr_html_()}
 

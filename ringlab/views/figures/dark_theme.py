@@ -5,8 +5,10 @@ which JupyterLab and our static pages set. The image keeps an opaque background,
 that follows the operating system instead.
 """
 
-# The player's dark colours (player/player.css), on the background of JupyterLab's dark theme.
-PAPER, INK, SOFT, BAND, BAD = "#111", "#f0f0f3", "#b3b3bd", "#34343b", "#ff7a80"
+from ..palette import _DARK
+
+# The player's dark colours, on the background of JupyterLab's dark theme.
+PAPER, INK, SOFT, BAND, BAD = "#111", _DARK["ink"], _DARK["soft"], _DARK["faint"], _DARK["bad"]
 
 
 def dark_rules(rules: str = "") -> str:

@@ -1,8 +1,8 @@
 """Figures as plain data for plotly: no script, no ids, the same bytes for the same run, each with its text table.
 
 A figure is shown through plotly's mime type and needs no plotly to be made. Its ground is the page's; its ink is the
-one grey that stands out alike from white and from JupyterLab's dark page; in our lab texts get the page's own ink
-(classroom/lab/labconfig/page.css). Colour repeats what position, pattern or a word says already.
+one grey that stands out alike from white and from JupyterLab's dark page; where scripts run, texts get the page's own
+ink (built/chart-colours.css). Colour repeats what position, pattern or a word says already.
 
 Where plotly cannot draw, as on pages made by nbconvert and on code hosts, the same output has a still picture as HTML,
 with the table folded below it. HTML and no `image/svg+xml`: for that one nbconvert wants Inkscape to make a PDF, and it
@@ -17,7 +17,9 @@ from ...trace.trace import run_of
 from ...verdicts import given
 from ...verdicts.units import unit_for
 from ...verdicts.wording import plural
+from ..built import _notebook_script
 from ..palette import BLUE, FONT, GREEN, GREY, ORANGE, PHASES, TITLE_SIZE, TITLE_WEIGHT, tint
+from ..widgets.frontend import in_jupyter, show_html
 from ._titles import break_titles, titled
 from ._titles import micro_sign as micro_sign
 from .axes import set_ticks, shown
@@ -62,6 +64,21 @@ class Figure:
         plotly = {"data": self.data, "layout": self.layout, "config": {"displayModeBar": False}}
         return {"text/plain": self.text, "text/html": self.still(), MIME: plotly}
 
+    def _ipython_display_(self):
+        """Show the text as a second output, because a front end that draws the chart ignores the first one's HTML."""
+        from IPython.display import display
+
+        bundle = self._repr_mimebundle_()
+        if not in_jupyter():
+            display(bundle, raw=True)
+            return
+        text = self._folded_text()
+        display(bundle | {"text/html": bundle["text/html"].removesuffix(text)}, raw=True)
+        show_html(text + _notebook_script("chart"))
+
+    def _folded_text(self):
+        return f"<details><summary>The same as text</summary><pre>{escape(micro_sign(self.in_words()))}</pre></details>"
+
     def in_words(self):
         """All that the figure shows, for those who cannot see it."""
         return self.text
@@ -76,8 +93,7 @@ class Figure:
         source = f"data:image/svg+xml;base64,{base64.b64encode(svg).decode()}"
         alt = escape(f"{unescape(heading(self.layout))}. The text below says the same.")  # a title is HTML already
         return (  # a dark page inverts the picture, and Quarto leaves a nostretch image in its place
-            f'<img alt="{alt}" src="{source}" class="{TURNS} nostretch" style="max-width:100%">'
-            f"<details><summary>The same as text</summary><pre>{text}</pre></details>"
+            f'<img alt="{alt}" src="{source}" class="{TURNS} nostretch" style="max-width:100%">{self._folded_text()}'
         )
 
 
@@ -94,6 +110,7 @@ def layout(title, x, y, **more):
         "yaxis": {**axis, **y},
         "margin": {"l": 30, "r": 20, "b": 40},
         "height": 360,
+        **({"dragmode": False} if x.get("fixedrange", True) else {}),  # or a swipe would not scroll the page
         **more,
     }
 

@@ -1,5 +1,6 @@
 // plotly's figures, each drawn when it comes near the window. Until then, and on paper, stands its still picture.
 
+import { adaptCharts } from "../widgets/plotly.js";
 import { giveKeys } from "../widgets/sliders.js";
 
 const SETTINGS = { displayModeBar: false };
@@ -42,7 +43,8 @@ function rewrap({ layout, frames }, width, kind) {
   return kind.line * Math.max(0, most() - before);
 }
 
-// On a phone the title gets more lines, and the labels at the ends of `rl.plot`'s lines become a legend below.
+// On a phone the title gets more lines, and the labels at the ends of `rl.plot`'s lines become a legend below, with
+// their notes.
 function narrow(figure, width) {
   const { data, layout } = figure;
   const gained = rewrap(figure, width - 8, TITLE) + rewrap(figure, width - 8, SUBTITLE);
@@ -56,9 +58,14 @@ function narrow(figure, width) {
   const names = new Set(data.map((trace) => trace.name));
   const labels = (layout.annotations ?? []).filter((label) => label.standoff && names.has(label.text));
   if (!labels.length) return;
-  layout.annotations = layout.annotations.filter((label) => !labels.includes(label));
-  layout.height += LINE * names.size;
-  for (const trace of data) trace.showlegend = !!trace.name && names.delete(trace.name);
+  const notes = layout.annotations.filter((note) => !labels.includes(note) && note.name && names.has(note.name));
+  layout.annotations = layout.annotations.filter((one) => !labels.includes(one) && !notes.includes(one));
+  layout.height += LINE * (names.size + notes.length);
+  for (const trace of data) {
+    trace.showlegend = !!trace.name && names.delete(trace.name);
+    const lines = notes.filter(({ name }) => name === trace.name).map(({ text }) => text);
+    if (trace.showlegend) trace.name = [trace.name, ...lines].join("<br>");
+  }
   layout.legend = { orientation: "h", xref: "container", x: 0, yref: "container", y: 0, yanchor: "bottom", maxheight: 1 };
   layout.showlegend = true;
   layout.margin.r = 16;
@@ -84,6 +91,7 @@ function plot(holder) {
 export function draw() {
   if (!("Plotly" in window)) return;
   giveKeys();
+  adaptCharts();
   const near = new IntersectionObserver(
     (entries) => {
       for (const { isIntersecting, target } of entries) {

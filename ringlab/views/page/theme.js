@@ -3,7 +3,8 @@
 import { keep, recall } from "./memory.js";
 
 const system = matchMedia("(prefers-color-scheme: dark)");
-const isDark = () => (recall("theme") ?? (system.matches ? "dark" : "light")) === "dark";
+const chosen = () => (matchMedia("(forced-colors: active)").matches ? null : recall("theme")); // a contrast theme wins
+const isDark = () => (chosen() ?? (system.matches ? "dark" : "light")) === "dark";
 
 export function paint() {
   document.body.dataset.jpThemeLight = `${!isDark()}`;

@@ -9,6 +9,22 @@ export function button(words, act, more) {
   return node;
 }
 
+// Calls follow(event) during a horizontal drag. A finger counts only once it has moved sideways or tapped, because it
+// may be scrolling the page.
+export function onDrag(node, follow) {
+  let undecided = null;
+  function track(event) {
+    if (event.type === "pointerdown" && !event.button) {
+      node.setPointerCapture(event.pointerId);
+      undecided = event.pointerType === "mouse" ? null : event;
+    }
+    if (!node.hasPointerCapture(event.pointerId)) return;
+    if (undecided && Math.abs(event.x - undecided.x) > Math.max(8, Math.abs(event.y - undecided.y))) undecided = null;
+    if (event.type === "pointerup" ? undecided : !undecided) follow(event);
+  }
+  for (const type of ["pointerdown", "pointermove", "pointerup"]) node.addEventListener(type, track);
+}
+
 // On a full screen the whole player grows until it meets an edge.
 export function fillScreen(host, frame) {
   frame.style.zoom = "";
@@ -18,13 +34,16 @@ export function fillScreen(host, frame) {
 
 // -- light and dark ------------------------------------------------------------------------------------------
 
+const [FORCED, DARK] = ["(forced-colors: active)", "(prefers-color-scheme: dark)"];
+
 function isDark() {
+  if (matchMedia(FORCED).matches) return matchMedia(DARK).matches; // a contrast theme overrides the page's
   const { body, documentElement: page } = document;
   if (body.dataset.jpThemeLight) return body.dataset.jpThemeLight === "false"; // JupyterLab and its pages
   const [, code] = body.className.match(/vscode-(dark|light|high-contrast-light|high-contrast)/) ?? [];
   if (code) return !code.endsWith("light");
   if (page.getAttribute("theme")) return page.getAttribute("theme") === "dark"; // Colab
-  return matchMedia("(prefers-color-scheme: dark)").matches;
+  return matchMedia(DARK).matches;
 }
 
 // Follows the theme; gives { watch, leave }. The observer goes when the output leaves the page and must be told to
@@ -34,13 +53,13 @@ export function makeTheme(host, frame, listen) {
   function recolour() {
     const dark = isDark() && !frame.classList.contains("slide"); // as light as the files that are saved with it
     frame.classList.toggle("dark", dark);
-    host.style.colorScheme = dark ? "dark" : "light";
+    host.style.colorScheme = frame.style.colorScheme = dark ? "dark" : "light";
   }
   function watch() {
     observer.disconnect();
     observer.observe(document.body, { attributes: true, attributeFilter: ["data-jp-theme-light", "class"] });
     recolour();
   }
-  listen(matchMedia("(prefers-color-scheme: dark)"), "change", recolour);
+  for (const query of [FORCED, DARK]) listen(matchMedia(query), "change", recolour);
   return { watch, leave: () => observer.disconnect() };
 }

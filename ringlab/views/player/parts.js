@@ -32,6 +32,7 @@ export function makeParts(host, runs, stages, acts, slide) {
     })),
     legend: html("div", { class: "legend" }),
     say: html("p", { class: "say" }),
+    answers: html("div", { class: "answers", role: "group", "aria-label": "The chunk that you send", hidden: "" }),
     code: html("p", { class: "code" }),
     scrubber: makeScrubber(acts.seek, slide),
     back: button("←", () => acts.step(-1), { "aria-label": "Back" }),
@@ -51,7 +52,7 @@ export function makeParts(host, runs, stages, acts, slide) {
   parts.details = html("details", {}, html("summary", {}, "All rounds as a table"), table);
   const race = runs.length > 1 && runs.every((run) => run.timed); // its time bars belong to the picture
   const bar = html("div", { class: "bar" }, back, play, forward, race ? null : scrubber.root, more);
-  parts.frame = html("div", { class: "frame" }, parts.scenery, legend, race ? scrubber.root : null, say, code, bar, panel, keys, live);
+  parts.frame = html("div", { class: "frame" }, parts.scenery, legend, race ? scrubber.root : null, say, parts.answers, code, bar, panel, keys, live);
   parts.root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
   // The slot holds the still picture that was there before: it is what gets printed.
   parts.root.replaceChildren(html("style", {}, STYLE + STAGE), parts.frame, html("slot", {}));

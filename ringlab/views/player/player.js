@@ -5,7 +5,7 @@
 // It gives back { go(stop), focus(rank), on(listener), leave() }.
 
 import { keepToItself } from "../widgets/keeping.js";
-import { fillScreen, makeTheme } from "./frame.js";
+import { button, fillScreen, makeTheme } from "./frame.js";
 import { html } from "./glyphs.js";
 import { makeKeys } from "./keys.js";
 import { clamp, lookOf, pickPlan } from "./layout.js";
@@ -200,6 +200,8 @@ export function mountRing(host, data, options = {}) {
     const pressed = parts.root.activeElement;
     back.disabled = state.byTime ? state.now <= 0 : state.s === 0;
     forward.disabled = state.byTime ? state.now >= span : state.s >= last();
+    parts.answers.hidden = !quiz?.open();
+    for (const answer of parts.answers.children) answer.disabled = !asking();
     if (pressed?.disabled) host.focus({ preventScroll: true }); // a disabled button would swallow the keys
     play.hidden = !!quiz?.open();
     play.disabled = stops.length < 3;
@@ -358,7 +360,7 @@ export function mountRing(host, data, options = {}) {
   function setFocus(r) {
     state.focus = clamp(r, 0, run.P - 1);
     panel.showChosen();
-    refresh();
+    refresh(true);
   }
 
   function setFollow(c) {
@@ -392,6 +394,7 @@ export function mountRing(host, data, options = {}) {
   const listen = (node, name, act) => node.addEventListener(name, act, { signal: ended.signal });
   const pointing = makePointing(player);
   const panel = fillPanel(host, player);
+  if (quiz) for (let c = 0; c < run.C; c++) parts.answers.append(button(chunkName(run, c), () => choose(quiz.rank, c)));
   if (options.slide) fillSlide(host, parts.frame, SLIDE, ended.signal);
   const theme = makeTheme(host, parts.frame, listen);
   const release = keepToItself(host);

@@ -1,5 +1,6 @@
 // The scrubber: a block per round, under the names of the phases. In real time, a lane per run on one time axis.
 
+import { onDrag } from "./frame.js";
 import { classes, element, html, label, path, svg } from "./glyphs.js";
 import { clamp } from "./layout.js";
 import { phaseOf } from "./run.js";
@@ -89,11 +90,7 @@ export function makeScrubber(seek, slide) {
     const box = root.getBoundingClientRect();
     seek(snap(clamp((((event.clientX - box.left) * width()) / box.width - left) / (width() - left - right), 0, 1)));
   }
-  root.addEventListener("pointerdown", (event) => {
-    root.setPointerCapture(event.pointerId);
-    follow(event);
-  });
-  root.addEventListener("pointermove", (event) => root.hasPointerCapture(event.pointerId) && follow(event));
+  onDrag(root, follow);
 
   return { root, drawStops, drawTime };
 }

@@ -9,10 +9,11 @@ import itertools
 import math
 import textwrap
 from collections.abc import Iterator, Sequence
+from string import Template
 from typing import NamedTuple
 
 from ...verdicts.wording import plural
-from ..palette import RANKS
+from ..palette import _LIGHT, RANKS
 from .geometry import SLIDE, SLIDE_HEAD
 from .race import LANE, at_time, lanes
 from .scene import Data, Move, Replay, Scene, Stop, Terms
@@ -20,17 +21,17 @@ from .shapes import box, path, pill, point_on, ramp, rect, safe, text, xy
 from .still_dots import dots
 from .still_matrix import matrix
 
-COLOURS = RANKS  # as in player.css: hue says whose input it is, and nothing else
-STYLE = (
+COLOURS = RANKS  # hue says whose input it is, and nothing else
+STYLE = Template(
     ".title,.start{text-anchor:start}.name,.number,.end{text-anchor:end}.digit,.tag,.phase,.times,.bold{font-weight:700}"
     ".title,.key{font-size:12px}.detail,.heading{font-size:13px}.say{font-size:15px}.phase{font-size:18px}"
-    ".code{font-family:monospace;font-size:13px}.name,.detail,.zero,.axis,.key{fill:#5a5a62}"
-    ".halo{stroke:#fff;stroke-width:4;stroke-linejoin:round}.box,.void{fill:#fff;stroke:#c4c4cc}"
-    ".pill{fill:#fff;stroke:#5a5a62}.bar,.group{fill:#f1f2f5}.grid{stroke:#fff}.void,.dotted{stroke-dasharray:3 4}"
-    ".line{fill:none}.edge,.tick,.fresh{fill:none;stroke:#1b1b1f;stroke-width:1.5}.tick{stroke-width:2}"
-    ".shade{fill:#3f6fb5}.full{fill:#14284b}.twice,.times,.bad{fill:#c2182b}.light{fill:#fff}"
-    ".mail,.fresh{stroke:#e07800;stroke-linecap:round}.empty{stroke:#c4c4cc}.wrong{fill:none;stroke:#c2182b;stroke-width:3}"
-) + "".join(f".r{rank}{{fill:{colour}}}" for rank, colour in enumerate(COLOURS))
+    ".code{font-family:monospace;font-size:13px}.name,.detail,.zero,.axis,.key{fill:$soft}"
+    ".halo{stroke:#fff;stroke-width:4;stroke-linejoin:round}.box,.void{fill:#fff;stroke:$rule}"
+    ".pill{fill:#fff;stroke:$soft}.bar,.group{fill:$band}.grid{stroke:#fff}.void,.dotted{stroke-dasharray:3 4}"
+    ".line{fill:none}.edge,.tick,.fresh{fill:none;stroke:$ink;stroke-width:1.5}.tick{stroke-width:2}"
+    ".shade{fill:$shade}.full{fill:$full}.twice,.times,.bad{fill:$bad}.light{fill:#fff}"
+    ".mail,.fresh{stroke:$mail;stroke-linecap:round}.empty{stroke:$rule}.wrong{fill:none;stroke:$bad;stroke-width:3}"
+).substitute(_LIGHT) + "".join(f".r{rank}{{fill:{colour}}}" for rank, colour in enumerate(COLOURS))
 PAD, HEAD, KEY, LINE = 12, 32, 20, 21
 LETTERS = 105  # in a line of the caption
 
@@ -184,8 +185,8 @@ class Frame:
             items = [f'darker: more inputs in a chunk, <tspan class="full">■</tspan> all {self.ranks}'] * bool(
                 self.scene.held
             )
-            items += ['<tspan fill="#e07800">●</tspan> message']
-            items += ['<tspan fill="#c4c4cc">●</tspan> empty message'] * bool(self.run.empty)
+            items += [f'<tspan fill="{_LIGHT["mail"]}">●</tspan> message']
+            items += [f'<tspan fill="{_LIGHT["rule"]}">●</tspan> empty message'] * bool(self.run.empty)
         if items and any(terms.most > 1 for terms in self.run.terms):
             items += ['<tspan class="twice">■</tspan> counted more than once']
         return "\u2003\u2003".join(items)
@@ -232,8 +233,12 @@ class Frame:
         sent = [(move.src, move.dst, True) for move in self.moves if move.landing or not self.failure]
         lost = [(move.src, move.dst, True) for move in self.moves if self.failure and not move.landing]
         lost += [(peer, who, True) for who, peer, *_ in self.failure.get("waiting", ()) if peer in range(self.ranks)]
-        ink = ("#1b1b1f", 1.8) if self.rows else ("#5a5a62", 1.2)
-        for links, (colour, width) in ((self.plan["links"], ("#c4c4cc", 1)), (sent, ink), (lost, ("#c2182b", 2.5))):
+        ink = (_LIGHT["ink"], 1.8) if self.rows else (_LIGHT["soft"], 1.2)
+        for links, (colour, width) in (
+            (self.plan["links"], (_LIGHT["rule"], 1)),
+            (sent, ink),
+            (lost, (_LIGHT["bad"], 2.5)),
+        ):
             lines = heads = ""
             for src, dst, one_way, *_ in links:
                 a, control, b = self.curve(src, dst)

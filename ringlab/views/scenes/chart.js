@@ -249,7 +249,7 @@ export function chartScene(view, range, width) {
     dash: [7, 4],
   }));
   const curves = data.compare ? totals.toReversed() : [...totals, ...terms];
-  const ghost = before ? [{ colour: "line", times: timesOf(data, before, "total"), stroke: 3, dash: undefined }] : [];
+  const ghost = before ? [{ name: "before", colour: "soft", times: timesOf(data, before, "total"), stroke: 2, dash: [2, 4] }] : [];
   const selected = [x(stops[at]), y(totals[0].times[at])];
   const soft = { colour: "soft", size: 12 };
   const marks = [
@@ -270,7 +270,7 @@ export function chartScene(view, range, width) {
       lines([stops.map(x)], times.map(y), { colour, stroke, dash, clip: [TOP, BOTTOM] }),
     ),
     ...crossing(view, x, narrow),
-    ...names(curves, y, narrow),
+    ...names([...curves, ...ghost], y, narrow),
     ...curves.flatMap(({ colour, times }) =>
       y(times[at]) <= BOTTOM ? [{ kind: "dot", x: selected[0], y: y(times[at]), r: 4, colour, outline: true }] : [],
     ),

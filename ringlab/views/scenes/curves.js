@@ -1,6 +1,6 @@
 // The controls of the cost chart: the draggable point, Play, the sliders and the menu of links. They need no kernel.
 
-import { button } from "../player/frame.js";
+import { button, onDrag } from "../player/frame.js";
 import { element, html } from "../player/glyphs.js";
 import { BOTTOM, TOP, chartScene, rangeOf } from "./chart.js";
 import { QUANTITIES, costOf, keysOf, nearest, sizeIn, stopsOf, time } from "./cost_model.js";
@@ -124,9 +124,6 @@ function playChart(data, { title, subtitle, stage, picture, paint, slide, captio
   }
 
   function point(event) {
-    if (event.type === "pointerdown" && !event.button) plot.setPointerCapture(event.pointerId);
-    if (!plot.hasPointerCapture(event.pointerId)) return;
-    if (event.type === "pointerdown" && event.pointerType === "touch") return; // it may only be scrolling the page
     const box = plot.getBoundingClientRect();
     grab(nearest(stops, scene.valueAt((SPAN * (event.clientX - box.left)) / box.width)));
   }
@@ -166,7 +163,7 @@ function playChart(data, { title, subtitle, stage, picture, paint, slide, captio
     ...limits,
   });
   const plot = html("div", { class: "plot" }, handle);
-  for (const type of ["pointerdown", "pointermove", "pointerup"]) plot.addEventListener(type, point);
+  onDrag(plot, point);
   plot.addEventListener("mousedown", (event) => event.preventDefault()); // would move the focus and select text
   handle.addEventListener("keydown", press);
   const play = button("", playOrPause, { class: "play" });

@@ -6,15 +6,15 @@ learner's values; `classroom` decides what they mean. A `frontend.Output` displa
 
 import traitlets
 
-from ..built import script
-from .widget import HERE, Widget
+from ..built import _colours, script
+from .widget import Widget, text_of
 
 
 class Buttons(Widget):
     """One question, one button per choice. The front end sets `clicked`; the rest is set here."""
 
     _esm = script("guess")
-    _css = HERE / "guess.css"
+    _css = _colours("widget") + text_of("guess.css")
     question = traitlets.Unicode().tag(sync=True)
     labels = traitlets.List(traitlets.Unicode()).tag(sync=True)
     clicked = traitlets.Int(-1).tag(sync=True)  # which button, by the front end
@@ -49,7 +49,7 @@ class Typed(Widget):
     """One question whose answer is a number, or an order of `things`. The front end sets `typed`, we the rest."""
 
     _esm = script("saying")
-    _css = HERE / "guess.css"
+    _css = _colours("widget") + text_of("guess.css")
     question = traitlets.Unicode().tag(sync=True)
     unit = traitlets.Unicode().tag(sync=True)
     things = traitlets.List(traitlets.Unicode()).tag(sync=True)  # none: a number is asked for
@@ -85,7 +85,7 @@ class Questions(Widget):
     """Several questions with the same answers, each a group of radio buttons. The front end sets `picked`."""
 
     _esm = script("questions")
-    _css = HERE / "guess.css"
+    _css = _colours("widget") + text_of("guess.css")
     title = traitlets.Unicode().tag(sync=True)
     texts = traitlets.List(traitlets.Unicode()).tag(sync=True)
     choices = traitlets.List(traitlets.Unicode()).tag(sync=True)

@@ -2,15 +2,15 @@
 
 import traitlets
 
-from ..built import script
-from .widget import HERE, Widget
+from ..built import _colours, script
+from .widget import Widget, text_of
 
 
 class Hints(Widget):
     """The front end sets `asked`, how many hints are wanted; `tell(asked)` gives their texts."""
 
     _esm = script("hints")
-    _css = HERE / "guess.css"
+    _css = _colours("widget") + text_of("guess.css")
     verdict = traitlets.Unicode().tag(sync=True)
     names = traitlets.List(traitlets.Unicode()).tag(sync=True)  # of all hints, told or not
     told = traitlets.List(traitlets.Unicode()).tag(sync=True)

@@ -20,3 +20,17 @@ export function keepToItself(el) {
     on(name, (event) => isForPage(event) || event.stopPropagation());
   return () => ended.abort();
 }
+
+// True the first time that any of our scripts on this page asks with this name.
+export const isFirst = (name) => !window[`ringlab-${name}`] && (window[`ringlab-${name}`] = true);
+
+// The same for plain HTML, such as a table that scrolls or a folded answer, in notebooks that show our outputs.
+export function guardPlainOutputs() {
+  function guard(event) {
+    const { target, key } = event;
+    if (!target.matches?.(".jp-Notebook:has([class*=ringlab-]) .jp-RenderedHTMLCommon :is(summary,a,pre,[tabindex])")) return;
+    target.toggleAttribute("data-lm-suppress-shortcuts", !isForPage(event));
+    if (key === "Escape" && !target.shadowRoot) target.closest(".jp-Cell").focus();
+  }
+  if (isFirst("keys")) addEventListener("keydown", guard, true);
+}

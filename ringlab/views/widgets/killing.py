@@ -6,8 +6,8 @@ decided by who made it.
 
 import traitlets
 
-from ..built import script
-from .widget import HERE, Widget
+from ..built import _colours, script
+from .widget import Widget, text_of
 
 
 class LivingRing(Widget):
@@ -18,7 +18,7 @@ class LivingRing(Widget):
     """
 
     _esm = script("killing")
-    _css = HERE / "killing.css"
+    _css = _colours("widget") + text_of("killing.css")
     cards = traitlets.List(traitlets.Dict()).tag(sync=True)
     losses = traitlets.List().tag(sync=True)
     steps = traitlets.Int(1).tag(sync=True)

@@ -2,7 +2,8 @@
 // static copy in the output before it; otherwise it does the reverse.
 
 import { hear } from "./hearing.js";
-import { keepToItself } from "./keeping.js";
+import { guardPlainOutputs, keepToItself } from "./keeping.js";
+import { adaptCharts } from "./plotly.js";
 import { giveKeys } from "./sliders.js";
 
 const POLL_MS = 500; // no event covers all the ways in which front ends lose a kernel
@@ -48,6 +49,8 @@ async function render({ model, el }) {
   const timer = setInterval(update, POLL_MS);
   update();
   giveKeys();
+  guardPlainOutputs();
+  adaptCharts();
   return () => {
     clearInterval(timer);
     attached.disconnect();

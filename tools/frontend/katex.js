@@ -3,8 +3,8 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 
-const PACKAGE = new URL("../../../node_modules/katex/", import.meta.url);
-const BUILT = new URL("../../../ringlab/views/built/", import.meta.url);
+const PACKAGE = new URL("../../node_modules/katex/", import.meta.url);
+const BUILT = new URL("../../ringlab/views/built/", import.meta.url);
 const read = (name, encoding = "utf8") => readFileSync(new URL(name, PACKAGE), encoding).trim();
 const notice = `/*! KaTeX ${JSON.parse(read("package.json")).version}\n\n${read("LICENSE")}\n*/\n`;
 

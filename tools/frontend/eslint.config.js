@@ -1,4 +1,4 @@
-// What eslint looks at: the browser's scripts as modules, and the tools and tests beside this file.
+// What eslint looks at: the browser's scripts as modules, and their tools and tests.
 
 import js from "@eslint/js";
 import globals from "globals";
@@ -15,5 +15,5 @@ const rules = {
 export default [
   { ignores: ["ringlab/views/built/"] }, // made from the others
   { files: ["ringlab/**/*.js"], languageOptions: { globals: globals.browser }, rules },
-  { files: ["tests/**/*.js"], languageOptions: { globals: globals.node }, rules },
+  { files: ["{tests,tools}/**/*.js"], languageOptions: { globals: globals.node }, rules },
 ];

@@ -5,21 +5,23 @@ import { createHash } from "node:crypto";
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { build, transform } from "esbuild";
+import { build } from "esbuild";
+import { SHEETS } from "./colours.js";
 
-const VIEWS = fileURLToPath(new URL("../../../ringlab/views/", import.meta.url));
+const VIEWS = fileURLToPath(new URL("../../ringlab/views/", import.meta.url));
 const BUILT = join(VIEWS, "built");
-const looks = { minify: true, charset: "utf8", lineLimit: 120 };
+const LAB = "../../classroom/lab/labconfig/page.css"; // its last part is generated
+const looks = { minify: true, charset: "utf8", lineLimit: 1000 }; // line breaks compress badly
 const common = { ...looks, bundle: true, write: false, outdir: BUILT, target: "es2022" };
 const textOf = (...path) => readFileSync(join(...path), "utf8").replaceAll("\r\n", "\n");
 
-// `import STYLE from "./player.css"` gives the small text of a style sheet.
+// `import STYLE from "./player.css"` gives the small text of a style sheet, with those that it imports.
 const stylesAsText = {
   name: "styles as text",
   setup({ onLoad }) {
     onLoad({ filter: /\.css$/ }, async ({ path }) => {
-      const { code } = await transform(readFileSync(path, "utf8"), { loader: "css", minify: true });
-      return { contents: code.trim(), loader: "text" };
+      const { outputFiles } = await build({ entryPoints: [path], bundle: true, minify: true, write: false });
+      return { contents: outputFiles[0].text.trim(), loader: "text" };
     });
   },
 };
@@ -32,13 +34,14 @@ async function scripts() {
   const text = (name, folder = "player") => ({ entryPoints: inViews([`${folder}/${name}.js`]), format: "iife", globalName: name });
   const names = ["guess", "saying", "hints", "questions", "copyline", "killing", "presence", "reconnect"].map((name) => `widgets/${name}.js`);
   const widgets = ["player/live.js", "scenes/mounted.js", ...names];
+  const plain = ["page/page.js", "widgets/chart.js", "widgets/verdict.js"];
   const made = await Promise.all([
     build({ ...common, ...text("player"), plugins }),
     build({ ...common, ...text("agree"), plugins }),
     build({ ...common, ...text("walk"), plugins }),
     build({ ...common, ...text("scene", "scenes"), plugins }),
     build({ ...common, ...text("curves", "scenes"), plugins }),
-    build({ ...common, entryPoints: inViews(["page/page.js"]), format: "iife", entryNames: "[name]" }),
+    build({ ...common, entryPoints: inViews(plain), format: "iife", entryNames: "[name]", plugins }),
     build({ ...common, entryPoints: inViews(widgets), entryNames: "[name]", format: "esm", plugins }),
   ]);
   return made.flatMap(({ outputFiles }) => outputFiles.map(({ path, text }) => [basename(path), text]));
@@ -53,11 +56,16 @@ function digest() {
   return `${hash.digest("hex")}\n`;
 }
 
-const files = [...(await scripts()), ["made_from.txt", digest()]];
-if (process.argv.includes("--check")) {
-  const old = files.filter(([name, text]) => textOf(BUILT, name) !== text);
-  for (const [name] of old) console.error(`ringlab/views/built/${name} is not what its modules give: npm run build`);
-  process.exitCode = old.length ? 1 : 0;
-} else {
-  for (const [name, text] of files) writeFileSync(join(BUILT, name), text);
+function emit(files) {
+  for (const [name, text] of files) {
+    if (!process.argv.includes("--check")) writeFileSync(join(BUILT, name), text);
+    else if (textOf(BUILT, name) !== text) {
+      console.error(`${join(BUILT, name)} is not what its sources give: npm run build`);
+      process.exitCode = 1;
+    }
+  }
 }
+
+emit(Object.entries(SHEETS)); // first, because the scripts include them
+emit([[LAB, textOf(BUILT, LAB).replace(/(?<=\/\* Generated .*\n)[^]*/, SHEETS["chart-colours.css"])]]);
+emit([...(await scripts()), ["made_from.txt", digest()]]);
