@@ -121,14 +121,14 @@ def silent(waiting):
         (lambda waiting: None, "not written yet"),
         (silent, "passed: found in 5 of 5 stalls"),
         (lambda waiting: max(peer for _, peer in waiting), "Rank 3 is itself waiting for rank 2."),
-        (lambda waiting: waiting[1][0], "No rank is waiting for that one, so it cannot be the"),
-        (lambda waiting: [2], "return its number, not a list"),
-        (lambda waiting: {b for _, b in waiting} - {a for a, _ in waiting}, "return its number, not a list"),
+        (lambda waiting: waiting[1][0], "Rank 1 is itself waiting for rank 0."),
+        (lambda waiting: [2], "the number of one rank"),
+        (lambda waiting: {b for _, b in waiting} - {a for a, _ in waiting}, "the number of one rank"),
         (lambda waiting: waiting[7], "it raised IndexError"),
     ],
 )
 def test_the_exercise_of_the_blame(answer, says):
-    assert says in repr(blame.check(answer))
+    assert says in blame.check(answer).text
 
 
 def test_who_is_asked_most_is_not_who_is_to_blame():
@@ -136,8 +136,8 @@ def test_who_is_asked_most_is_not_who_is_to_blame():
         peers = [peer for _, peer in waiting]
         return max(sorted(set(peers)), key=lambda peer: (peers.count(peer), peer not in dict(waiting)))
 
-    assert "a star whose root waits" in repr(blame.check(most_asked))
-    assert "the rank with the most waiters need not be the cause" in repr(blame.check(most_asked))
+    assert "a star whose root waits" in blame.check(most_asked).text
+    assert "Rank 0 is itself waiting for rank 3." in blame.check(most_asked).text
 
 
 def test_the_jam_of_a_ring_is_that_of_a_real_one():

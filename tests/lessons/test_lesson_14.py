@@ -118,17 +118,17 @@ def test_push_sum_takes_its_solutions(solution):
 @pytest.mark.parametrize(
     ("wrong", "says"),
     [
-        (kept_it_all, "The sum grew. A rank must give up the half that it"),
-        (forgot_the_weight, "Halve, send and add the weight exactly as you do the"),
-        (added_nothing, "Half of the sum is missing. Do you add what you"),
-        (estimate_at_once, "Return the value and the weight separately. They are"),
-        (divided, "Return the value and the weight separately. They are"),
+        (kept_it_all, "the rank's whole pair plus half"),
+        (forgot_the_weight, "differs from push-sum's is that of rank 0 in round 0"),
+        (added_nothing, "with nothing from its sources"),
+        (estimate_at_once, "after round 0 the values of all ranks add up to"),
+        (divided, "after round 0 the values of all ranks add up to"),
         (
             silent_when_not_called,
-            "rank 2 returns None in round 0; return the pair (value, weight)\nNo rank sends to it in that round",
+            "rank 2 returns None in round 0, not the pair (value, weight)",
         ),
-        (last_one_only, "Part of the sum is missing. Receive and add a message from"),
-        (lambda value, weight, send, recv, to, sources: value, "return the pair (value, weight)"),
+        (last_one_only, "add up to 22.5, not 25"),
+        (lambda value, weight, send, recv, to, sources: value, "not the pair (value, weight)"),
         (lambda value, weight, send, recv, to, sources: None, "not written yet"),
         (lambda value, weight: (value, weight), "does not take that"),
     ],
@@ -136,7 +136,7 @@ def test_push_sum_takes_its_solutions(solution):
 def test_push_sum_says_what_is_wrong(wrong, says):
     outcome = push_sum.check(wrong)
     assert not outcome.passed
-    assert says in repr(outcome)
+    assert says in outcome.text
 
 
 def torus(ranks):
@@ -176,7 +176,7 @@ def test_a_graph_that_mixes_fast_passes(solution):
 def test_a_slow_graph_is_told_why(wrong, says):
     outcome = mixing.check(wrong)
     assert not outcome.passed
-    assert says in repr(outcome)
+    assert says in outcome.text
 
 
 def to_an_open_one(ranks, nat):
@@ -200,11 +200,11 @@ def test_links_around_nat_pass(solution):
         (lambda ranks, nat: [(r, (r + 1) % ranks) for r in range(ranks)], "Of the two ranks in (1, 2)"),
         (
             lambda ranks, nat: [(0, rank) for rank in range(1, ranks)],
-            "All links lead to rank 0, which cannot be",
+            "Of the two ranks in (0, 2)",
         ),
         (
             lambda ranks, nat: [(a, b) for a in range(ranks) for b in range(a)],
-            "Leave out the pairs in which both ranks are behind",
+            "Of the two ranks in (1, 2)",
         ),
         (lambda ranks, nat: [(0, 1), (1, 2)], "leaves rank 3 without a link"),
         (lambda ranks, nat: None, "not written yet: links(4, [3]) gives None"),
@@ -213,7 +213,7 @@ def test_links_around_nat_pass(solution):
 def test_links_into_a_nat_are_told(wrong, says):
     outcome = nat.check(wrong)
     assert not outcome.passed
-    assert says in repr(outcome)
+    assert says in outcome.text
 
 
 # ---- the code in the cells ------------------------------------------------------------------------------------------

@@ -101,17 +101,17 @@ def test_the_slow_link_is_found():
 @pytest.mark.parametrize(
     ("wrong", "says"),
     [
-        (largest(max), "Only one of its messages was delayed. Use a statistic that ignores an outlier."),
+        (largest(max), "Only one of its messages was delayed."),
         (largest(np.mean), "your function returns (1, 2), which took 10, 900, 11, 11, 12 us\nOnly one of its"),
         (largest(np.median), "That is normal for a link between hosts."),
-        (largest(min), "Compare links of the same kind."),
+        (largest(min), "That is normal for a link between hosts."),
         (
             lambda samples: right(samples)[::-1],
             "your function returns [6, 5], which is not one of the links\nThe direction is reversed",
         ),
         (
             lambda samples: right(samples)[0],
-            "your function returns 5, which is not one of the links\nGive one of the keys.",
+            "your function returns 5, which is not one of the links\nThe links are the keys",
         ),
         (lambda samples: (0, 1), "That is normal for a link within a host."),
         (lambda samples: samples[99], "with 8 ranks it raised KeyError: 99"),
@@ -122,7 +122,7 @@ def test_the_slow_link_is_found():
 def test_what_is_no_slow_link_is_told_why(wrong, says):
     outcome = slow_link.check(wrong)
     assert not outcome.passed
-    assert says in repr(outcome)
+    assert says in outcome.text
 
 
 def test_the_slow_link_is_slow_every_time_and_the_late_one_once():

@@ -20,7 +20,7 @@ RANDOM, CLOSE = "rng.standard_normal((p, n))", "np.allclose(y, sum(inputs), rtol
         (("return False", "raise AssertionError"), "passed"),
         (("return False", "return True"), "0 of 9"),
         (("return True", "return False"), "does not return True"),
-        ((CLOSE, "np.array_equal(y, sum(inputs))"), "How close"),
+        ((CLOSE, "np.array_equal(y, sum(inputs))"), "another order of addition"),
         (("atol=1e-12", "atol=1e-5"), "sends float32"),
         ((RANDOM, "rng.random((p, n))"), "not positive"),
         (("range(1, 9)", "(2, 4, 8)"), "left over"),
@@ -159,11 +159,11 @@ def test_an_experiment_may_run_a_ring_of_ones_own_and_need_not_round(function, w
 @pytest.mark.parametrize(
     ("function", "what", "said"),
     [
-        (lambda: growth("fp16"), "bounded", "for any algorithm: make it measure the quantity in the claim"),
+        (lambda: growth("fp16"), "bounded", "also when the checker substitutes"),
         (lambda: ring("ring"), "repeat", "not yet: it gives 1, as claimed. Would it give anything else"),
         (lambda: ring("ring", "ring"), "repeat", "passed"),
         (messages, "messages", "not yet: it gives 30, as claimed. Would it give anything else"),
-        (lambda: root() and 14, "root", "not yet: it gives 14 for any algorithm"),
+        (lambda: root() and 14, "root", "not yet: it gives 14 also when the checker substitutes"),
         (lambda: root(3) and root(), "root", "passed"),
         (lambda: rl.run(algorithm="ring", ranks=16, wire="virtual").rounds, "messages", "passed"),
     ],

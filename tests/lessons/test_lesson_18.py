@@ -41,10 +41,10 @@ def answer(variant=""):
     [
         ("", "passed"),
         ("fused", "passed"),
-        ("early bias", "bias was added twice"),
-        ("local forward", "forward pass needs an all-reduce"),
-        ("local backward", "backward pass needs an all-reduce"),
-        ("one branch", "through `C` is missing"),
+        ("early bias", "bias added once per rank"),
+        ("local forward", "`Y` is wrong\nIt equals the result of this rank's"),
+        ("local backward", "`dX` is wrong\nIt equals the result of this rank's"),
+        ("one branch", "through `A` alone"),
         ("three all-reduces", "720 bytes, where two all-reduces send 480"),
     ],
 )

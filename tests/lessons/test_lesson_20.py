@@ -107,13 +107,13 @@ def test_sending_straight_to_each_rank_with_positions_passes():
     ("edits", "hint"),
     [
         (("distance < window", "distance <= window"), "one token too long"),
-        (("(distance >= 0) & ", ""), "Later tokens"),
+        (("(distance >= 0) & ", ""), "later tokens"),
         (("-(-(window - 1) // n)", "0"), "own block"),
-        (("-(-(window - 1) // n)", "1"), "earliest block"),
-        (("-(-(window - 1) // n)", "comm.size"), "blocks are needed"),
-        (("-(-(window - 1) // n)", "-(-window // n)"), "blocks are needed"),
+        (("-(-(window - 1) // n)", "1"), "only one block"),
+        (("-(-(window - 1) // n)", "comm.size"), "are enough"),
+        (("-(-(window - 1) // n)", "-(-window // n)"), "are enough"),
         (("distance >= 0", "distance > 0"), "not finite"),
-        (("state[2] / state[1]", "state[2]"), "sum of the weights"),
+        (("state[2] / state[1]", "state[2]"), "outputs are wrong"),
         (("state[2] / state[1]", "state"), "not an array"),
     ],
 )

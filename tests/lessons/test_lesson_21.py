@@ -96,11 +96,11 @@ def test_the_librarys_all_to_all_and_token_by_token_experts_pass():
 @pytest.mark.parametrize(
     ("edits", "hint"),
     [
-        (("gate[i, j, None] * ", ""), "gates are not applied"),
-        (("Y[r] += reply", "Y[r] = reply"), "reply overwrites"),
-        (("total[i] +=", "total[i] ="), "two experts of one rank"),
+        (("gate[i, j, None] * ", ""), "without the gates"),
+        (("Y[r] += reply", "Y[r] = reply"), "last of each token's ranks"),
+        (("total[i] +=", "total[i] ="), "last of a token's experts"),
         (("(choices // m == rank).any(axis=1)", "np.ones(len(X), bool)"), "are enough"),
-        (("gate[i, j, None] * f(x[i])", "f(gate[i, j, None] * x[i])"), "its expert's output"),
+        (("gate[i, j, None] * f(x[i])", "f(gate[i, j, None] * x[i])"), "outputs are wrong"),
         (("return Y", "return Y[0]"), "one row for each"),
     ],
 )

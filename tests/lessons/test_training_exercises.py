@@ -66,9 +66,9 @@ VARIANTS = [  # exercise, a part of its solution, what replaces it, and the expe
     ("low_rank", "cost <= budget", "cost < budget", "is possible"),
     ("async_checkpoint", "tau = max(write,", "tau = pause + max(write,", "passed"),
     ("async_checkpoint", "max(write,", "max(0,", "before this one has been written"),
-    ("async_checkpoint", "2 * pause", "2 * (pause + write)", "Only the pause"),
-    ("async_checkpoint", "tau / 2 + write", "tau / 2", "How old is it"),
-    ("async_checkpoint", "tau / 2 + write", "tau / 2 + write / 2", "not half"),
+    ("async_checkpoint", "2 * pause", "2 * (pause + write)", "`pause + write`"),
+    ("async_checkpoint", "tau / 2 + write", "tau / 2", "before it is written"),
+    ("async_checkpoint", "tau / 2 + write", "tau / 2 + write / 2", "half written"),
     ("resync", "int(steps.argmax())", "int(np.flatnonzero(steps == steps.max())[-1])", "passed"),
     (
         "resync",
@@ -78,8 +78,8 @@ VARIANTS = [  # exercise, a part of its solution, what replaces it, and the expe
     ),
     ("resync", "int(steps.argmax())", "0", "NaN"),
     ("resync", "steps.argmax()", "(steps >= 0).argmax()", "not its weights"),
-    ("resync", "steps.max(),", "step,", "may be the one that is ahead"),
-    ("resync", BROADCAST, "comm.allreduce(np.nan_to_num(w) * (step == steps.max()))", "several copies"),
+    ("resync", "steps.max(),", "step,", "not the newest"),
+    ("resync", BROADCAST, "comm.allreduce(np.nan_to_num(w) * (step == steps.max()))", "newest copies"),
     ("resync", BROADCAST, "comm.allreduce(np.nan_to_num(w)) / (steps >= 0).sum()", "last bits"),
 ]
 

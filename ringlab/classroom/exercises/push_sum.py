@@ -59,7 +59,7 @@ def check(push_sum_step, questions=VALUES):
         played = play(push_sum_step, len(values), [(values, rounds)], _case, example=example, wire=wire)
         if isinstance(played, Outcome):
             return played
-        held = [start, *zip(*(cases[0] for cases in played[0]))]  # before each round, by rank
+        held: list = [start, *zip(*(cases[0] for cases in played[0]))]  # before each round, by rank
         if found := _diagnose(held):
             text, k, rank = found
             point_to(call=k, rank=rank, example=_example(np.array(held[k]), k, rank, held[k + 1][rank]), fix=ESTIMATE)

@@ -77,7 +77,7 @@ def _call(comm: Any, resync: Answer, steps: Sequence[int], small: bool) -> Any:
 
 
 def _diagnose(result: Any, steps: Sequence[int], small: bool) -> str | None:
-    newest, (step, w) = max(steps), two(result) or (None, None)
+    newest, (step, w) = max(steps), two(result) or (None, result)
     expected = _weights(newest, small)
     if not isinstance(step, float) or not has_shape(w, expected.shape):
         return "does not return a pair (step, w) with w in its original shape"
