@@ -45,6 +45,7 @@ class Evidence:
         self.needs = [name for position, name in enumerate(self.root.parameters) if position in needs]
         self.steps = sorted(execution.steps, key=lambda step: step.rank != self.rank.number)
         self.outputs = [one for one in self.steps if one.communicates or (has_effect(one) and not one.frame.caller)]
+        self.outputs += [one for one in self.steps if isinstance(one.node, ast.While) and one.loops[-1][0].communicates]
         wrong = [one.step for one in (focus, focus.also) if one and focus.wrong_step]
         feeding, working = self.flow.slice(wrong or self.outputs), self.flow.slice(wrong + self.outputs)
         self.feeding, self.working = ([one for one in self.steps if one in part] for part in (feeding, working))

@@ -108,7 +108,7 @@ def _shadowed(step: Step, name: str, lines: list[int]) -> Account | None:
         text += f" functions, and there is no {code(name)} there when {line_of(step)} reads it (NameError)"
         if around and name in around.before:
             other = f"The {code(name)} of {code(around.frame.node.name)} is another variable."
-            return Account(Focus(step), [text + ".", other], other, "Write `nonlocal` instead.", declared[0].lineno)
+            return Account(Focus(step), [text + ".", other], other, "Write `nonlocal` instead.")
         return Account(Focus(step), [text + "."], "", f"Pass {code(name)} in, and return its new value.")
     if around and name in around.before:
         keyword, whose = "nonlocal", f"of {code(around.frame.node.name)}"

@@ -382,7 +382,7 @@ def _find_loops(frame: Frame) -> None:
     running: list[Loop] = []
     for step, following in zip(frame.steps, [*frame.steps[1:], None]):
         node = step.node
-        running = [loop for loop in running if contains(loop.node, node)]
+        running = [loop for loop in running if contains(loop.node, node) and node not in loop.node.orelse]
         if isinstance(node, (ast.If, *LOOPS)):
             if following is not None or frame.returned:
                 step.entered = following is not None and any(contains(one, following.node) for one in node.body)

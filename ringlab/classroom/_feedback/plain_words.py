@@ -94,9 +94,6 @@ def in_plain_words(node: ast.AST | None, operands: list[ast.expr], step: Step, m
         return plain, "To put them one after the other, use `np.concatenate`."
     if "'chunks'" in message and "list" in kinds:
         name = code_of(operands[kinds.index("list")])
-        if isinstance(node, ast.Attribute) and hasattr(list, node.attr):
-            plain = f"{code(name)} has no {code(node.attr)}: its items can be replaced, but their number is fixed"
-            return plain, f"Assign to one item, as in {code(f'{name}[i] = ...')}."
         plain = f"{code(name)} is used as one array, but it is a list of arrays"
         return plain, f"Loop over it, and change each {code(f'{name}[i]')}."
     return "", ""

@@ -160,7 +160,12 @@ MISTAKES = [
         {5: "x = sendrecv(x, right, left)\nparts.insert((rank - k - 1) % p, x)"},
         ["line 6, `parts.insert((rank - k - 1) % p, x)` makes `parts` longer"],
     ),
-    case("insert into chunks", RING, {9: "chunks.insert((rank - k) % p, recv(left))"}, ["`chunks` has no `insert`"]),
+    case(
+        "insert into chunks",
+        RING,
+        {9: "chunks.insert((rank - k) % p, recv(left))"},
+        ["would change the number of chunks"],
+    ),
     case(
         "item set twice",
         GATHER,
@@ -572,7 +577,6 @@ MISTAKES = [
         RING,
         {2: "p = 0\ndef grow():\n    global p\n    p += len(chunks)\ngrow()"},
         ["`global p` on line 4", "`p` of `my_ring` is another variable"],
-        4,
     ),
     case(
         "stored in the original",
@@ -677,7 +681,7 @@ MISTAKES = [
         RING,
         {7: "done = {right: chunks[right]}\nfor k in range(p - 1):", 8: "send(done[(rank + 1 - k) % p], right)"}
         | {9: "done[(rank - k) % p] = recv(left)", 10: "return list(done.values())"},
-        ["what line 11 returns", "keys 1, 0, 3, 2"],
+        ["what line 11 returns", "`done` is `{1: [2222, 2222], 0: [1111, 1111]"],
     ),
     case(
         "a mask for %", RING, {9: "at = (rank - k) & (p - 2)\nchunks[at] = recv(left)"}, ["`(rank - k) & (p - 2)`"], 9
