@@ -20,7 +20,7 @@ def saved(lesson, words):
         for data in (output.get("data", {}) for output in cell.get("outputs", ())):
             figure = data.get("application/vnd.plotly.v1+json")
             title = figure["layout"]["title"]["text"] if figure else "".join(data.get("text/html", ""))[:500]
-            if words in unescape(title.replace("<br>", " ")):
+            if "text/plain" in data and words in unescape(title.replace("<br>", " ")):
                 found.append((figure, "".join(data["text/plain"])))
     (one,) = found
     return one
@@ -42,18 +42,13 @@ def marks(lesson, words):
 
 
 @pytest.mark.parametrize(
-    ("lesson", "words", "label", "ratio"),
-    [
-        ("00", "less than twice its array", "9 arrays against 1.8", 5),
-        ("02", "The star slows down", "12 times as long", 12),
-        ("04", "halves a two-way ring's time", "half the time", 2),
-        ("07", "slowest on small buffers", "21 times as long", 21),
-    ],
+    ("lesson", "words"), [("00", "less than two arrays"), ("02", "the star takes"), ("04", "A second interface")]
 )
-def test_a_marked_gap_runs_from_one_curve_to_another(lesson, words, label, ratio):
-    x, *ends = marks(lesson, words)[label]
-    heights = [pytest.approx(np.interp(x, *curve), rel=1e-3) for curve in curves(lesson, words).values()]
-    assert all(end in heights for end in ends) and ends[1] / ends[0] == pytest.approx(ratio, rel=0.01)
+def test_the_runs_lie_on_the_formulas(lesson, words):
+    points = curves(lesson, words, "markers")
+    assert len(points) > 1
+    for name, line in curves(lesson, words).items():
+        assert points[name] == pytest.approx(line)
 
 
 @pytest.mark.parametrize("lesson", ["01", "02", "04", "05", "06", "07", "08", "09", "10", "11"])
@@ -75,39 +70,39 @@ def test_00_and_03_every_chunk_is_a_relay_that_starts_at_its_own_rank():
 
 def test_02_the_stars_root_is_the_bottleneck():
     assert numbers("02", "star piles the traffic on its root", r"busiest rank (\S+)") == [2 * 3, 2 * 7, 4 * 7 / 8]
-    star, sharded, ring = numbers("02", "the same load as in the ring", r"busiest rank (\S+)")
+    star, sharded, ring = numbers("02", "spreads the load like a ring", r"busiest rank (\S+)")
     assert sharded == ring < star
-    times = curves("02", "The star slows down with every rank, while the ring levels off", "markers")
+    times = curves("02", "On 10 ranks, the star takes 10 times as long", "markers")
     assert np.diff(times["star"][1]) / np.diff(times["star"][0]) == pytest.approx(2e-3)
     assert times["ring"][1].max() < 2e-3
 
 
 def test_04_bytes_and_messages():
-    assert 1.9 < curves("04", "less than twice its buffer", "markers")["ring"][1].max() < 2
-    assert numbers("04", "6 messages to give four ranks one sum", r"(\d) (?:partial|complete)") == [3] * 6
-    text = saved("04", "skips the short ones sends most")[1]
+    assert 1.9 < curves("04", "at most two buffers", "markers")["ring"][1].max() < 2
+    assert numbers("04", "send a chunk equally often", r"(\d) (?:partial|complete)") == [3] * 6
+    text = saved("04", "The less a rank skips")[1]
     assert "3 3 2 2" in text and re.search(r"skips c2 \S+ and c3 \S+ sends (\d+)", text)[1] == "16"
     assert max(map(int, re.findall(r"sends (\d+)", text))) == 16
-    assert numbers("04", "traffic from 3 S to 2 S", r"busiest rank (\S+)") == [3, 3, 2]
-    assert numbers("04", "traffic from 3 S to 2 S", r"busiest link (\S+)") == [1.5, 0.75, 1]
-    one, two, switch = (y[-1] for _, y in curves("04", "halves a two-way ring's time", "markers").values())
+    assert numbers("04", "sends its buffer only once", r"busiest rank (\S+)") == [3, 3, 2]
+    assert numbers("04", "sends its buffer only once", r"busiest link (\S+)") == [1.5, 0.75, 1]
+    one, two, switch = (y[-1] for _, y in curves("04", "saves 50% of the time", "markers").values())
     assert two == pytest.approx(one / 2) and 0.5 < switch / one < 0.6
 
 
 def test_05_who_waits():
-    text = saved("05", "every rank is stuck sending to the next one")[1]
+    text = saved("05", "a cycle of 4")[1]
     assert all(f"rank {r} --> rank {(r + 1) % 4}   until it receives" in text for r in range(4))
-    bars, waits = saved("05", "one round takes 8 times as long")[0]["data"]
+    bars, waits = saved("05", "one round takes 8 sub-rounds")[0]["data"]
     assert bars["base"] == [*range(8), 0] and bars["x"] == [1] * 9 and bars["y"][-1] == "ideal"
     assert waits["y"] == bars["y"][1:8] and waits["x"] == bars["base"][1:8]
-    assert saved("05", "A hang without a cycle")[1].startswith("rank 2 waits for 1, which has finished")
+    assert saved("05", "hang without a cycle")[1].startswith("rank 2 waits for 1, which has finished")
 
 
 def test_07_the_ring_needs_large_buffers():
-    times = {name: y for name, (_, y) in curves("07", "slowest on small buffers, and ties for fastest").items()}
+    times = {name: y for name, (_, y) in curves("07", "catches up on large buffers").items()}
     assert times["ring"][0] == max(y[0] for y in times.values())
     assert times["ring"][-1] < 1.01 * min(y[-1] for y in times.values())
-    (heat,) = saved("07", "doubling wins on small buffers, and the ring on most large ones")[0]["data"]
+    (heat,) = saved("07", "Choose by buffer size")[0]["data"]
     winners = np.array(heat["colorbar"]["ticktext"])[heat["z"]]
     assert set(winners[0]) == {"doubling"}
     assert [p for p, name in zip(heat["x"], winners[-1], strict=True) if name != "ring"] == [4, 8, 16, 32, 64]
@@ -121,8 +116,8 @@ def test_07_the_title_of_a_race_names_its_winner(nbytes, winner):
 
 
 def test_08_order_and_cancellation():
-    assert numbers("08", "add up to 1 or to 0", r"\n\+ = (\S+)") == [1, 0]
-    size, error = curves("08", "nearly cancel have the largest relative errors", "markers")["measured"]
+    assert numbers("08", "add up to 1.0 or to 0.0", r"\n\+ = (\S+)") == [1, 0]
+    size, error = curves("08", "Cancellation magnifies", "markers")["measured"]
     assert size[np.argsort(np.nan_to_num(error))[-5:]].max() < np.quantile(size, 0.1)
 
 

@@ -83,10 +83,8 @@ def test_the_player_draws_what_the_workers_did(shift):
         assert arrow.y[0] == (rank - 1 - shift) % 3
     assert lesson.as_text(trace, 4).count("333 444") == 3
     for k, complete in enumerate([0, 0, 3, 6, 9]):
-        assert f"after {k} of 4 rounds:<br>{complete} of 9 chunks" in lesson.draw(trace, k).layout.title.text
-    # The cell spells out the course's look, because it does not use ringlab.
-    layout = halfway.layout
-    assert (layout.font.family, layout.title.font.size) == (palette.FONT, palette.TITLE_SIZE)
+        assert f"Rounds done: {k}. Complete chunks: {complete} of 9" in lesson.draw(trace, k).layout.title.text
+    # The cell spells out the course's colours, because it does not use ringlab.
     assert [colour for _, colour in heatmap.colorscale[1:]] == [
         palette.tint(palette.ORANGE),
         palette.tint(palette.BLUE),

@@ -29,17 +29,17 @@ def test_the_ring_costs_what_the_virtual_wire_takes():
 @pytest.mark.parametrize(
     ("wrong", "said"),
     [
-        (lambda p, n, a, b: a + b * n, "That is a single message"),
-        (lambda p, n, a, b: (p - 1) * (a + b * n / p), "That is only the reduce-scatter."),
+        (lambda p, n, a, b: a + b * n, "That equals a single message"),
+        (lambda p, n, a, b: (p - 1) * (a + b * n / p), "That equals one phase."),
         (lambda p, n, a, b: 2 * (p - 1) * (a + b * n), "A message is one chunk"),
         (lambda p, n, a, b: 2 * (p - 1) * a + b * n, "How many bytes does a rank send"),
         (lambda p, n, a, b: 2 * p * (p - 1) * (a + b * n / p), "the work of all ranks"),
-        (lambda p, n, a, b: 2 * (a + b * n * (p - 1) / p), "How many messages"),
-        (lambda p, n, a, b: a + 2 * b * n * (p - 1) / p, "How many messages"),
-        (lambda p, n, a, b: 2 * (p - 1) * a + b * n / p, "Check the parentheses."),
-        (lambda p, n, a, b: 2 * (p - 1) * (a + n / p / b), "beta is seconds per byte"),
+        (lambda p, n, a, b: 2 * (a + b * n * (p - 1) / p), "paid in every round"),
+        (lambda p, n, a, b: a + 2 * b * n * (p - 1) / p, "paid in every round"),
+        (lambda p, n, a, b: 2 * (p - 1) * a + b * n / p, "plus one chunk"),
+        (lambda p, n, a, b: 2 * (p - 1) * (a + n / p / b), "It is seconds per byte"),
         (lambda p, n, a, b: 1 / (p - 4), "ZeroDivisionError"),
-        (lambda p, n, a, b: "fast", "gives fast, but it should return seconds"),
+        (lambda p, n, a, b: "fast", "returned 'fast', but it should return seconds"),
         (lambda p: p, "does not take that"),
     ],
 )
@@ -97,13 +97,13 @@ def fit_whole(nbytes, seconds):
     [
         (
             of_seconds,
-            "you return 10.6 µs, 235.1 GB/s; the best fit is 4.0 µs, 210.6 GB/s\nYou minimized the absolute error",
+            "the least absolute error",
         ),
-        (of_whole_times, "These are the intercept and slope of the total time."),
-        (lambda n, t: (5e-6, 100e9), "beta is seconds per byte"),
-        (lambda n, t: fit(n, t)[::-1], "alpha comes first"),
-        (fit_whole, "Which one is the solution?"),
-        (lambda n, t: 5e-6, "but it should return (alpha, beta)"),
+        (of_whole_times, "intercept and slope of the total time"),
+        (lambda n, t: np.power(fit(n, t), [1, -1]), "equals the bandwidth"),
+        (lambda n, t: fit(n, t)[::-1], "swapped"),
+        (fit_whole, "should return two numbers"),
+        (lambda n, t: 5e-6, "but it should return two numbers: (alpha, beta)"),
         (lambda n, t: n[99], "IndexError"),
     ],
 )
@@ -262,8 +262,8 @@ def test_latency_sets_the_time_of_the_smallest_stored_messages_and_bandwidth_tha
     ("formula", "title"),
     [
         (cost, "formula matches"),
-        (lambda *a: 1.01 * cost(*a), "formula differs"),
-        (lambda *a: None, "once latency dominates"),
+        (lambda *a: 1.01 * cost(*a), "does not yet match"),
+        (lambda *a: None, "does not yet match"),
     ],
 )
 def test_the_title_over_the_learners_formula_follows_it(formula, title):
