@@ -1,0 +1,464 @@
+"""The exam's six questions, in Markdown. Each function takes a structure, draws numbers, and simulates the answers.
+
+All structures of a question have the same parts, steps and marks, so that variants take the same work.
+"""
+
+# ruff: noqa: ISC004  (the tests count the steps, so they notice a missing comma)
+
+import itertools
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from random import Random
+from typing import Any
+
+import exam_runs as runs
+
+RANKS = range(4)  # of the two rings that are traced by hand
+RANK_NAMES = [f"rank {rank}" for rank in RANKS]
+BANDWIDTHS = (10, 20, 25, 50)  # GB/s at which 1 MB takes a multiple of 10 µs
+GROUP_BANDWIDTH = 100
+
+
+@dataclass(frozen=True)
+class Part:
+    """One lettered part of a question."""
+
+    text: str
+    steps: Sequence[str]  # of the worked solution: one mark each, with the result in bold
+    form: str = ""  # a table to fill in, in place of empty space
+
+
+@dataclass(frozen=True)
+class Question:
+    title: str
+    text: str
+    parts: Sequence[Part]
+
+    @property
+    def marks(self) -> int:
+        return sum(len(part.steps) for part in self.parts)
+
+
+def table(head: Sequence[str], *rows: Sequence[object]) -> str:
+    """Return a Markdown table, in which short rows end in empty cells."""
+    lines = [head, [":-:"] * len(head), *([*row, *[""] * (len(head) - len(row))] for row in rows)]
+    return "\n\n" + "\n".join("| " + " | ".join(map(str, line)) + " |" for line in lines) + "\n\n"
+
+
+def listed(values: Iterable[object], separator: str = ", ") -> str:
+    return separator.join(map(str, values))
+
+
+def links(latency: int, bandwidth: int) -> str:
+    return f"Every link has a latency of {latency} µs and a bandwidth of {bandwidth} GB/s."
+
+
+def per_megabyte(bandwidth: int) -> int:
+    return runs.whole(1000 / bandwidth)
+
+
+def trace(rng: Random, order: Sequence[int], shift: int) -> Question:
+    successor = [order[(order.index(rank) + 1) % 4] for rank in RANKS]
+    first = [(rank + shift) % 4 for rank in RANKS]
+    rows = [rng.sample(range(1, 10), 4) for _ in RANKS]
+    history = runs.trace_ring(list(zip(*rows)), successor, first)
+    routes = [[rank for k in range(6) for rank in RANKS if history[rank][k][0] == c] for c in RANKS]
+    owners = [route[3] for route in routes]
+    sender = rng.choice(RANKS)
+    gathered = [f"c{chunk}" for chunk, _ in history[sender][3:]]
+
+    def value(rank: int, k: int, chunk: int) -> int:
+        return int(history[rank][k][1][chunk])
+
+    def hop(k: int, c: int) -> str:
+        src, dst = routes[c][k : k + 2]
+        return f"{value(src, k, c)} + {rows[c][dst]} = {value(dst, k, c)}"
+
+    return Question(
+        "Trace a ring",
+        f"Four ranks run a ring all-reduce. They are wired in the order {listed([*order, order[0]], ' → ')}, and send "
+        "along the arrows. Each chunk is one number. The table gives the inputs, and the chunk that each rank sends "
+        "in round 0. In every later round, a rank sends the chunk that it updated in the round before."
+        + table(["", *RANK_NAMES], *([f"c{c}", *rows[c]] for c in RANKS), ["sends first", *(f"c{c}" for c in first)]),
+        [
+            Part(
+                "Give all 16 values after the first two rounds (rounds 0 and 1).",
+                [
+                    f"c{c} travels {listed(routes[c][:3], ' → ')}: {hop(0, c)}, then {hop(1, c)}. "
+                    f"Ranks 0 to 3 hold **{listed(value(rank, 1, c) for rank in RANKS)}**."
+                    for c in RANKS
+                ],
+                table(["", *RANK_NAMES], *([f"c{c}"] for c in RANKS)),
+            ),
+            Part(
+                "At the end of the reduce-scatter, which rank holds each complete chunk, and what is its value?",
+                [
+                    f"One more hop completes c0 to c3 on ranks **{listed(owners)}**.",
+                    f"The last additions are {listed(hop(2, c).partition(' =')[0] for c in RANKS)}, which give "
+                    f"**{listed(value(owners[c], 2, c) for c in RANKS)}**.",
+                ],
+                table(["", *(f"c{c}" for c in RANKS)], ["rank"], ["value"]),
+            ),
+            Part(
+                f"Name the chunk (c0 to c3) that rank {sender} sends in each round of the all-gather.",
+                [
+                    f"In round 3, it sends the chunk that it has completed: **{gathered[0]}**.",
+                    f"In rounds 4 and 5, it forwards what rank {successor.index(sender)} has just sent it: "
+                    f"**{listed(gathered[1:])}**.",
+                ],
+                table(["", "round 3", "round 4", "round 5"], ["chunk"]),
+            ),
+        ],
+    )
+
+
+# A line of the listing -> its right text, its faulty text, and why that is a fault.
+# Overwriting in line 7 is left out: all values would be equal, which is easier to trace.
+FAULTS = {
+    5: ("p - 1", "p - 2", "a sum needs $P - 1$ hops to include every rank, and this loop stops one short"),
+    9: ("p - 1", "p - 2", "a complete chunk needs $P - 1$ hops to reach the others, and this loop stops one short"),
+    11: ("=", "+=", "a complete chunk already includes every input, so adding counts some of them again"),
+}
+
+
+def diagnose(rng: Random, line: int, direction: int) -> Question:
+    """Every variant has one fault of `FAULTS` and one wrong index, since an index is much harder to find."""
+    ahead, behind = ("+", "-")[::direction]
+    start = rng.choice([offset for offset in (1, 2, 3) if (offset + direction) % 4])
+    owned = (start + direction) % 4
+    wrong = rng.choice([offset for offset in (1, 2, 3) if offset != owned])
+    right = ["def ring(chunks, rank, send, recv):", "    p = len(chunks)"]
+    right += [f"    dst, src = (rank {ahead} 1) % p, (rank {behind} 1) % p"]
+    for offset, operator in ((start, "+="), (owned, "=")):
+        right += [
+            f"    first = rank + {offset}",
+            "    for k in range(p - 1):",
+            f"        send(chunks[(first {behind} k) % p], dst)",
+            f"        chunks[(first {behind} k {behind} 1) % p] {operator} recv(src)",
+        ]
+    right += ["    return chunks"]
+    good, bad, reason = FAULTS[line]
+    faulty = right.copy()
+    faulty[line - 1], faulty[7] = right[line - 1].replace(good, bad), f"    first = rank + {wrong}"
+    chunk = rng.choice(RANKS)
+    early, halfway = runs.run_listing([*faulty[:7], faulty[-1]], 4, chunk)
+    senders, final = runs.run_listing(faulty, 4, chunk)
+
+    def follow(text: str, senders: list[int], offset: int, update: str, values: list[int]) -> Part:
+        route = listed([*senders, (senders[-1] + direction) % 4], " → ")
+        return Part(
+            text,
+            [
+                f"c{chunk} starts where `(rank + {offset}) % 4` is {chunk}. Its {len(senders)} hops are **{route}**.",
+                f"Each receiver {'adds' if '+=' in update else 'overwrites'}, "
+                f"so ranks 0 to 3 hold **{listed(values)}**.",
+            ],
+            table(["route (as in a → b → …)", *RANK_NAMES], ["&nbsp;"]),
+        )
+
+    listing = "\n".join(f"{number:2}  {text}" for number, text in enumerate(faulty, 1))
+    return Question(
+        "Diagnose a faulty ring",
+        "This function should be a ring all-reduce, with $P - 1$ rounds in each phase. Lines 1 to 4 are right, but "
+        "two of the other lines are wrong."
+        f"\n\n```python\n{listing}\n```\n\n"
+        "It runs as printed on four ranks. Each chunk is one number. At the start, every chunk is 1 on rank 0, "
+        "10 on rank 1, 100 on rank 2 and 1000 on rank 3. A chunk's *route* lists the ranks that it visits, "
+        "from its first sender to its last receiver.",
+        [
+            follow(
+                f"Give the route of c{chunk} in the first loop, and its value on each rank after that loop.",
+                early,
+                start,
+                faulty[6],
+                halfway,
+            ),
+            follow(
+                f"Give the route of c{chunk} in the second loop, and its value on each rank when the function returns.",
+                senders[len(early) :],
+                wrong,
+                faulty[10],
+                final,
+            ),
+            Part(
+                "Name the two wrong lines. For each, say in one sentence why it is wrong, and write the right line.",
+                [
+                    f"Line **{line}**: {reason}.",
+                    f"Write **`{right[line - 1].strip()}`** instead.",
+                    "Line **8**: the all-gather must start with the rank's complete chunk, and this is another one.",
+                    f"A correct first loop ends with `k = p - 2`, and so completes chunk `rank + {start} {behind} "
+                    f"(p - 1)`. Modulo `p`, that gives **`{right[7].strip()}`**. Accept any line that is equivalent on "
+                    "four ranks.",
+                ],
+            ),
+        ],
+    )
+
+
+JOBS = {
+    "reduce-scatter": "Every rank has another array of {} MB. Each needs a different one of the $P$ equal chunks of "
+    "the sum of these arrays, and nothing else.",
+    "all-gather": "Another array of {} MB in total is split into $P$ equal chunks, one on each rank. Every rank needs "
+    "the whole array.",
+}
+
+
+def traffic(rng: Random, phase: str, grows: bool) -> Question:
+    few = rng.choice([3, 4, 5, 6])
+    p, later = (few, 2 * few) if grows else (2 * few, few)
+    size, other = (20 * few * factor for factor in rng.sample(range(2, 7), 2))
+    width = rng.choice([2, 4])
+    ring, second = runs.count(runs.RING, p, size), runs.count(runs.PHASES[phase], p, other)
+    resized, star = runs.count(runs.RING, later, size), runs.count(runs.STAR, later, size)
+
+    def product(counts: runs.Counts) -> str:
+        return f"{counts.rounds} × {counts.message} = **{counts.sent} MB**"
+
+    return Question(
+        "Count rounds and bytes",
+        f"A model is trained on $P$ = {p} ranks. Each rank's gradient has {size // width} million numbers "
+        f"of {width} bytes each.",
+        [
+            Part(
+                "A ring all-reduce sums the gradients. How large is one message, how many rounds are there, and how "
+                "many MB does each rank send in all?",
+                [
+                    f"$S$ = {size // width} × {width} = {size} MB, so a message has {size} / {p} = "
+                    f"**{ring.message} MB**.",
+                    f"There are 2 × ({p} − 1) = **{ring.rounds}** rounds.",
+                    f"Each rank sends {product(ring)}.",
+                ],
+            ),
+            Part(
+                f"{JOBS[phase].format(other)} Name the collective that does exactly this. How many MB does each rank "
+                "send when it runs on the ring?",
+                [
+                    f"This is the **{phase}** on its own.",
+                    f"It takes $P - 1$ rounds with chunks of {other} / {p} MB, so a rank sends {product(second)}.",
+                ],
+            ),
+            Part(
+                f"The same model is now trained on {later} ranks. In one all-reduce of the gradients, how many MB does "
+                "each rank of a ring send? How many would the root of a star send? Do not count what is received.",
+                [
+                    f"$S$ is unchanged, so chunks have {size} / {later} MB, and a rank sends {product(resized)}.",
+                    f"The root sends the whole sum to every other rank: {later - 1} × {size} = **{star.sent} MB**.",
+                ],
+            ),
+        ],
+    )
+
+
+def timing(rng: Random, degraded: str, buckets: int) -> Question:
+    p, chunk = rng.choice([4, 5, 7, 8]), buckets * rng.choice([2, 3])
+    latency, bandwidth = rng.choice([10, 20, 30, 40]), rng.choice(BANDWIDTHS)
+    size, rate, src = p * chunk, per_megabyte(bandwidth), rng.randrange(p - 1)
+    slow = (10 * latency, bandwidth) if degraded == "latency" else (latency, bandwidth // 5)
+    change = f"latency rises to {slow[0]} µs" if degraded == "latency" else f"bandwidth falls to {slow[1]} GB/s"
+    network, counts = runs.network(latency, bandwidth), runs.count(runs.RING, p, size)
+    rounds, total = counts.rounds, runs.time([runs.RING], p, size, network)
+    slowed = runs.time([runs.RING], p, size, runs.network(latency, bandwidth, (src, *slow)))
+    split = runs.time([runs.RING] * buckets, p, size // buckets, network)
+    short = split // (buckets * rounds)
+    return Question(
+        "Predict the time",
+        f"A ring of {p} ranks, wired in rank order, all-reduces an array of {size} MB. {links(latency, bandwidth)}",
+        [
+            Part(
+                "How long does one round take, and how long does the all-reduce take?",
+                [
+                    f"A message has {size} / {p} = **{counts.message} MB**.",
+                    f"1 MB takes {rate} µs, so a round takes {latency} + {chunk} × {rate} = **{total // rounds} µs**.",
+                    f"The all-reduce takes $2(P - 1)$ rounds: {rounds} × {total // rounds} = **{total} µs**.",
+                ],
+            ),
+            Part(
+                f"The link from rank {src} to rank {src + 1} develops a fault: its {change}. Nothing else changes. "
+                "How long does the all-reduce take now?",
+                [
+                    f"A message on that link takes {slow[0]} + {chunk} × {per_megabyte(slow[1])} = "
+                    f"**{slowed // rounds} µs**.",
+                    f"Every round waits for that link: {rounds} × {slowed // rounds} = **{slowed} µs**.",
+                ],
+            ),
+            Part(
+                f"The link is repaired. The array is now cut into {buckets} equal buckets. Each gets a ring all-reduce "
+                "of its own, which starts when the previous one has ended. How long do they take together?",
+                [
+                    f"A bucket has {size // buckets} MB and a message {chunk // buckets} MB, so a round takes "
+                    f"{latency} + {chunk // buckets} × {rate} = **{short} µs**.",
+                    f"Together they take {buckets} × {rounds} × {short} = **{split} µs**. "
+                    f"The extra {split - total} µs are all latency.",
+                ],
+            ),
+        ],
+    )
+
+
+def regime(rng: Random, bound: str, unknown: str) -> Question:
+    p, ratio = rng.choice([(6, 2), (6, 3), (8, 2), (8, 4), (9, 3), (12, 3), (12, 4)])
+    bandwidth, chunk = rng.choice([10, 25, 50]), rng.choice([1, 2]) * (1 if bound == "latency" else ratio)
+    size, rate = p * chunk, per_megabyte(bandwidth)
+    latency = chunk * rate * ratio if bound == "latency" else chunk * rate // ratio
+    sooner, wider = rng.sample([2, 4, 5], 2)
+
+    def time(latency: int, bandwidth: int | None) -> int:
+        return runs.time([runs.RING], p, size, runs.network(latency, bandwidth))
+
+    waiting, moving = time(latency, None), time(0, bandwidth)
+    x, y = time(latency // sooner, bandwidth), time(latency, bandwidth * wider)
+    rounds = waiting // latency
+    if unknown == "ranks":
+        ask = "With the same array and links, on how many ranks (more than one) would the two terms be equal?"
+        solved = (
+            rf"$P = \beta S / \alpha$ = {rate} × {size} / {latency} = **{runs.whole(p * moving / waiting)}** ranks."
+        )
+    else:
+        ask = "With the same ranks and links, for what size of array would the two terms be equal?"
+        solved = rf"$S = \alpha P / \beta$ = {latency} × {p} / {rate} = **{runs.whole(size * waiting / moving)} MB**."
+    return Question(
+        "Latency or bandwidth?",
+        f"A ring of {p} ranks all-reduces an array of {size} MB. {links(latency, bandwidth)}",
+        [
+            Part(
+                "Compute the latency term and the bandwidth term of the whole all-reduce. "
+                "Is it latency-bound or bandwidth-bound?",
+                [
+                    f"There are {rounds} rounds, so the latency term is {rounds} × {latency} = **{waiting} µs**.",
+                    f"A message has {chunk} MB at {rate} µs per MB, so the bandwidth term is "
+                    f"{rounds} × {chunk} × {rate} = **{moving} µs**.",
+                    f"The larger term makes it **{'latency' if waiting > moving else 'bandwidth'}-bound**.",
+                ],
+            ),
+            Part(
+                f"You can buy one upgrade for all links. X cuts the latency to {latency // sooner} µs, and Y raises "
+                f"the bandwidth to {bandwidth * wider} GB/s. How long does the all-reduce take with each, and which is "
+                "faster?",
+                [
+                    f"X shrinks only the latency term: {waiting} / {sooner} + {moving} = **{x} µs**.",
+                    f"Y shrinks only the bandwidth term: {waiting} + {moving} / {wider} = **{y} µs**.",
+                    f"**{'X' if x < y else 'Y'}** is faster.",
+                ],
+            ),
+            Part(
+                f"Neither upgrade is bought. {ask}",
+                [r"The factor $2(P - 1)$ cancels, so the terms are equal when $\alpha = \beta S / P$.", solved],
+            ),
+        ],
+    )
+
+
+# How a group works -> its first stage, who takes part in the second, its third stage, and the first one's messages.
+INSIDE = {
+    "ring": (
+        "Each group runs a ring reduce-scatter, which leaves each member with one chunk of the group's sum. Call that "
+        "chunk the member's *block*.",
+        "The ranks whose blocks cover the same part of the array, one from each group, form a ring. All these rings "
+        "work at the same time.",
+        "Each group runs a ring all-gather of its members' blocks.",
+        "Stages 1 and 3 are each one phase of a ring of {members}, with chunks of {size} / {members} MB",
+    ),
+    "chain": (
+        "In each group, the first member sends its whole array to the second in one message. That one adds its own "
+        "and sends the result on, and so on, until the last member has the group's sum, called its *block*.",
+        "The last members of all groups form a ring, while the other ranks wait.",
+        "In each group, the last member's result travels back from member to member, in one message per hop.",
+        "In stages 1 and 3, a whole array passes along a chain of {members}, one hop after another",
+    ),
+}
+ACROSS = {
+    "ring": (
+        "The ranks in a ring sum their blocks with an ordinary ring all-reduce.",
+        "The all-reduce cuts a block into {groups} chunks",
+        "the ring has two phases of {groups} − 1 rounds",
+    ),
+    "pass_around": (
+        "Each rank in a ring sends its whole block to the next, and in later rounds forwards the block that it has "
+        "just received. They stop as soon as each has seen all the blocks of its ring, which it adds up.",
+        "Blocks travel whole",
+        "a rank needs the other groups' blocks, and gets one per round",
+    ),
+}
+
+
+def unfamiliar(rng: Random, inside: str, across: str) -> Question:
+    groups, members = rng.sample([3, 4, 5], 2)
+    p, stages = groups * members, runs.two_level(groups, members, inside, across)
+    while True:
+        size, latency, bandwidth = p * rng.choice([1, 2]), rng.choice([50, 100, 200]), rng.choice([10, 20, 25])
+        network = runs.grouped_network(p, members, latency, GROUP_BANDWIDTH, bandwidth)
+        total, ring = (runs.time(one, p, size, network) for one in (stages, [runs.RING]))
+        if max(total, ring) >= 1.1 * min(total, ring):  # no ties or near-ties
+            break
+    one, two = (runs.count(stage, p, size) for stage in stages[:2])
+    (first, who, last, why), (how, why_size, why_rounds) = INSIDE[inside], ACROSS[across]
+    fast, rate = per_megabyte(GROUP_BANDWIDTH), per_megabyte(bandwidth)
+    outer, inner = latency + fast * one.message, latency + rate * two.message
+    return Question(
+        "Cost another algorithm",
+        f"There are {groups} groups of {members} ranks, and each rank has an array of {size} MB. Any two ranks are "
+        f"linked, with a latency of {latency} µs. A link within a group has {GROUP_BANDWIDTH} GB/s, and each link "
+        f"between groups has its own {bandwidth} GB/s.\n\n"
+        "This all-reduce has three stages. The groups work at the same time, and "
+        f"a stage starts when the previous one has ended.\n\n1. {first}\n2. {who} {how}\n3. {last}",
+        [
+            Part(
+                "Give the number of rounds in each stage, and the size of one of its messages. "
+                "Messages that travel at the same time count as one round.",
+                [
+                    f"{why.format(members=members, size=size)}: **{one.rounds}** rounds each, "
+                    f"with messages of **{one.message} MB**.",
+                    f"In stage 2, {why_rounds.format(groups=groups)}, which makes **{two.rounds}** rounds.",
+                    f"{why_size.format(groups=groups)}, so a message in stage 2 has **{two.message} MB**.",
+                ],
+                table(["", "stage 1", "stage 2", "stage 3"], ["rounds"], ["MB per message"]),
+            ),
+            Part(
+                "How long does this all-reduce take?",
+                [
+                    f"1 MB takes {fast} µs within a group and {rate} µs between groups. "
+                    f"A round takes {latency} + {one.message} × {fast} = **{outer} µs** in "
+                    f"stages 1 and 3, and {latency} + {two.message} × {rate} = **{inner} µs** in stage 2.",
+                    f"The total is 2 × {one.rounds} × {outer} + {two.rounds} × {inner} = **{total} µs**.",
+                ],
+            ),
+            Part(
+                f"A single ring of all {p} ranks passes through the groups one after another. How long would its "
+                "all-reduce take, and which of the two algorithms is faster?",
+                [
+                    "Every round waits for the links between groups: "
+                    f"2 × {p - 1} × ({latency} + {size // p} × {rate}) = **{ring} µs**.",
+                    f"The **{'single ring' if ring < total else 'three-stage algorithm'}** is faster.",
+                ],
+            ),
+        ],
+    )
+
+
+# Each question, and the choices that make up its structure. The lecture's own ring would be easier, and never occurs.
+QUESTIONS: dict[Callable[..., Question], tuple[Iterable[Any], ...]] = {
+    trace: ([(0, 1, 3, 2), (0, 2, 1, 3), (0, 2, 3, 1), (0, 3, 1, 2)], [1, 2, 3]),
+    diagnose: (FAULTS, [1, -1]),
+    traffic: (JOBS, [True, False]),
+    timing: (["latency", "bandwidth"], [2, 3, 4]),
+    regime: (["latency", "bandwidth"], ["ranks", "size"]),
+    unfamiliar: (INSIDE, ACROSS),
+}
+
+
+def structure(question: Callable[..., Question], seed: str, variant: int) -> tuple[Any, ...]:
+    """Deal the structures out, so that a seed's variants repeat one only after all have been used.
+
+    The empty seed is the practice paper's. Students have seen its structures, so other seeds use those last.
+    """
+    structures = list(itertools.product(*QUESTIONS[question]))
+    Random(f"{question.__name__} {seed}").shuffle(structures)
+    if seed:
+        practised = structure(question, "", 0)
+        structures.sort(key=lambda one: one == practised)
+    return structures[variant % len(structures)]
+
+
+def paper(seed: str, variant: int = 0) -> list[Question]:
+    """Return the questions of one variant."""
+    return [one(Random(f"{variant} {one.__name__} {seed}"), *structure(one, seed, variant)) for one in QUESTIONS]
