@@ -1,17 +1,41 @@
-"""Lesson 17: its exercise against real FSDP2, and its claims against real Gloo."""
+"""Lesson 17: the student's ring under DDP, the byte count against real FSDP2, and its claims against real Gloo."""
 
 import datetime
 import importlib.util
+import json
 import math
 import os
 
 import numpy as np
 import pytest
-from bank.submissions import SOLVED
+from bank.handed_in import lessons, released_copy, rows, save
+from bank.submissions import BORROWS, HALF, RING, SOLVED, notebook
 from lesson_definitions import definitions
 
 import ringlab as rl
-from ringlab.classroom.exercises import fsdp
+from ringlab.__main__ import main
+from ringlab.classroom import ledger
+from ringlab.classroom.exercises import fsdp, own_ring
+from ringlab.classroom.grading.assignment import Assignment
+from ringlab.classroom.grading.judge import judge
+
+CELLS = {cell["id"]: "".join(cell["source"]) for cell in notebook("17")["cells"]}
+LINES = RING.strip().splitlines()
+WRONG = {
+    "stub": f"{LINES[0]}\n    return chunks",
+    "adds in both phases": RING.replace("] = recv", "] += recv"),
+    "copied all-gather": "\n".join([*LINES[:6], LINES[3], LINES[4].replace("+=", "="), LINES[8]]),
+    "bad index": RING.replace("(rank - k + 1) % p", "rank - k + 1"),
+    "no return": "\n".join(LINES[:-1]),
+    "receives first": "\n".join([*LINES[:3], LINES[4], LINES[3], *LINES[5:]]),
+}
+
+
+def kernel(*cells):
+    names = {"__name__": "__main__", "rl": rl}
+    for cell in cells:
+        exec(cell, names)
+    return names
 
 
 @pytest.fixture(scope="module")
@@ -26,10 +50,10 @@ def torch():
     ("old", "new", "feedback"),
     [
         ("", "", "passed"),
-        ("math.ceil", "", "Round the first dimension"),
+        ("math.ceil", "", "without padding"),
         ("(p - 1) / p", "(p - 1)", "total of all ranks"),
-        ("else 6", "else 8", "second time only if"),
-        ("8 if", "12 if", "2 bytes per element"),
+        ("else 6", "else 8", "with two all-gathers"),
+        ("8 if", "12 if", "but a rank sends"),
     ],
 )
 def test_the_exercise_names_each_mistake(old, new, feedback):
@@ -61,7 +85,14 @@ def test_the_reference_answer_is_what_fsdp2_sends(torch, shapes, p, reshard):
 @pytest.mark.slow
 def test_on_gloo_the_ring_is_right_and_sending_first_hangs(torch):
     lesson, dist = definitions("17"), torch.distributed
-    ring = lesson.ring_allreduce
+    reduce_scatter, exchange = lesson.torch_reduce_scatter, lesson.exchange
+
+    def ring(tensor):  # the solution of problem 3
+        rank, p = dist.get_rank(), dist.get_world_size()
+        reduce_scatter(tensor)
+        chunks = tensor.view(-1).tensor_split(p)
+        for k in range(p - 1):
+            exchange(chunks[(rank + 1 - k) % p], chunks[(rank - k) % p])
 
     def program(rank, size):
         for shape in [(1,), (2, 5), (100_001,)]:
@@ -75,3 +106,52 @@ def test_on_gloo_the_ring_is_right_and_sending_first_hangs(torch):
 
     errors = rl.interop.launch_torch(program, 3, backend="gloo")
     assert all(errors) and any("Timed out" in error for error in errors)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("mistake", WRONG)
+def test_a_wrong_ring_gets_the_feedback_of_lesson_03_and_trains_nothing(mistake):
+    names = kernel(WRONG[mistake], CELLS["l17-train"])  # `launch` is not defined, so training would raise
+    assert names["own_run"] is None
+    here, there = own_ring.check(names["my_ring"]), rl.check(names["my_ring"], at_most="ring")
+    assert not here and here.to_dict() == there.to_dict()
+
+
+@pytest.mark.slow
+def test_only_ones_own_ring_finishes_the_lesson_and_it_finishes_no_other(tmp_path, monkeypatch):
+    monkeypatch.setattr(ledger, "file", lambda: tmp_path / ledger.FILE)
+    assert own_ring.check("star").verdict == "OVER_BOUND"
+    for source, done in ((BORROWS, []), (HALF, []), (RING, ["17"])):
+        own_ring.check(kernel(source)["my_ring"])
+        assert [title[:2] for title, *_, state in rl.progress().lines() if "done" in state] == done
+
+
+@pytest.mark.slow
+def test_the_students_ring_sums_the_buckets_and_trains_gloos_model(torch):
+    backwards = RING.translate(str.maketrans("+-", "-+")).replace("-=", "+=").replace("p + 1", "p - 1")
+    cells = [CELLS[f"l17-{name}"] for name in ("01", "12", "14", "15", "17", "train", "21")]
+    names = kernel(backwards, *cells)
+    sends = [event for event in names["bucket"].events if event.kind == "send"]
+    assert {(event.rank - event.peer) % 4 for event in sends} == {1}  # the built-in ring turns the other way
+    outputs = torch.stack(names["own_run"].outputs)
+    gloo, alone, untrained = ((outputs - other).abs().max() for other in names["references"].values())
+    assert 2000 * max(gloo, alone) < untrained
+
+
+@pytest.mark.slow
+def test_new_copies_are_graded_on_the_ring_and_old_ones_on_fsdp(tmp_path):
+    copies = {"right": RING, "half": HALF, "borrowed": BORROWS, "decided": WRONG["stub"]}
+    folder = save(tmp_path / "class/old.ipynb", *released_copy("b69fc29", "17"), SOLVED["fsdp"]).parent
+    for name, ring in copies.items():
+        (folder / f"{name}.ipynb").write_text(json.dumps(notebook("17", ring)), encoding="utf-8")
+    (decisions := tmp_path / "decisions.csv").write_text("learner,exercise,points\ndecided,my_ring,0.5\n")
+    main(["grade", str(folder), "--lesson", "17", "--csv", str(tmp_path / "g.csv"), "--decisions", str(decisions)])
+    assert {(row["learner"], row["exercise"]): float(row["points"]) for row in rows(tmp_path / "g.csv")} == {
+        ("old", "fsdp"): 1,
+        ("right", "own_ring"): 1,
+        ("half", "own_ring"): pytest.approx(1 / 3, abs=0.01),
+        ("borrowed", "own_ring"): 0,
+        ("decided", "own_ring"): 0.5,
+    }
+    marks = judge(folder / "right.ipynb", lessons(), assignment=Assignment(["03_the_ring_step_by_step"]))
+    assert [mark.verdict for mark in marks] == ["NOT_SET"]

@@ -21,6 +21,7 @@ from . import mixing as mixing
 from . import mutants as mutants
 from . import nat as nat
 from . import overlap as overlap
+from . import own_ring as own_ring
 from . import peak_memory as peak_memory
 from . import pipeline as pipeline
 from . import pipes as pipes

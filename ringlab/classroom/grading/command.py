@@ -107,8 +107,9 @@ class _Job:
                 self.handed_in.setdefault(student, {})[file] = late or Lateness()
                 self.undated.update([student] if late is None else [])
         every = [one for lesson in (*self.known, *editions.released()) for one in lesson.exercises]
-        names = {one.answers[0]: one.name for one in reversed(every) if self.assignment.counts(one)}
-        names |= {one.name: one.name for one in every}
+        counted = [one for one in reversed(every) if self.assignment.counts(one)]
+        names = {one.name: one.name for one in every} | {one.answers[0]: one.name for one in counted}
+        names |= {one.name: one.name for one in counted}  # my_ring is an exercise of 03, and the function of one in 17
         self.decided = self.decisions.by_student({*self.handed_in, *(self.roster.rows if self.roster else ())}, names)
         for student, decision in self.decided.items():
             if decision.points:

@@ -71,6 +71,8 @@ def _judge_copy(
     due = {
         key: one for key, one in present.items() if assignment.counts(one) and assignment.counts(today.get(key, one))
     }
+    if not any(lesson == edition.name for lesson, _ in due):  # all that this copy required has since become optional
+        due |= {key: one for key, one in present.items() if one.lesson == edition.name and assignment.counts(one)}
     for exercise in due.values():
         mark, passed = _best_mark(notebook, edition, exercise, seed, assignment.allow)
         yield _compare_with_saved_check(mark, notebook, edition, exercise, passed)

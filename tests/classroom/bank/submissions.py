@@ -47,6 +47,7 @@ def looks_correct(allreduce):
     "counterexample": "def ring_wins(p): return [2**29, 2**29, -(2**30), 1] + [1] * (p - 4)",
     "star": "def door(p, k): return 2 * (p + k - 2) / k",
     "my_ring": RING,
+    "own_ring": RING,
     "fsdp": """
 def fsdp_bytes(shapes, p, reshard):
     padded = sum(math.ceil(shape[0] / p) * p * math.prod(shape[1:]) for shape in shapes)

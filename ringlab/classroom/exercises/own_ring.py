@@ -1,0 +1,47 @@
+"""`my_ring(chunks, rank, send, recv)`: the ring of lesson 03, checked before it sums DDP's gradients in lesson 17."""
+
+from collections.abc import Callable
+
+import numpy as np
+
+from ...runs.arguments import resolve
+from ...runs.warm import single_world
+from ...verdicts.door import door
+from .. import ledger
+from ..judge.checking import Check
+from ..judge.hinting import remembered
+from ..judge.telling import tell
+from ..judge.verdict import Verdict
+
+RANKS = [4, 1, 2, 3, 5, 8]  # those of `rl.check`, in its order
+TIMEOUT, GRADING_TIMEOUT = 5.0, 20.0  # seconds; a grade must not depend on how busy the machine is
+
+
+def fresh(rng: np.random.Generator) -> dict[str, int]:
+    """Draw the seed of the test data for grading."""
+    return {"the ring": int(rng.integers(2**32))}
+
+
+@door
+def check(my_ring: Callable[..., object], questions: int | None = None) -> Verdict:
+    """Test a ring as `rl.check(my_ring, at_most="ring")` does, and record the result for lesson 17 only.
+
+    It trains nothing, so it needs no PyTorch.
+
+    Parameters
+    ----------
+    my_ring
+        A function `f(chunks, rank, send, recv)`.
+    questions
+        A seed that selects other test data, as used for grading.
+    """
+    # `rl.check` itself would record the result under the function's name, which is lesson 03's exercise.
+    function = resolve(my_ring, plain=False)
+    judged = Check(function, RANKS, at_most="ring", seed=questions)
+    timeout = TIMEOUT if questions is None else GRADING_TIMEOUT
+    with single_world().keeping():
+        judged.judge(timeout=timeout + getattr(function, "startup_seconds", 0.0))
+        verdict: Verdict = remembered(tell(judged, record=questions is None))
+    if questions is None and not verdict.borrowed and verdict.verdict != "NOT_WRITTEN":
+        ledger.keep("exercises", "own_ring", verdict.passed)
+    return verdict
