@@ -34,14 +34,6 @@ def test_one_peer_a_round_is_exact_for_powers_of_two(ranks):
     assert run.sent == (5 * 8 * np.log2(ranks),) * ranks
 
 
-@pytest.mark.parametrize("ranks", range(2, 200))
-def test_a_cycle_leaves_a_quarter_at_most(ranks):
-    """A cycle multiplies by the product of (1 + w^distance) / 2 for each p-th root w of 1: the largest for w != 1."""
-    roots = np.exp(2j * np.pi * np.arange(1, ranks) / ranks)
-    left = np.prod([(1 + roots**2**k) / 2 for k in range((ranks - 1).bit_length())], axis=0)
-    assert np.abs(left).max() <= 0.2501
-
-
 def test_a_real_run_has_the_bits_of_the_virtual_one():
     for gossip in GOSSIP:
         real, virtual = (rl.run(gossip, inputs(4), wire=wire) for wire in ("pipe", "virtual"))

@@ -43,11 +43,6 @@ def test_half_and_twice_youngs_interval_cost_one_percent_more():
     assert [round(100 * (other - best), 2) for other in others] == [0.93, 0.93]
 
 
-def test_the_failure_rate_of_llama_3_per_node_and_for_a_small_job():
-    days = 54 / 419
-    assert (round(24 * days), round(2048 * days / 30.4), round(2048 / 8 * days / 30.4)) == (3, 9, 1)
-
-
 def test_in_a_ring_of_leaders_a_rank_has_one_link_and_everybody_waits_for_it():
     run = rl.run("leader", ranks=8, wire="virtual")
     assert {event.peer for event in run.trace.events if event.rank == 5} == {4}

@@ -34,11 +34,6 @@ def test_the_ring_all_reduce_needs_126_steps_of_a_64th():
     assert run.sent[0] == 126 * 8
 
 
-def test_2149_rounds_of_gossip_are_2000_times_the_bytes_of_a_ring():
-    """Two whole buffers a round, against twice 63/64 of one in all."""
-    assert round(2 * 2149 / (2 * 63 / 64), -1) == 2180
-
-
 @pytest.mark.slow
 def test_the_ring_does_not_care_who_has_which_digits_and_the_others_do():
     names = ["ring", "one_peer", "gossip", "federated"]

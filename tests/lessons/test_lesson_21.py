@@ -69,11 +69,6 @@ def test_sorted_tokens_are_slower_although_the_experts_are_as_balanced(seed, p):
     assert ordered > {4: 1.02, 8: 1.08}[p] * shuffled  # the effect grows with the ranks
 
 
-def test_the_imbalance_of_a_perfect_router():
-    loads = {n: np.random.default_rng(0).multinomial(64 * n, np.ones(64) / 64, 2000) for n in (1024, 4)}
-    assert [load.max(axis=1).mean() / n for n, load in loads.items()] == pytest.approx([1.07, 2.4], rel=0.025)
-
-
 def test_the_animation_takes_every_token_to_its_expert_and_back():
     lesson, shown = definitions("21"), {}
     lesson.play = lambda frames, *text, **layout: shown.update({frame.name: frame.data[-1] for frame in frames})

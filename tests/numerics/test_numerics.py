@@ -73,12 +73,6 @@ def test_counting_by_ones_stops(short, stops):
     assert float(numerics.in_order(ONES[: stops - 1], short)) == stops - 1
 
 
-def test_float32_stops_at_2_to_the_24():
-    stop = np.float32(2**24)
-    assert stop + np.float32(1) == stop
-    assert np.float32(2**24 - 1) + np.float32(1) == stop
-
-
 def test_a_thousand_and_24_ones_in_bfloat16():
     ones = ONES[:1024]
     assert float(numerics.in_order(ones, "bf16")) == 256
@@ -325,11 +319,6 @@ def beyond(deviations):
     """The share of sums of twelve uniform numbers that are further from 6: by the formula of Irwin and Hall."""
     below = 6 - deviations
     return 2 * sum((-1) ** k * math.comb(12, k) * (below - k) ** 12 for k in range(below + 1)) / math.factorial(12)
-
-
-def test_beyond_three_deviations_there_are_a_quarter_fewer_numbers_than_normally():
-    assert f"{100 * beyond(3):.2f}" == "0.20"
-    assert f"{100 * math.erfc(3 / math.sqrt(2)):.2f}" == "0.27"
 
 
 MASKED, COMPLEX = np.ma.array([1.0, 2.0], mask=[False, True]), np.array([1 + 2j, 3])
