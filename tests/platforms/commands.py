@@ -15,6 +15,7 @@ import tempfile
 import threading
 import traceback
 import urllib.request
+from importlib.metadata import version
 from pathlib import Path
 
 RINGLAB = [sys.executable, "-m", "ringlab"]
@@ -38,7 +39,10 @@ def ringlab(*arguments, code=0):
 
 
 def doctor():
-    assert "This machine is ready" in ringlab("doctor")
+    if (version("ipywidgets")[0], version("jupyterlab_widgets")[0]) == ("7", "3"):  # the lowest declared versions
+        assert "Not ready: widgets." in ringlab("doctor", code=1)
+    else:
+        assert "This machine is ready" in ringlab("doctor")
 
 
 def run():
