@@ -178,7 +178,7 @@ def site(folder, published=None, repository=""):
     index = folder / "index.html"
     if index.exists() and MARK not in index.read_text(encoding="utf-8", errors="replace"):
         raise BadInput(f"{folder} has another index.html already", "name a new folder: ringlab export -o site")
-    guides = [*masters.glob("*.md"), *masters.parent.glob("docs/teaching.md")]
+    guides = [*masters.glob("*.md"), *masters.parent.glob("docs/teaching*.md")]
     sources = [*sorted(masters.glob("[0-9]*_*.ipynb")), *sorted(guides)]
     pages = {source.name: f"{source.stem}.html" for source in sources}
     deck = {f"{DECK}.{suffix}": name for suffix, name in DECK_FORMS.items() if (folder / f"{DECK}.{suffix}").is_file()}

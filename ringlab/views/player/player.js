@@ -4,6 +4,7 @@
 // run), focus (a rank), follow (a chunk), round, slide.
 // It gives back { go(stop), focus(rank), on(listener), leave() }.
 
+import { keepFigureInView } from "../widgets/in_view.js";
 import { keepToItself } from "../widgets/keeping.js";
 import { button, fillScreen, makeTheme } from "./frame.js";
 import { html } from "./glyphs.js";
@@ -398,6 +399,7 @@ export function mountRing(host, data, options = {}) {
   if (options.slide) fillSlide(host, parts.frame, SLIDE, ended.signal);
   const theme = makeTheme(host, parts.frame, listen);
   const release = keepToItself(host);
+  keepFigureInView(host);
   listen(host, "keydown", makeKeys(host, player, pointing));
   stages.forEach((stage, i) => {
     listen(stage.root, "pointermove", (event) => pointing.hover(i, event));

@@ -6,6 +6,7 @@
 import { button, makeTheme } from "../player/frame.js";
 import { html, svg } from "../player/glyphs.js";
 import { fillSlide, takeClicks } from "../player/presenting.js";
+import { keepFigureInView } from "../widgets/in_view.js";
 import { keepToItself } from "../widgets/keeping.js";
 import CONTROLS from "./controls.css";
 import STYLE from "./figures.css";
@@ -78,6 +79,7 @@ export function mountFigures(host, { figures, first }, kinds, { slide = false } 
     throw error;
   }
   const release = keepToItself(host);
+  keepFigureInView(host);
   const theme = makeTheme(host, frame, (target, type, act) =>
     target.addEventListener(type, act, { signal: ended.signal }),
   );

@@ -1,19 +1,23 @@
 // Keys and clicks that stay in an output, and keys that do not.
 
 // Shortcuts of the page and of the browser, and Shift+Enter, which goes on to the next cell.
-export const isForPage = (event) =>
-  event.ctrlKey || event.metaKey || event.altKey || (event.key === "Enter" && event.shiftKey);
+// Ctrl+Backspace and Ctrl+Shift+M would merge cells.
+export const isForPage = ({ key, ctrlKey, metaKey, altKey, shiftKey }) =>
+  ctrlKey || metaKey || altKey ? !/^(Backspace|M)$/.test(key) : key === "Enter" && shiftKey;
 
 // JupyterLab's command mode also hears keys pressed in outputs (D D deletes the cell), and a click in an output would
 // select its cell, so that Shift+Enter ran it again instead of going on. Gives a function that ends it.
 export function keepToItself(el) {
   const ended = new AbortController();
   const { signal } = ended;
-  const on = (name, act) => el.addEventListener(name, act, { signal });
+  const on = (name, act, capture = false) => el.addEventListener(name, act, { signal, capture });
   const guard = (event) => el.toggleAttribute("data-lm-suppress-shortcuts", !isForPage(event));
   el.toggleAttribute("data-lm-suppress-shortcuts", true);
   // Before JupyterLab's own listener; only while something in here has the focus, so that outputs can be forgotten.
-  on("focusin", () => window.addEventListener("keydown", guard, { capture: true, signal }));
+  // Captured, because a widget inside this one stops the event from bubbling.
+  const watch = () => window.addEventListener("keydown", guard, { capture: true, signal });
+  on("focusin", watch, true);
+  if (el.matches(":focus-within")) watch();
   on("focusout", () => window.removeEventListener("keydown", guard, true));
   for (const name of ["mousedown", "focusin"]) on(name, (event) => event.stopPropagation());
   for (const name of ["keydown", "keypress", "keyup"])

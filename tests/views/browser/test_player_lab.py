@@ -116,8 +116,8 @@ def test_a_guess_is_answered_on_a_slow_page(page, server):
     page.locator(".jp-Notebook .cm-content").first.click()
     page.keyboard.press("Shift+Enter")
     page.get_by_role("button", name="one").click(timeout=1000 * harness.SECONDS)
-    page.locator(".jp-Notebook .cm-content").last.click()
-    page.keyboard.press("Shift+Enter")
+    page.locator(".ringlab-box[data-lm-suppress-shortcuts]").get_by_role("button", name="two").focus()
+    page.keyboard.press("Shift+Enter")  # from a widget inside another
     page.locator(".ringlab-right").get_by_text("two").wait_for()
 
 

@@ -272,13 +272,13 @@ def test_every_animation_of_an_own_notebook_plays_and_fits_the_projector_view(op
 
 
 def test_a_chart_keeps_its_title_and_labels_on_a_phone(opened, tmp_path):
-    lines = {"a line with a rather long name": [1, 2], "another": [2, 1]}
+    lines = {"a line with a rather long name": [1, 2], "another\nwith a note": [2, 1]}
     chart = rl.plot([1, 2], lines, title="A title that is far too long for one line of a phone")
     book = written(tmp_path / "own.ipynb", code("plot()", chart._repr_mimebundle_()))
     (tmp_path / "own.html").write_text(pages.alone(book), encoding="utf-8")
     page = opened(tmp_path / "own.html", size=(390, 800))
-    expect(page.locator(".legendtext")).to_have_text(list(lines))
-    for label in page.locator(".gtitle, .legendtext").all():
+    expect(page.locator(".legendtext")).to_have_text([name.replace("\n", "") for name in lines])
+    for label in page.locator(".gtitle, .legendtext, .annotation-text").all():
         expect(label).to_be_in_viewport(ratio=0.999)
 
 

@@ -1,0 +1,26 @@
+// Jupyter holds the next cell in place while an output grows, which pushes the output's start out of the window.
+
+const MARGIN = 8;
+
+// The cell of an output, if the student may just have run it with Ctrl+Enter or Shift+Enter.
+export const currentCell = (node) => node?.closest(".jp-Cell:is(.jp-mod-active,:has(+.jp-mod-active))");
+
+// Shows `start`, and as much as fits of the rest of its cell, until the student does something. The first output of a
+// cell stays in charge, unless a later one is `urgent`.
+export function keepInView(start, urgent = false) {
+  const cell = currentCell(start);
+  const scroller = cell?.closest(".jp-WindowedPanel-outer");
+  if (!scroller || (cell.ringlabStart?.isConnected && !urgent)) return;
+  cell.ringlabStart = start;
+  const observer = new ResizeObserver(() => {
+    const [view, first, whole] = [scroller, start, cell].map((node) => node.getBoundingClientRect());
+    if (!first.height || whole.bottom < view.top - 5 * MARGIN || whole.top > view.bottom) return; // reading elsewhere
+    scroller.scrollTop += Math.min(first.top - view.top - MARGIN, Math.max(0, whole.bottom - view.bottom));
+  });
+  observer.observe(cell);
+  for (const type of ["keydown", "pointerdown", "wheel"])
+    addEventListener(type, () => observer.disconnect(), { capture: true, once: true });
+}
+
+// For a figure with its title. One inside a widget is mounted again at every change, and must not move the page.
+export const keepFigureInView = (host) => host.closest(".jupyter-widgets") || keepInView(host.closest(".jp-RenderedHTML"));
