@@ -1,5 +1,6 @@
 """What a checker found wrong with a run on ranks, and the case that shows it."""
 
+import sys
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
@@ -21,11 +22,14 @@ class Problem(NamedTuple):
     fix: str = ""
     tolerance: float = 1e-6
     event: tuple[str, int] | None = None
+    argument: int = sys.maxsize  # which argument of the event's call is wrong, if any
+    call: int | None = None
 
-    def outcome(self, call: str, prefix: str = "not right yet: ") -> Outcome:
-        """Return the failed outcome, and give its report the case that `call` describes."""
-        example = Example(call, self.expected, self.actual, self.what, self.tolerance)
-        point_to(example=example, rank=self.rank, fix=self.fix, event=self.event)
+    def outcome(self, case: str, prefix: str = "not right yet: ") -> Outcome:
+        """Return the failed outcome, and give its report this description of the case."""
+        example = Example(case, self.expected, self.actual, self.what, self.tolerance)
+        event = self.event and (*self.event, self.argument)
+        point_to(example=example, rank=self.rank, fix=self.fix, event=event, call=self.call)
         return Outcome(False, prefix + self.text)
 
 

@@ -89,7 +89,7 @@ def _examine_start(start_bucket: Answer, cases: Sequence[_Case]) -> Outcome:
         waited = max(one.end - one.start for one in run.trace.regions if one.name == "starting buckets")
         if waited and not problem:
             text = "the call blocks\nOnly `finish` may wait for the all-reduce."
-            problem = Problem(text, 0, round(waited / stages.NETWORK.alpha), "rounds waited before `finish`")
+            problem = Problem(text, 0, round(waited / stages.NETWORK.alpha), "rounds waited before `finish`", call=0)
         if problem:
             outcome = problem.outcome(_example(*case).call, f"not right yet: in `start_bucket` on {case[0]} ranks, ")
             stub = "start_bucket(comm, grads, algorithm) gives None"
@@ -152,10 +152,10 @@ def _first_problem(comm: Any, start_bucket: Answer, buckets: Sequence[Sequence[A
             f"{plural(count, 'bucket')} took {plural(len(calls), 'all-reduce')}" if calls else "`algorithm` never ran"
         )
         fix = "Each bucket takes one `comm.iallreduce(x, algorithm=algorithm)`, of one flat array."
-        return problem(text, count, len(calls), "runs of `algorithm`", fix=fix)
+        return problem(text, count, len(calls), "runs of `algorithm`", fix=fix, call=0)
     if started != count:
         return problem(
-            "an all-reduce starts only when `finish` is called", count, started, "all-reduces before `finish`"
+            "an all-reduce starts only when `finish` is called", count, started, "all-reduces before `finish`", call=0
         )
     for number, result in enumerate(results):
         if not isinstance(result, (list, tuple)):

@@ -183,7 +183,9 @@ def _diagnose_shards(steps: list[Any], batches: Any) -> Problem | None:
         shards = [one["shard"] for one in passes]
         if (used := sorted(itertools.chain(*shards))) != sorted(batch):
             text = f"in the step for batch {batch}, the ranks take {shards}\nEach entry must go to exactly one rank."
-            return Problem(text, sorted(batch), used, "samples of all ranks", event=("backward", passes[0]["number"]))
+            return Problem(
+                text, sorted(batch), used, "samples of all ranks", event=("backward", passes[0]["number"]), argument=2
+            )
     return None
 
 
@@ -312,7 +314,7 @@ def _diagnose_resumed(run: Any, job: Job, done: int, warm_up: int) -> tuple[int,
             ("backward", steps[0][0]["number"]) if taken else None,
         )
         fix = "A checkpoint holds the weights after some number of steps, and that number is the next batch."
-        return first, Problem(text, due, taken, "batches after resuming", 0, fix, event=event)
+        return first, Problem(text, due, taken, "batches after resuming", 0, fix, event=event, argument=2)
     if (problem := _diagnose_shards(steps, batches[first:])) or rank is None:
         return first, problem
     hint = "\nThey equal the result of resuming with a velocity of zero."
