@@ -9,6 +9,7 @@ from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab.classroom.exercises import bytes as exercise
+from ringlab.classroom.exercises.asking import ask
 from ringlab.verdicts import BadInput, Deadlock
 
 
@@ -254,9 +255,6 @@ def test_an_endless_answer_does_not_hang_the_notebook(monkeypatch):
     monkeypatch.setattr("ringlab.classroom.exercises.case_checks.ask", lambda *asked: ask(*asked, timeout=1.0))
     outcome = exercise.check(sent)
     assert "STALL" in outcome.text and "does not end" in repr(outcome)
-
-
-ask = exercise.ask
 
 
 # ---- the two-way ring and the switch ---------------------------------------------------------------------------------

@@ -59,7 +59,7 @@ def check(fit, questions=(TRUTH, None)):
     )
 
 
-def _best(nbytes, seconds, relative=True):
+def _best(nbytes, seconds, *, relative=True):
     return list(fit_allreduce("ring", RANKS, nbytes, seconds, relative=relative).values)
 
 

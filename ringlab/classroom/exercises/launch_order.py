@@ -42,7 +42,7 @@ def check(launches: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
         success,
         listed(launches),
         expected=_schedule,
-        mistakes=lambda *case: {_UNORDERED: _schedule(*case, in_order=False)},
+        mistakes=lambda buckets, ready: {_UNORDERED: _schedule(buckets, ready, in_order=False)},
         fix="A bucket is launched once all its tensors are finished and all earlier buckets have been launched.",
     )
 

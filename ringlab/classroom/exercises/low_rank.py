@@ -56,7 +56,7 @@ def _error(columns: Sequence[int], spectra: list[list[int]]) -> int:
 
 def _best(shapes: list[tuple[int, int]], spectra: list[list[int]], budget: int) -> list[int]:
     choices = itertools.product(*(range(len(one) + 1) for one in spectra))
-    return list(min((c for c in choices if _cost(c, shapes) <= budget), key=lambda c: _error(c, spectra)))
+    return min((list(c) for c in choices if _cost(c, shapes) <= budget), key=lambda c: _error(c, spectra))
 
 
 def _diagnose(result: Any, shapes: list[tuple[int, int]], spectra: list[list[int]], budget: int) -> str | None:

@@ -80,7 +80,7 @@ def _inputs(ranks, values, small=False):
     """The gradients, with a row per rank, and the relative tolerance of each element of their mean."""
     tolerance = [0.01 if np.ndim(value) else CLOSE[abs(value)] for value in values]
     if small:
-        return np.float16([np.broadcast_to(value, ranks) for value in values]).T.copy(), tolerance
+        return np.array([np.broadcast_to(value, ranks) for value in values], np.float16).T.copy(), tolerance
     return np.array(gradients(ranks, values)), tolerance * 2 + [0.01] * ranks
 
 

@@ -72,7 +72,7 @@ def check(drifted, questions=None):
 
     questions: others than those of `cases`.
     """
-    every = choose(questions, _variations(np.float32([5, 6, 7]))) or cases()
+    every = choose(questions, _variations(np.array([5, 6, 7], np.float32))) or cases()
     about = {id(outputs): (right, hint) for outputs, right, _, hint in every}
     return check_cases(
         "drifted(outputs)",

@@ -93,7 +93,7 @@ def check(sharded_step, questions=None):
     if wrong is not None:
         return wrong
     for ranks, length in choose(questions or LENGTHS, _SMALL).items():
-        played = play(sharded_step, ranks, [(_start(length),)], _case)
+        played = play(sharded_step, ranks, [(_start(length),)], _case, wire=choose(None, "virtual"))
         if isinstance(played, Outcome):
             last = expected(ranks, length)[-1]
             point_to(example=Example(_inputs(ranks, length, STEPS - 1), last, what=f"params after step {STEPS - 1}"))
@@ -118,10 +118,12 @@ def _inputs(ranks, length, last):
 
 
 def _judge(answers, sent, ranks, length):
-    def failed(text, step, rank, *compared):
+    def failed(text, step, rank, right, actual, what):
         fix = "Each rank updates its own shard of the velocity and the weights, between a reduce-scatter of the "
         fix += "gradients and an all-gather of the weights."
-        point_to(rank=rank, call=step, fix=fix, example=Example(_inputs(ranks, length, step), *compared, 1e-12))
+        point_to(
+            rank=rank, call=step, fix=fix, example=Example(_inputs(ranks, length, step), right, actual, what, 1e-12)
+        )
         return Outcome(False, text)
 
     wanted, where, shard = expected(ranks, length), f"{ranks} ranks, {length} weights", -(-length // ranks)

@@ -113,7 +113,7 @@ def _report(method, found, most, timeout):
 
 
 def _vector(size, spike):
-    x = np.resize(np.float32([2, -1.5, -1, 0.5]), size)
+    x = np.resize(np.array([2, -1.5, -1, 0.5], np.float32), size)
     return x if spike is None else np.float32(np.arange(size) == spike) * (-8 if spike % 2 else 8)
 
 
@@ -186,7 +186,10 @@ def _try(comm, method, first):
         for total, message in zip(totals, messages, strict=True):
             total[0] += method.decompress(message)
     sums = [[*total, memory.owed.get(i, np.full(SIZES[i], np.nan))] for i, total in enumerate(totals)]
-    return [*sums, _wrong_factor(method, *np.hstack(trips))]
+    # Also without a residual, which can grow until the inputs have the one size that a wrong decoder gets right.
+    halves = (_gradient(np.arange(max(SIZES)), comm.rank, step) / 2 for step in range(8))
+    plain = [np.array([x, method.decompress(method.compress(x))], float) for x in halves]
+    return [*sums, _wrong_factor(method, *np.hstack(plain)) or _wrong_factor(method, *np.hstack(trips))]
 
 
 def _wrong_factor(method, x, decoded):
@@ -194,7 +197,7 @@ def _wrong_factor(method, x, decoded):
     if not _is_misscaled(x, decoded):
         return None
     with contextlib.suppress(Exception):  # a coarse format may be biased, but exact when all magnitudes are equal
-        again = method.decompress(method.compress(np.resize(np.float32([2, -2]), max(SIZES))))
+        again = method.decompress(method.compress(np.resize(np.array([2, -2], np.float32), max(SIZES))))
         if again.any() and np.allclose(abs(again[again != 0]), 2, rtol=0.02):
             return None
     return float(abs(decoded).sum() / abs(x[decoded != 0]).sum())
@@ -209,7 +212,7 @@ def _is_misscaled(x, decoded):
     """
     kept, product = x[decoded != 0], x @ decoded
     best = product / (decoded @ decoded)
-    margin = 1.02 + min(0.4, 2 * np.sqrt(max(0, 1 - best * product / (kept @ kept))))
+    margin = 1.02 + min(0.6, 2 * np.sqrt(max(0, 1 - best * product / (kept @ kept))))
     return bool(best > margin or product / (x @ x) > margin)
 
 
@@ -246,6 +249,6 @@ def _look(returned):
             text = f"element {never[0]} of {size} {how}: after {STEPS} steps over 90% of it is still in the residual"
             return Finding("WRONG_RESULT", "pair_never", text, fill={"size": size, "element": int(never[0])}), share
     if (factor := returned[0][-1]) is not None:
-        text = f"the magnitudes are wrong: over a run, the nonzero decoded values are {factor:.3g} times their inputs"
+        text = f"the magnitudes are wrong: on test gradients, nonzero decoded values are {factor:.3g} times the inputs"
         return Finding("WRONG_RESULT", "pair_scale", text), share
     return None, share

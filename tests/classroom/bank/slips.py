@@ -2,7 +2,10 @@
 
 from typing import Any, NamedTuple
 
-from .submissions import SOLVED
+from . import submissions
+from .handed_in import STAR
+
+SOLVED = submissions.SOLVED | {"star": STAR}
 
 
 class Slip(NamedTuple):
