@@ -314,7 +314,7 @@ def _diagnose_resumed(run: Any, job: Job, done: int, warm_up: int) -> tuple[int,
             ("backward", steps[0][0]["number"]) if taken else None,
         )
         fix = "A checkpoint holds the weights after some number of steps, and that number is the next batch."
-        return first, Problem(text, due, taken, "batches after resuming", 0, fix, event=event, argument=2)
+        return first, Problem(text, due, taken, "batches after resuming", 0, fix, event=event)
     if (problem := _diagnose_shards(steps, batches[first:])) or rank is None:
         return first, problem
     hint = "\nThey equal the result of resuming with a velocity of zero."
