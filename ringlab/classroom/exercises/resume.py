@@ -183,7 +183,9 @@ def _diagnose_shards(steps: list[Any], batches: Any) -> Problem | None:
         shards = [one["shard"] for one in passes]
         if (used := sorted(itertools.chain(*shards))) != sorted(batch):
             text = f"in the step for batch {batch}, the ranks take {shards}\nEach entry must go to exactly one rank."
-            return Problem(text, sorted(batch), used, "samples of all ranks", event=("backward", passes[0]["number"]))
+            return Problem(
+                text, sorted(batch), used, "samples of all ranks", event=("backward", passes[0]["number"]), argument=2
+            )
     return None
 
 
