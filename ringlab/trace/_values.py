@@ -45,22 +45,17 @@ def shown(value: Any) -> str:
     """Return the text of a snapshot."""
     if isinstance(value, dict):
         return str(value["text"])
+    if isinstance(value, float) and abs(value) < 1e10:  # a number with a fraction must not look whole
+        texts = (f"{value:.{digits}g}" for digits in range(5, 18))
+        return str(int(value)) if value.is_integer() else next(text for text in texts if not float(text).is_integer())
     if isinstance(value, float):
-        return (
-            str(int(value))
-            if value.is_integer() and abs(value) < 1e10
-            else f"{value:.{max(4, _whole_digits(value) + 1)}g}"
-        )
+        return f"{value:.5g}"
     return str(value)
 
 
 def kind_of(value: Any) -> str:
     """Return what a snapshot is of: "number", "None", "array", "list", "function" and so on."""
     return str(value["kind"]) if isinstance(value, dict) else "None" if value is None else "number"
-
-
-def _whole_digits(value: float) -> int:
-    return len(str(int(abs(value)))) if abs(value) < 1e10 else 0
 
 
 def _snapshot(value: Any, depth: int) -> Any:
@@ -144,7 +139,7 @@ def _array(array: Any) -> Any:
 
 def _sequence(values: Any, depth: int) -> dict[str, Any]:
     kind = "list" if issubclass(type(values), (list, deque, Chunks)) else type(values).__name__
-    parts = vars(values)["_parts"] if issubclass(type(values), Chunks) else values
+    parts = list.copy(values) if issubclass(type(values), Chunks) else values
     items = [
         snapshot(one, depth - 1)
         for one in itertools.islice(parts, MAX_ITEMS if depth > -1 and (depth or len(parts) <= 4) else 0)

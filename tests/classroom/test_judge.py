@@ -404,7 +404,7 @@ def test_an_endless_loop_is_told_with_its_line():
 
 
 def test_a_mean_that_is_cut_off_where_it_is_returned_is_rounded_down():
-    assert ": rounded down\n" in repr(rl.check(wrong.rounds_down_at_the_end, what="mean", ranks=3))
+    assert ": rounded down" in repr(rl.check(wrong.rounds_down_at_the_end, what="mean", ranks=3))
 
 
 def test_what_was_done_to_complete_chunks_is_named():
@@ -433,7 +433,7 @@ def test_a_hint_quotes_the_learners_file_and_not_the_same_line_of_a_helpers(tmp_
     def mine(chunks, rank, send, recv):
         return ring_helper.ring(chunks, rank, send, recv)
 
-    assert "Line 4 of ring_helper.py: chunks[rank] += recv(" in rl.check(mine, ranks=3).hint
+    assert "line 4 of ring_helper.py: chunks[rank] += recv(" in rl.check(mine, ranks=3).hint
     assert "return ring_helper.ring(chunks, rank, send, recv)" in rl.check(mine, ranks=3, seed=0).hint
 
 

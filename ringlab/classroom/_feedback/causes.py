@@ -91,6 +91,11 @@ def _stale(run: Evidence) -> Iterator[Account]:
             text = f"{line_of(origin)} overwrites the parameter {code(name)}: it was {was}, and is now {now}"
             why = f"After that line, the {code(name)} that the function was given is gone."
             yield _cause(origin, text, why, f"Leave {code(name)} as it is. Each rank runs only its own part.", True)
+        if overwriting := next((one for one in _overwrites(name, origin, step) if one in feeding), None):
+            was, now = value(overwriting.before[name]), value(overwriting.after[name])
+            text = f"{code(name)}, from {line_of(origin)}, is not a copy: {line_of(overwriting)} changes it too,"
+            text += f" from {was} to {now}, before {line_of(step)} uses it"
+            yield _cause(overwriting, text, "Both names stand for the same memory.", "`.copy()` keeps the old values.")
         if not origin.loops or (
             contains((loop := origin.loops[-1][0]).node, step.node) and step.node not in loop.node.orelse
         ):
@@ -110,6 +115,15 @@ def _stale(run: Evidence) -> Iterator[Account]:
             text += f" {len(loop.passes)} passes, with the last value of {code(name)}"
             why = "Only the indented lines under a loop's header are repeated."
             yield _cause(step, text, why, "Check which lines belong in the loop.", step.communicates)
+
+
+def _overwrites(name: str, origin: Step, reader: Step) -> Iterator[Step]:
+    """The assignments through another name that replace an array's values before a step combines the two."""
+    for step in reader.frame.steps if is_array(origin.after.get(name)) else ():
+        if origin.index < step.index < reader.index and isinstance(step.node, ast.Assign) and name in step.changed:
+            places = {code_of(one) for one in reader.parts if isinstance(one, ast.Subscript)}
+            if name not in step.reads and places & set(map(code_of, step.targets)):
+                yield step
 
 
 def _loses_parameter(name: str, origin: Step, reader: Step, run: Evidence) -> bool:

@@ -15,7 +15,7 @@ from .phrases import code, line_of, sentence, value
 from .plain_words import in_plain_words, numpy_arguments, value_of
 
 MAX_QUOTED = 50  # characters of a failing expression that is repeated in the sentence
-MAX_MESSAGE = 160  # characters of an exception's text
+MAX_MESSAGE = 240  # characters of an exception's text
 
 
 def explain_exception(rank: Rank, many_ranks: bool = True) -> Account | None:

@@ -93,7 +93,8 @@ def explain(attempt: Attempt, printed: str = "") -> Report:
             with best_effort():
                 return _explained(attempt, again.execution, report) if again.execution.ranks else report
             return report
-    return _as_judged(attempt, printed)
+    notice = ["There is no table, because this case ended differently when it was run again."] * bool(numbers)
+    return _as_judged(replace(attempt, lines=[*attempt.lines, *notice]), printed)
 
 
 def _as_judged(attempt: Attempt, printed: str) -> Report:

@@ -134,7 +134,7 @@ def _label(steps: list[Step], rank: Rank, unit: str) -> str:
 
 def _functions_to_show(rank: Rank, wrong: Step) -> dict[ast.FunctionDef, Frame]:
     """The checked function, and the helpers that communicate, have a loop, contain the wrong step or compute for it."""
-    root = wrong.frame.root
+    roots = _calls_up_to(root := wrong.frame.root, rank)
     around, frame = [wrong.frame], wrong.frame
     while frame.caller:
         around.append(frame := frame.caller.frame)
@@ -144,14 +144,19 @@ def _functions_to_show(rank: Rank, wrong: Step) -> dict[ast.FunctionDef, Frame]:
     return {
         frame.node: frame
         for frame in rank.frames
-        if frame.root is root
+        if frame.root in roots
         and (
-            frame in around
+            frame in (*around, *roots)
             or (frame.loops and frame.file == root.file)
             or _sends(frame)
             or (frame.file == root.file and any(call["collective"] for step in frame.steps for call in step.calls))
         )
     }
+
+
+def _calls_up_to(root: Frame, rank: Rank) -> list[Frame]:
+    """A call by the checker, and the last earlier one of each other function, such as `compress` for `decompress`."""
+    return list({one.node: one for one in rank.frames[: rank.frames.index(root) + 1] if not one.caller}.values())
 
 
 def _sends(frame: Frame) -> bool:
@@ -165,9 +170,9 @@ def _is_formula(frame: Frame) -> bool:
 def _columns(
     rank: Rank, root: Frame, functions: dict[ast.FunctionDef, Frame], wrong: Step | None, style: Style
 ) -> list[Column]:
-    columns = [Column()]
+    columns, roots = [Column()], _calls_up_to(root, rank)
     for step in sorted(rank.steps, key=_ends_at):
-        if step.frame.node not in functions or step.frame.root is not root:
+        if step.frame.node not in functions or step.frame.root not in roots:
             continue
         subject, text = _what_it_did(step, rank, style.show)
         if not text and step is not wrong:

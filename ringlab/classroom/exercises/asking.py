@@ -48,6 +48,7 @@ def ask(function, questions, timeout=10.0):
         (told,) = launch(_tell, ranks=1, args=(function, questions), timeout=timeout, progress=False)
     except RinglabError as error:
         return failure(error)
+    point_to(confirm=lambda case, again: {} if isinstance(told[case], dict) or again.value == told[case] else None)
     if isinstance(told[-1], dict):
         point_to(case=len(told) - 1)
     return [Raised(*answer["raised"]) if isinstance(answer, dict) else answer for answer in told]
@@ -57,7 +58,7 @@ def _call(watch, function, question):
     """On a worker: repeat one question."""
     watch(0)
     with contextlib.suppress(Exception, SystemExit, Stopped):  # the record has it
-        guarded(function)(*question)
+        return _told(guarded(function)(*question))
 
 
 def _tell(comm, function, questions):

@@ -44,7 +44,8 @@ def _in_turn(
     labels: Sequence[str],
     example: Callable[..., Example] | None,
 ) -> Iterator[Any]:
-    if isinstance(results, Outcome):
+    if isinstance(results, Outcome):  # only the repeat finds out which case it was
+        point_to(confirm=lambda case, _: {"example": example and example(NO_RESULT, *cases[case])})
         raise Failed(results)
     if results[0] is None:
         point_to(case=0, example=example and example(None, *cases[0]))

@@ -145,7 +145,7 @@ def _decompose(found, wanted, grads, counts, rank):
     """Name the numerator and the denominator that give exactly this result, or return ""."""
     total, ranks, own = sum(counts), len(counts), counts[rank]
     division = functools.partial(at_division, total)
-    if np.isnan(found).any() and 0 in counts:
+    if (np.isnan(found).any() or not np.any(found)) and 0 in counts:
         point_to(locate=at_sum, rank=counts.index(0), fix="NaN times 0 is NaN, and so is any sum with NaN.")
         return f"Rank {counts.index(0)} has no samples, so its `grad` is NaN."
     if not np.any(found):

@@ -65,7 +65,7 @@ class FailingCase:
             patterns = [one for n in lengths for one in (np.ones(n), np.arange(n) * ranks // n + 1)]
         else:
             counts = np.arange(length if (length := finding.buffers[0].size) < 100 else lengths[0]) + 1.0
-            patterns = [counts, counts + 0.1, -counts]
+            patterns = [counts, np.full_like(counts, 1.5), counts + 0.1, -counts]
         self.inputs = [_inputs(judged, ranks, one) for one in patterns] + [finding.buffers] * bool(finding.buffers)
 
     def attempt(self, lines: list[str]) -> Attempt:
@@ -130,7 +130,7 @@ class FailingCase:
         if wrong.verdict == "OVER_BOUND":
             limits = judged.at_most
             limit = (
-                f"that of {limits}"
+                f"what `{limits}` costs"
                 if isinstance(limits, str)
                 else in_a_list(f"{v} {k.replace('bytes', 'S')}" for k, v in limits.items())
             )
@@ -138,6 +138,10 @@ class FailingCase:
         if wrong.verdict == "UNREAD" and self.seen and not wrong.buffers:
             return Example(call, 0, sum(self.seen.unread.values()), "number of messages that no rank receives")
         right = data.reference(data.Case(buffers, op=judged.op), judged.what, judged.shift)[0]
+        if results and isinstance(
+            mine := results[self.finding.rank or 0], np.ndarray
+        ):  # the rank of the table, if wrong
+            rank = rank if mine.shape == right.shape and np.allclose(mine, right) else self.finding.rank or 0
         expected: Any = _by_chunk(right, self.ranks)
         actual = results[rank] if results else NO_RESULT
         if isinstance(actual, dict):
@@ -211,18 +215,18 @@ def _job(watch: Any, function: Any, buffers: list[Any], op: str) -> Any:
 
 def _observed(function: Any, chunks: Chunks, rank: int, send: Any, recv: Any) -> Any:
     """Call the function, and note its messages and the changes to its chunks on the lines that make them."""
-    numbers, events, held = itertools.count(), itertools.count(), chunks.buffer.copy()
+    numbers, events, held = itertools.count(), itertools.count(), chunks._buffer.copy()
     before = Chunks(held, len(chunks))
 
     def changes() -> list[dict[str, Any]]:
-        if held.tobytes() == chunks.buffer.tobytes():
+        if held.tobytes() == chunks._buffer.tobytes():
             return []
         found = [
             {"kind": "change", "number": next(numbers), "slot": slot, "was": snapshot(was), "now": snapshot(now)}
-            for slot, (was, now) in enumerate(zip(before, chunks))
+            for slot, (was, now) in enumerate(zip(before, chunks._parts))
             if was.tobytes() != now.tobytes()
         ]
-        held[:] = chunks.buffer
+        held[:] = chunks._buffer
         return found
 
     def noted_send(x: Any, dst: int) -> None:

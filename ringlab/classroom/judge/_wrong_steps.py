@@ -22,6 +22,7 @@ from ._ring_messages import wrong_forwarding
 from ._round_counts import nested_phases, too_many_rounds, wrong_count
 from .finding import Finding
 from .seen import Seen
+from .words import FAMILIES
 
 INDEX_FAMILIES = ("stale_send", "stale_copy", "copies_incomplete", "misplaced", "misplaced_copy", "against", "foreign")
 
@@ -197,7 +198,11 @@ def _wrong_message(rank: Rank, finding: Finding) -> Account | None:
     was, came, now = (_number(one) for one in (change["was"], note["value"], change["now"]))
     chunk, values = f"c{change['slot']}", f"it had {was}, received {came} and is now {now}"
     guilty = finding.family in ("added_in_copying", "overwrote_in_adding")
-    if finding.family in ("added_in_copying", "twice", "counted", "adds_too_long"):
+    if (
+        finding.family in ("added_in_copying", "twice", "counted", "adds_too_long")
+        and now != came
+        and not _is_neither_sum_nor_copy(change, note["value"])
+    ):
         storing = _maker(storing) if _maker(storing).loops == storing.loops else storing
         text = f"{when}, {line_of(storing)} adds to {chunk} a sum that already includes what it holds: {values}"
     elif finding.family in ("overwrote_in_adding", "adding_missing", "dropped", "adds_too_short") and now == came:
@@ -220,11 +225,15 @@ def _wrong_message(rank: Rank, finding: Finding) -> Account | None:
             lines += phrases.working(maker, _other_operands(maker))
         why = "A round either adds the received chunk, element by element, or stores it."
         return Account(Focus(maker), lines, why, f"Check what {line_of(maker)} computes from the two arrays.")
+    fix = FAMILIES[finding.family][1] * guilty
     in_one_phase = sum(one.node is storing.node for one in rank.steps) < len(rank.events("recv"))
     if " changes " in text:
         lines += [*phrases.working(storing, _other_operands(storing) or suspects), sentence(finding.text)]
     return Account(
-        Focus(storing, suspects), lines, guilty=storing.line * (guilty and not storing.frame.caller and in_one_phase)
+        Focus(storing, suspects),
+        lines,
+        fix=fix,
+        guilty=storing.line * (guilty and not storing.frame.caller and in_one_phase),
     )
 
 

@@ -222,7 +222,7 @@ def _explain(case, value, right, index, what):
         says = f"is {value:.{digits}g}; its owner started with {right[index]:.{digits}g}"
     ranks = len(parts)
     if not np.isfinite(value):
-        return f"is {value}", "rounded"
+        return f"is {value}" + ": a value overflowed, or was divided by zero" * bool(np.isinf(value)), "rounded"
     if value == 0:
         return "is 0", "only_here"
     if what == "mean" and value == np.floor(right[index]):

@@ -50,11 +50,12 @@ def works_on_a_copy(seen):
 
 
 def moves(seen, rank):
-    """The Moves of one rank: its nth receive with its nth send, whichever comes first."""
+    """The Moves of one rank: its nth receive with its nth send, if they make a round in either order."""
     found, sends = [], (step for step in seen.programs[rank] if step.kind == "send")  # found: (send, recv, changes)
     for step in seen.programs[rank]:
         if step.kind == "recv":
-            found.append((next(sends, None), step, list(step.changes)))
+            send = next(sends, None)
+            found.append((send if send and send.place // 2 == step.place // 2 else None, step, list(step.changes)))
         elif found:
             found[-1][2].extend(step.changes)
     return [_move(*move) for move in found]

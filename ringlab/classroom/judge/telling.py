@@ -130,7 +130,7 @@ def _hints(judged, finding, account):
         return where, why, fix
     unproven = finding.verdict == "WRONG_RESULT" and account.focus.wrong_step and not account.guilty
     why, fix = account.why or why, account.fix or (FOLLOW if unproven else fix)
-    where = f"Look at rank {account.focus.step.rank}, {quoted}" if quoted else where
+    where = f"Look at {quoted}" if quoted and line != finding.line else where
     return where, why.replace("`", ""), fix.replace("`", "")
 
 

@@ -735,6 +735,12 @@ MISTAKES = [
         {2: "p = len(chunks)\nchunks = [np.zeros(c.shape) for c in chunks]"},
         ["values of `chunks` never reach the result", "line 3 allocates"],
     ),
+    case(
+        "an old chunk that is no copy",
+        RING,
+        {6: "c = (rank - k - 1) % p\nmine = chunks[c]\nchunks[c] = recv(left)\nchunks[c] += mine"},
+        ["`mine`, from line 7, is not a copy: line 8 changes it too"],
+    ),
     case("two slips", RING, ADDS_TWICE | {7: "for k in range(p):"}, ["Line 6 adds 3 times and line 9 adds 4 times"]),
     case("index with :=", RING, {8: "send(chunks[(out := (rank - k) % p)], right)"}, ["(0 - 0) % 4 = 0"], 8),
     case(
