@@ -38,6 +38,7 @@ class Attempt:
         The case that failed, the rank with the wrong value, and which of that rank's calls of the answer made it.
     event
         The kind and number of the note or "collective" that has the first wrong value, if that is not the result.
+        A third item is the position of the argument.
     locate
         Finds the wrong step, for a checker that knows more than `event` can say.
     needs
@@ -61,7 +62,7 @@ class Attempt:
     case: int | None = None
     rank: int = 0
     call: int | None = None
-    event: tuple[str, int] | None = None
+    event: tuple[str, int] | tuple[str, int, int] | None = None
     locate: Locate | None = None
     needs: Sequence[int] = ()
     confirm: Callable[[int, Repeat], dict[str, Any] | None] | None = None
@@ -93,8 +94,8 @@ def explain(attempt: Attempt, printed: str = "") -> Report:
             with best_effort():
                 return _explained(attempt, again.execution, report) if again.execution.ranks else report
             return report
-    notice = ["There is no table, because this case ended differently when it was run again."] * bool(numbers)
-    return _as_judged(replace(attempt, lines=[*attempt.lines, *notice]), printed)
+    remark = ["There is no table, because this case ended differently when it was run again."] * bool(numbers)
+    return _as_judged(replace(attempt, lines=[*attempt.lines, *remark]), printed)
 
 
 def _as_judged(attempt: Attempt, printed: str) -> Report:

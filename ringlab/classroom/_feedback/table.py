@@ -254,6 +254,9 @@ def _what_it_did(step: Step, rank: Rank, show: Callable[[Any], str]) -> tuple[st
         ]
         got = [note["value"] for note in step.notes if note["kind"] == "recv" and "value" in note]
         texts = [*(f"gives {show(one)}" for one in results), *(f"receives {show(one)}" for one in got)][:1]
+        calls = ((step.node_at(call["span"]), call["arguments"]) for call in step.calls)
+        given = [arguments[0] for call, arguments in calls if call is node.value and arguments]
+        texts = texts or [f"passes {show(one)}" for one in given[:1]]
     return item if sent else "", ", ".join([*sent, *texts])
 
 

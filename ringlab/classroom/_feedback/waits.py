@@ -212,13 +212,9 @@ def _where_they_part(one: Rank, other: Rank) -> list[str]:
                 return [" ".join(f"Rank {step.rank}: {phrases.condition(step)}." for step in (mine, theirs))]
         else:
             loops = [step.loops[-1][0] for step in (mine, next(same, mine))]
-            if loops[0].total != loops[1].total:
-                return [
-                    " ".join(
-                        f"Rank {loop.start.rank}: {phrases.arithmetic(header_of(loop.node)[-1], loop.start)}."
-                        for loop in loops
-                    )
-                ]  # type: ignore[arg-type]
+            if loops[0].total != loops[1].total and isinstance(mine.node, ast.For):
+                ranges = (f"Rank {one.start.rank}: {code(mine.node.iter)} has length {one.total}." for one in loops)
+                return [" ".join(ranges)]
     return []
 
 

@@ -87,7 +87,7 @@ def _wrong_count(number: int, rank: Rank) -> Account | None:
     return None
 
 
-def at_store(senders: Sequence[int], execution: Execution, rank: Rank) -> Account | None:
+def at_store(senders: Sequence[int | None], execution: Execution, rank: Rank) -> Account | None:
     """The first array that is not stored at its owner's index, in a list that is joined as it is."""
     last = rank.main.steps[-1]
     for (step, _), whose in zip(rank.events("recv"), senders):
@@ -96,7 +96,7 @@ def at_store(senders: Sequence[int], execution: Execution, rank: Rank) -> Accoun
         for one in [step, *(one for one in later if set(step.binds) & set(one.reads))]:
             for target in (target for target in one.targets if isinstance(target, ast.Subscript)):
                 index, as_it_is = evaluate(target.slice, one.before), f"({code_of(target.value)})" in code_of(last.node)
-                if type(index) is int and index % execution.size != whose and (as_it_is or last.loops):
+                if type(index) is int and whose not in (None, index % execution.size) and (as_it_is or last.loops):
                     text = f"on {line_of(one)}, rank {rank.number} stores rank {whose}'s array in"
                     text += f" {code(resolved(target, one.before))}, and not at index {whose}"
                     return Account(Focus(one, [target.slice]), [sentence(text), *phrases.working(one, [target.slice])])

@@ -199,7 +199,7 @@ def _run_ring(watch: Callable[[int], None], function: Callable[..., object], len
         for method in ("recv", "recv_bytes"):
             setattr(left, method, noting(getattr(left, method), inputs, (rank - 1) % p, received[rank]))
         try:
-            result = function(inputs[rank].copy(), rank, p, writers[rank], left)
+            result: Any = function(inputs[rank].copy(), rank, p, writers[rank], left)
             results[rank] = owners = _owners(result, inputs)
             if owners is not None:
                 numbers = isinstance(owners, list) and result.dtype.kind in "iuf"

@@ -66,7 +66,7 @@ class FailingCase:
         else:
             counts = np.arange(length if (length := finding.buffers[0].size) < 100 else lengths[0]) + 1.0
             patterns = [counts, np.full_like(counts, 1.5), counts + 0.1, -counts]
-        self.inputs = [_inputs(judged, ranks, one) for one in patterns] + [finding.buffers] * bool(finding.buffers)
+        self.inputs = [_inputs(judged, ranks, one) for one in patterns] + ([finding.buffers] if finding.buffers else [])
 
     def attempt(self, lines: list[str]) -> Attempt:
         judged, finding = self.judged, self.finding

@@ -210,8 +210,8 @@ def _wrong_message(rank: Rank, finding: Finding) -> Account | None:
     else:
         text, guilty = f"{when}, {line_of(storing)} changes {chunk} on rank {rank.number}: {values}", False
     lines, suspects = [sentence(text)], chunk_indices(storing, change["slot"])
-    if tests := _deciding_tests(storing, rank):
-        lines, guilty = lines + tests, False
+    if choices := _deciding_tests(storing, rank):
+        lines, guilty = lines + choices, False
     if " changes " in text and _is_neither_sum_nor_copy(change, note["value"]):
         maker, total = _maker(storing), _fill(change["was"]) + _fill(note["value"])
         source = getattr(maker.node, "value", None)

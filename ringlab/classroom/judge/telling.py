@@ -130,7 +130,14 @@ def _hints(judged, finding, account):
         return where, why, fix
     unproven = finding.verdict == "WRONG_RESULT" and account.focus.wrong_step and not account.guilty
     why, fix = account.why or why, account.fix or (FOLLOW if unproven else fix)
-    where = f"Look at {quoted}" if quoted and line != finding.line else where
+    if quoted and line != finding.line:
+        same_round = finding.step and any(one.line == finding.line for one in account.focus.step.inputs())
+        start = (
+            f"Look at round {finding.step.round} on rank {finding.step.rank}. L"
+            if same_round and not account.source
+            else "Look at l"
+        )
+        where = start + quoted[1:]
     return where, why.replace("`", ""), fix.replace("`", "")
 
 
