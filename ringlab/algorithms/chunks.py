@@ -6,6 +6,7 @@ list of views.
 """
 
 import copy
+import functools
 import itertools
 import operator
 import sys
@@ -27,6 +28,11 @@ def bounds(n, p, pieces=1):
     if pieces == 1:
         return edges
     return [low + at for low, high in itertools.pairwise(edges) for at in bounds(high - low, pieces)[:-1]] + [n]
+
+
+@functools.lru_cache(64)
+def _slices(n, p):
+    return tuple(itertools.starmap(slice, itertools.pairwise(bounds(n, p))))
 
 
 _USE_A_LIST = "start with `chunks = list(chunks)`"
@@ -60,12 +66,13 @@ class Chunks(list):
     [0.0, 1.0, 2.0, 3.0, 9.0]
     """
 
-    _reordered = False  # whether the chunks may have left the order of `_parts`
+    __slots__ = ("__dict__", "_items")  # the same items in a plain list, which Python indexes faster
+    _reordered = False  # whether the chunks may have left the order of `_parts`, which is the buffer's
     _overwritten: tuple = ()  # former views of the chunks into which another chunk was copied
 
     def __init__(self, buffer, p):
         self._buffer = buffer
-        self._parts = [buffer[low:high] for low, high in itertools.pairwise(bounds(len(buffer), p))]
+        self._parts = self._items = [buffer[where] for where in _slices(len(buffer), p)]
         list.__init__(self, self._parts)
 
     @property
@@ -79,7 +86,7 @@ class Chunks(list):
         if index.__class__ is slice:
             self._set_row(index, value)
             return
-        part = self[index] if self._reordered else self._parts[index]  # the latter is faster in subclasses
+        part = self._items[index]
         if value is not part:  # after `chunks[i] += x` Python assigns the part to itself
             if value.__class__ is not np.ndarray or value.dtype is not part.dtype:
                 if hasattr(value, "copy_to"):  # it is still on its way, see wires/incoming.py
@@ -97,6 +104,10 @@ class Chunks(list):
                     raise _does_not_fit(value, part, index) from None
                 raise
 
+    def _rebind(self, index, views):
+        list.__setitem__(self, index, views)
+        self._items = self.copy()
+
     def _note_moves(self, places, values):
         """Where a value is another chunk, refuse a move that loses data, and remember the view that it overwrites."""
         if any(_among(self._overwritten, x) for x in values):
@@ -108,7 +119,7 @@ class Chunks(list):
             view = part[:]  # a new object, which tells later reads of this chunk from earlier ones
             self._overwritten = (part, *self._overwritten[: len(self)])
             self._parts = [view if one is part else one for one in self._parts]
-            list.__setitem__(self, place, view)
+            self._rebind(place, view)
 
     def _set_row(self, index, values):
         places, mine = range(len(self))[index], self[index]
@@ -121,7 +132,7 @@ class Chunks(list):
             hint = "a list's += appends, add an array to each chunk" if joined else f"give one each, or {_USE_A_LIST}"
             raise ValueError(f"{len(values)} arrays do not go into {len(places)} chunks: {hint}")
         if set(map(id, values)) == set(map(id, mine)):
-            list.__setitem__(self, index, values)
+            self._rebind(index, values)
             self._reordered = True
             return
         if any(isinstance(x, np.ndarray) and np.may_share_memory(x, self._buffer) for x in values):
@@ -151,7 +162,7 @@ class Chunks(list):
 
     def __setstate__(self, state):
         parts, self._parts, self._reordered = state
-        list.__init__(self, parts)
+        self._rebind(slice(None), parts)
 
     def __iadd__(self, arrays):
         self[:] += [arrays] * len(self) if _is_single(arrays) else arrays
@@ -183,7 +194,7 @@ class RowChunks(Chunks):
 
     def __getitem__(self, index):
         if index.__class__ is not slice:
-            return self._parts[index]
+            return self._items[index]
         row = self._rows.get((index.start, index.stop))
         if row is None or index.step is not None:
             parts = self._parts[index]

@@ -12,6 +12,7 @@ from typing import Any
 
 import numpy as np
 from greenlet import GreenletExit
+from greenlet import error as GreenletError
 from numpy.typing import NDArray
 
 from ..algorithms import ALGORITHMS, all_gather, reduce_scatter
@@ -167,7 +168,10 @@ class _RankTracer:
         def watched_recv(src: int) -> Any:
             line = self._before_call()
             self.pending = (src, line)
-            x = recv(src)
+            try:
+                x = recv(src)
+            except GreenletError:
+                raise RuntimeError("a simulated rank cannot receive on another thread: call recv() directly") from None
             self.pending = None
             self._report_progress()
             self._after_call(line, x, sent=False)

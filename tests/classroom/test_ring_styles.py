@@ -5,6 +5,7 @@ import copy
 import json
 import pickle
 import threading
+from concurrent.futures import ThreadPoolExecutor
 
 import numpy as np
 import pytest
@@ -166,3 +167,11 @@ def test_an_index_stays_an_integer_under_another_operation():
         return chunks
 
     assert rl.run(program, [np.zeros(1)], op="max", wire="virtual").outputs[0].tolist() == [5]
+
+
+def test_receiving_on_another_thread_is_refused_with_the_remedy():
+    def ring(chunks, rank, send, recv):
+        with ThreadPoolExecutor(1) as pool:
+            return laps(chunks, rank, send, lambda src: pool.submit(recv, src).result(), rank)
+
+    assert "call recv() directly" in str(rl.check(ring, ranks=2))
