@@ -6,6 +6,7 @@ from typing import Any
 
 import numpy as np
 import pytest
+from bank.restyling import assert_same_cause
 from bank.slips import FOUR_BITS, SLIPS, Slip
 from bank.submissions import SOLVED
 
@@ -36,12 +37,13 @@ def check(exercise: str, source: str) -> Any:
 
 @pytest.mark.parametrize("slip", SLIPS, ids=lambda slip: slip.exercise)
 def test_a_wrong_answer_gets_its_case_and_a_table(slip: Slip) -> None:
-    source = re.sub(r"\n    return (.*)\s*$", r"\n    result = \1\n    return result", slip.source)  # two lines or more
-    report = check(slip.exercise, source)._report
+    result = check(slip.exercise, slip.source)
+    report = result._report
     assert slip.inputs in report.example.call
     for shown, value in (report.example.expected, slip.expected), (report.example.actual, slip.actual):
         assert shown == value if isinstance(value, str) else literal(shown) == literal(value)
     assert report.table
+    assert_same_cause(result, slip.source, lambda source: check(slip.exercise, source))
 
 
 @pytest.mark.parametrize("exercise", EXERCISES)

@@ -6,6 +6,7 @@ from functools import partial
 
 import pytest
 from bank.later_mistakes import IN_WORDS, MISTAKES
+from bank.restyling import assert_same_cause
 from bank.submissions import SOLVED
 from lesson_definitions import answered
 
@@ -17,16 +18,19 @@ pytestmark = pytest.mark.slow
 LESSONS = {"sliding_window": "20", "top_k_experts": "21"}  # the other solutions need only lesson 19's imports
 
 
-def answers(exercise, *edits):
+def answers(exercise, source):
     """The arguments of an exercise's check."""
-    defined = vars(answered(LESSONS.get(exercise, "19"), SOLVED[exercise], *edits, math=math, dim=64, P=4))
+    defined = vars(answered(LESSONS.get(exercise, "19"), source, math=math, dim=64, P=4))
     names = inspect.signature(getattr(rl.exercises, exercise).check).parameters
     return {name: defined[name] for name in names if name in defined}
 
 
 @pytest.mark.parametrize(("exercise", "old", "new", "case", "expected", "actual"), MISTAKES)
 def test_a_wrong_answer_gets_a_small_case_and_a_table(exercise, old, new, case, expected, actual):
-    result = getattr(rl.exercises, exercise).check(**answers(exercise, old, new))
+    def check(source):
+        return getattr(rl.exercises, exercise).check(**answers(exercise, source))
+
+    result = check(wrong := SOLVED[exercise].replace(old, new))
     example = result._report.example
     assert not result and case in example.call, result
     if expected is IN_WORDS:
@@ -35,11 +39,12 @@ def test_a_wrong_answer_gets_a_small_case_and_a_table(exercise, old, new, case, 
         assert literal(example.expected) == literal(expected)
     assert literal(example.actual) == (actual if isinstance(actual, str) else literal(actual))
     assert result._report.table is not None
+    assert_same_cause(result, wrong, check)
 
 
 @pytest.mark.parametrize("exercise", sorted({exercise for exercise, *_ in MISTAKES}))
 def test_the_solution_passes_the_small_cases(exercise):
-    check = partial(getattr(rl.exercises, exercise).check.__wrapped__, **answers(exercise))
+    check = partial(getattr(rl.exercises, exercise).check.__wrapped__, **answers(exercise, SOLVED[exercise]))
     result, *_ = outcome._run(check, small=True)
     assert result, result
 

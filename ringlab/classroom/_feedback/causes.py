@@ -218,7 +218,6 @@ def _lost(run: Evidence) -> Iterator[Account]:
         return
     calls = [step for step in run.steps if isinstance(step.node, ast.Expr) and step.calls and not step.callees]
     steps, reached = run.flow.sources([*run.outputs, *calls])
-    read = {name.id for name in names_in(run.root.node)}
     for name in (name for name in run.needs if name not in reached):
         why, users = f"The right result depends on {code(name)}.", [one for one in run.root.steps if name in one.reads]
         made = [one for one in run.rank.steps if one in steps and any(map(_allocates, one.parts))]
@@ -229,10 +228,8 @@ def _lost(run: Evidence) -> Iterator[Account]:
             if test := phrases.condition_of(made[0]):
                 text += f". That line runs because, {phrases.condition(test)}"
             yield _cause(test or made[0], text, why, f"Check where the values of {code(name)} should be read.")
-        elif not run.focus.wrong_step and name not in read:
-            yield Account(run.focus, [f"The parameter {code(name)} is never used."], why, "Find where it is needed.")
-        elif len({one.node for one in users}) == 1 and (found := lost_value(users[0], run.flow)):
-            yield found
+        elif not run.focus.wrong_step and all(map(run.flow.dead_end, users)):
+            yield Account(run.focus, [f"The parameter {code(name)} never reaches the result."], why)
 
 
 def lost_value(step: Step, flow: Dataflow) -> Account | None:

@@ -41,7 +41,7 @@ def restyled(source):
         for first, second in zip(block[::2], block[1::2]):
             if isinstance(first, SIMPLE) and isinstance(second, SIMPLE) and second.lineno == first.end_lineno + 1:
                 joined |= {second.lineno} if "#" not in lines[first.end_lineno - 1] else set()
-    for function in functions:
+    for function in (one for one in functions[-1:] if one.body[0].lineno > one.lineno):
         given = [f"kept = [{one.arg}]" for one in function.args.args]
         added[function.body[0].lineno] = [*AT_THE_TOP, *given]
     for loop in (one for one in nodes if isinstance(one, (ast.For, ast.While)) and one.body[0].lineno > one.lineno):
