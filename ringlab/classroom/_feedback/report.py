@@ -136,6 +136,8 @@ def _cell_as_html(cell: Cell | None, style: str, guilty: bool) -> str:
     style += (
         f";background-color:{RED};border:2px solid {palette.FAILED}" if guilty else ";border:2px dashed"
     ) * cell.wrong
+    # A contrast theme hides part of a collapsed border, but makes a transparent outline visible.
+    style += f";outline:2px {'solid' if guilty else 'dashed'} transparent;outline-offset:-2px" * cell.wrong
     subject = f"<b>{escape(cell.subject)}</b><br>" if cell.subject else ""
     title = f' title="{"This line has to change" if guilty else "The step described above"}"' * cell.wrong
     text = f'<code style="{MONO};white-space:normal">{subject}{escape(cell.text)}</code>'

@@ -16,13 +16,6 @@ MOST_RANKS = 64
 MOST_STOPS = 100
 COLD, EVEN, WARM = (91, 155, 234), (238, 238, 242), (247, 183, 51)  # as in gossip.js
 SIDE, EDGE = 240, 30
-_RULES = {
-    "neighbours": "every rank averages its value with those of its neighbours",
-    "pairs": "ranks pair up and average their values",
-    "one_pair": "one pair of ranks averages its values",
-    "push_sum": "every rank passes on half of its value and of its weight",
-    "one_peer": "every rank passes on half of its value and of its weight",
-}
 
 
 class GraphPlayer:
@@ -60,11 +53,9 @@ class GraphPlayer:
     def _title(self):
         run = self.run
         finding = "brings" if run.off[-1] < 0.01 else "does not bring"
-        example = f" Round 1 takes rank 0 from {run.values[0, 0, 0]:.3g} to {run.values[min(1, run.rounds), 0, 0]:.3g}."
         return (
             f"Gossip {finding} every rank close to the mean, {run.mean[0]:.3g}, by round {run.rounds}\n"
-            f"In each round, {_RULES[run.how]}.{example * (run.rounds > 0)} Yellow is above the mean and blue is "
-            "below. The consensus error is the distance from the mean, relative to the start."
+            "Yellow is above the mean and blue is below."
         )
 
     def _repr_html_(self):

@@ -28,11 +28,12 @@ export function keepToItself(el) {
 // True the first time that any of our scripts on this page asks with this name.
 export const isFirst = (name) => !window[`ringlab-${name}`] && (window[`ringlab-${name}`] = true);
 
-// The same for plain HTML, such as a table that scrolls or a folded answer, in notebooks that show our outputs.
+// The same for a table that scrolls, a folded answer or a slider of ipywidgets, in notebooks that show our outputs.
 export function guardPlainOutputs() {
   function guard(event) {
     const { target, key } = event;
-    if (!target.matches?.(".jp-Notebook:has([class*=ringlab-]) .jp-RenderedHTMLCommon :is(summary,a,pre,[tabindex])")) return;
+    const outputs = ".jp-Notebook:has([class*=ringlab-]) :is(.jp-RenderedHTMLCommon,.jp-OutputArea-output) *";
+    if (!target.matches?.(outputs)) return;
     target.toggleAttribute("data-lm-suppress-shortcuts", !isForPage(event));
     if (key === "Escape" && !target.shadowRoot) target.closest(".jp-Cell").focus();
   }
