@@ -1,10 +1,12 @@
 project:
   render: [ring-allreduce.qmd]
 
-lang: en
+from: markdown+autolink_bare_uris
+slide-level: 2
+shift-heading-level-by: 0
 filters:
   - path: style/slides.lua
-    at: post-quarto
+    at: pre-ast
 
 format:
   revealjs:
@@ -13,7 +15,7 @@ format:
     height: 720
     margin: 0
     embed-resources: true
-    html-math-method: plain
+    html-math-method: mathml
     auto-stretch: false
     slide-number: c
     transition: none
@@ -21,6 +23,6 @@ format:
     code-copy: false
   typst:
     template: style/page.typ
-    syntax-highlighting: idiomatic
+    keep-typ: true
   pptx:
     reference-doc: style/reference.pptx

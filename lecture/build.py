@@ -3,7 +3,12 @@
 It needs Quarto and ringlab's media extra. If Quarto does not start as `quarto`, put its command in $QUARTO.
 """
 
+# source.py fills in the numbers (examples.py) and the pictures (figures.py). Quarto reads each slide into boxes
+# (style/content.lua) and writes the three forms (style/slides.lua). Typst fits the boxes on the PDF's pages
+# (style/page.typ), and layout.py and powerpoint.py put them in the same places in the other two forms.
+
 import argparse
+import dataclasses
 import hashlib
 import importlib.util
 import json
@@ -20,11 +25,19 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 NAME = "ring-allreduce"
 COMMITTED = [HERE / f"{NAME}.pdf", HERE / f"{NAME}.pptx"]
-SOURCES = [f"{NAME}.qmd", "_quarto.yml", "charts.py", "style/slides.lua", "style/page.typ", "style/reference.pptx"]
+SOURCES = [
+    "_quarto.yml",
+    "charts.py",
+    "layout.py",
+    "powerpoint.py",
+    "style/*.lua",
+    "style/page.typ",
+    "style/reference.pptx",
+]
 TOOL_MISSING = 77  # as in tests/run.py
 
 
-def prepare(folder: Path) -> str:
+def prepare(deck: Path, folder: Path) -> str:
     """Make `folder` a Quarto project with the computed figures and numbers, and return a fingerprint of its content.
 
     The fingerprint covers the text, the notes, the numbers and what the figures show. Rendered bytes would differ
@@ -32,14 +45,19 @@ def prepare(folder: Path) -> str:
     """
     import examples
     import figures
+    import source
 
+    source.check_settings((HERE / "_quarto.yml").read_text(encoding="utf-8"))
     shutil.copytree(HERE / "style", folder / "style")
-    for name in SOURCES:
-        shutil.copy(HERE / name, folder / name)
-    variables = json.dumps(examples.variables(), indent=1, ensure_ascii=False)
-    (folder / "_variables.yml").write_text(variables, encoding="utf-8")
-    parts = [text.encode() for text in (variables, *figures.write(folder / "figures"))]
-    parts += [(HERE / name).read_bytes() for name in SOURCES]
+    shutil.copy(HERE / "_quarto.yml", folder)
+    variables = examples.variables()
+    pictures = figures.Pictures(deck.parent, folder)
+    text = source.expand(deck.read_text(encoding="utf-8-sig"), variables, pictures.add)
+    (folder / f"{NAME}.qmd").write_text(text, encoding="utf-8")
+    listed = {name: dataclasses.asdict(picture) for name, picture in pictures.written.items()}
+    parts = [text.encode(), *(picture.pop("content").encode() for picture in listed.values())]
+    (folder / "pictures.json").write_text(json.dumps(listed), encoding="utf-8")
+    parts += [path.read_bytes() for pattern in SOURCES for path in sorted(HERE.glob(pattern))]
     return "content-" + hashlib.sha256(b"\0".join(parts).replace(b"\r\n", b"\n")).hexdigest()[:16]
 
 
@@ -53,28 +71,36 @@ def is_current(path: Path, fingerprint: str) -> bool:
     return fingerprint.encode() in path.read_bytes()
 
 
-def render(quarto: list[str], folder: Path, fingerprint: str) -> None:
+def render(quarto: list[str], folder: Path, fingerprint: str) -> dict[str, float]:
+    """Write the three forms in `folder`, and return the minutes of the "short" and the "long" class."""
     import matplotlib
+    from layout import Layout, arrange_html
+    from powerpoint import arrange_pptx
+    from source import DeckError
 
-    fonts = Path(matplotlib.get_data_path(), "fonts", "ttf")  # so that the PDF looks the same everywhere
-    metadata = {"keywords": [fingerprint], "font-paths": [str(fonts)]}
-    (folder / "build.yml").write_text(json.dumps(metadata), encoding="utf-8")
-    command = [*quarto, "render", f"{NAME}.qmd", "--metadata-file", "build.yml"]
-    done = subprocess.run(command, cwd=folder, capture_output=True, encoding="utf-8", errors="replace")
-    if done.returncode or "WARN" in done.stderr:  # an unknown variable or a missing picture is only a warning
-        sys.exit(f"{done.stdout}{done.stderr}\nQuarto could not build {NAME}.qmd cleanly. Its messages are above.")
+    def run(*arguments: str) -> subprocess.CompletedProcess[str]:
+        return subprocess.run(
+            [*quarto, *arguments], cwd=folder, capture_output=True, encoding="utf-8", errors="replace"
+        )
 
-
-def space_tables(path: Path) -> None:
-    """Give the rows of PowerPoint's tables a height, for which pandoc has no setting."""
-    with zipfile.ZipFile(path) as package:
-        parts = {name: package.read(name) for name in package.namelist()}
-    with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED) as package:
-        for name, data in parts.items():
-            if name.startswith("ppt/slides/"):
-                data = data.replace(b'<a:tr h="0">', b'<a:tr h="900000">')
-                data = re.sub(rb"(<a:tcPr ?/>)?</a:tc>", b'<a:tcPr anchor="ctr"/></a:tc>', data)
-            package.writestr(name, data)
+    fonts = str(Path(matplotlib.get_data_path(), "fonts", "ttf"))  # so that the PDF looks the same everywhere
+    (folder / "build.yml").write_text(json.dumps({"keywords": [fingerprint], "font-paths": [fonts]}), encoding="utf-8")
+    done = run("render", f"{NAME}.qmd", "--metadata-file", "build.yml")
+    query = run("typst", "query", f"{NAME}.typ", "metadata", "--field", "value", "--font-path", fonts)
+    printed = (query.stdout + query.stderr).splitlines()  # Quarto passes Typst's output on as its own messages
+    measured = [slide for line in printed if line.startswith("[{") for slide in json.loads(line)]
+    layouts = {path.stem: Layout(path, measured) for path in sorted(folder.glob("slides-*.json"))}
+    if error := re.search(rf"error: (.*)\n.*{NAME}\.typ:(\d+)", done.stderr):
+        above = (folder / f"{NAME}.typ").read_text(encoding="utf-8").split("\n")[: int(error[2])]
+        slides = re.findall(r"^#slide\((\d+)", "\n".join(above), re.MULTILINE)[-1:]
+        layouts["slides-pdf"].refuse([(int(slide), f"Typst cannot set it: {error[1]}.") for slide in slides])
+    if done.returncode or not measured or "WARN" in done.stderr:
+        said = done.stderr + ("" if done.returncode else query.stderr)
+        raise DeckError(f"{said}\nQuarto could not build {NAME}.qmd cleanly. Its messages are above.")
+    layouts["slides-pdf"].check_characters()
+    arrange_html(folder / f"{NAME}.html", layouts["slides-html"])
+    arrange_pptx(folder / f"{NAME}.pptx", layouts["slides-pptx"])
+    return layouts["slides-pdf"].minutes
 
 
 def main() -> int:
@@ -86,16 +112,22 @@ def main() -> int:
     if not (found := shutil.which(program)):
         print(f"{program} was not found. Install Quarto (quarto.org or conda-forge), or name its command in $QUARTO.")
         return TOOL_MISSING
-    if not all(map(importlib.util.find_spec, ("ringlab", "matplotlib", "resvg"))):
+    if not all(map(importlib.util.find_spec, ("ringlab", "matplotlib", "resvg", "yaml"))):
         print("The figures need the media extra: run `python3 lab.py install media`, and use the Python in .venv.")
         return TOOL_MISSING
+    from source import DeckError
+
     with tempfile.TemporaryDirectory() as temporary:
         folder = Path(temporary)
-        print("Computing the figures and numbers", flush=True)
-        fingerprint = prepare(folder)
-        print("Rendering with Quarto", flush=True)
-        render([found, *arguments], folder, fingerprint)
-        space_tables(folder / f"{NAME}.pptx")
+        try:
+            print("Computing the figures and numbers", flush=True)
+            fingerprint = prepare(HERE / f"{NAME}.qmd", folder)
+            print("Rendering with Quarto", flush=True)
+            minutes = render([found, *arguments], folder, fingerprint)
+        except DeckError as error:
+            print(f"{error}\nNo file was changed.", file=sys.stderr)
+            return 1
+        print(f"The slides take {minutes['short']:g} minutes, or {minutes['long']:g} with the optional ones.")
         stale = [path for path in COMMITTED if not is_current(path, fingerprint)]
         options.output.mkdir(parents=True, exist_ok=True)
         for suffix in ("html", "pdf", "pptx"):

@@ -3,14 +3,14 @@
 from collections.abc import Callable
 
 import numpy as np
-from examples import NETWORK, SIZE, rounding_error, seconds, slow_ring, sum_of_ones, terms, traffic, tree_wins
+from examples import NETWORK, RANKS, SIZE, rounding_error, seconds, slow_ring, sum_of_ones, terms, traffic, tree_wins
 from matplotlib.axes import Axes
 from matplotlib.patches import Rectangle
 from numpy.typing import ArrayLike
 
 import ringlab as rl
 from ringlab.views.palette import ALGORITHMS, FAILED, FORMATS, GREY, PHASES, tint
-from ringlab.views.player.still import COLOURS as RANKS
+from ringlab.views.player.still import COLOURS
 
 INK = "#1b1b1f"
 STYLE = {
@@ -52,54 +52,58 @@ def arrow(axes: Axes, start: tuple[float, float], end: tuple[float, float], styl
 
 
 def gradients(axes: Axes) -> None:
-    images, labels = (data[:128] for data in rl.training.digits())
+    images, labels = (data[: 32 * RANKS] for data in rl.training.digits())
     params = rl.training.model.start((64, 10))
 
     def gradient(samples: np.ndarray) -> np.ndarray:
         return np.array(rl.training.model.gradients(params, images[samples], labels[samples])[0][:, 3])
 
-    shards = np.split(np.arange(128), 4)
+    shards = np.split(np.arange(len(images)), RANKS)
     local = [gradient(shard) for shard in shards]
-    mean, whole = rl.run("ring", local, op="mean", wire="virtual").outputs[0], gradient(np.arange(128))
+    mean, whole = rl.run("ring", local, op="mean", wire="virtual").outputs[0], gradient(np.arange(len(images)))
     np.testing.assert_allclose(mean, whole, atol=1e-12)
     limit = np.abs(local).max()
     columns = [(f"shard {rank}", images[shard], 8) for rank, shard in enumerate(shards)]
-    for x, (name, digits, across) in zip((1, 3.1, 5.2, 7.3, 12.2), [*columns, ("whole batch", images, 16)]):
+    places, half = [8.4 * (rank + 0.5) / RANKS - 0.05 for rank in range(RANKS)], min(0.9, 3.7 / RANKS)
+    for x, (name, digits, across) in zip((*places, 12.2), [*columns, ("whole batch", images, 16)]):
         sheet = digits.reshape(-1, across, 8, 8).swapaxes(1, 2).reshape(-1, across * 8)
-        axes.imshow(sheet, cmap="gray_r", extent=(x - 0.92, x + 0.92, 1.75, 0.83), aspect="auto", interpolation="none")
+        axes.imshow(sheet, cmap="gray_r", extent=(x - half, x + half, 1.75, 0.83), aspect="auto", interpolation="none")
         write(axes, x, 0.4, name)
         arrow(axes, (x, 1.95), (x, 2.85))
-    for x, values, name in zip((1, 3.1, 5.2, 7.3, 9.75, 12.2), [*local, mean, whole], [*"0123", "", ""]):
-        place = (x - 0.9, x + 0.9, 4.85, 3.05)
+    names = [*(f"$g_{rank}$" for rank in range(RANKS)), "", "$g$"]
+    for x, values, name in zip((*places, 9.75, 12.2), [*local, mean, whole], names):
+        place = (x - half, x + half, 3.95 + half, 3.95 - half)
         look = {"cmap": "RdBu", "vmin": -limit, "vmax": limit, "aspect": "auto", "interpolation": "none"}
         axes.imshow(values.reshape(8, 8), extent=place, **look)
-        write(axes, x, 5.3, f"$g_{name}$" if name else "" if values is mean else "$g$", 22)
+        write(axes, x, 5.3, name, 22)
     axes.plot([0.1, 0.1, 8.2, 8.2], [5.45, 5.65, 5.65, 5.45], color=GREY, linewidth=2)
     arrow(axes, (8.15, 5.65), (9.75, 5.65), "-")
     arrow(axes, (9.75, 5.67), (9.75, 4.9))
-    write(axes, 4.15, 2.45, "gradients")
+    write(axes, (places[1] + places[2]) / 2, 2.45, "gradients")
     write(axes, 9.75, 2.75, "their mean")
     write(axes, 10.97, 3.95, "=", 28)
     canvas(axes, 13.3)
 
 
 def before_and_after(axes: Axes, algorithm: object, label: str) -> None:
-    inputs = [np.full(4, 10.0**rank) for rank in range(4)]
+    inputs = [np.full(RANKS, 10.0**rank) for rank in range(RANKS)]
     run = rl.run(algorithm, inputs, wire="virtual")
-    for left, title, arrays in ((2, "before", inputs), (8.5, "after", run.outputs)):
-        write(axes, left + 1.65, 0.6, title, 22)
+    pitch = 4.4 / RANKS
+    digit_width = min(0.21, 0.85 * pitch / RANKS)
+    for left, title, arrays in ((1.45, "before", inputs), (7.95, "after", run.outputs)):
+        write(axes, left + 2.2, 0.6, title, 22)
         for rank, array in enumerate(arrays):
             for index, value in enumerate(array):
-                digits = f"{value:.0f}"
-                x, y = left + 1.1 * index, 1.5 + 1.1 * rank
-                box(axes, x, y, 0.98, 0.85, "", "#e4e4e9")
-                for place, digit in enumerate(reversed(digits)):  # coloured by rank, as in the animations
-                    middle = x + 0.315 - 0.21 * place
+                x, y = left + pitch * (index + 0.5), 0.95 + pitch * (rank + 0.5)
+                box(axes, x, y, 0.9 * pitch, 0.77 * pitch, "", "#e4e4e9")
+                for place, digit in enumerate(reversed(f"{value:.0f}")):  # coloured by rank, as in the animations
+                    middle = x + digit_width * ((RANKS - 1) / 2 - place)
                     if digit == "1":
-                        axes.add_patch(Rectangle((middle - 0.105, y - 0.25), 0.21, 0.5, facecolor=RANKS[place]))
-                    write(axes, middle, y, digit)
-    for rank in range(4):
-        write(axes, 0.65, 1.5 + 1.1 * rank, f"rank {rank}")
+                        corner = middle - digit_width / 2, y - 0.25
+                        axes.add_patch(Rectangle(corner, digit_width, 0.5, facecolor=COLOURS[place]))
+                    write(axes, middle, y, digit, min(20, round(108 * digit_width)))
+    for rank in range(RANKS):
+        write(axes, 0.65, 0.95 + pitch * (rank + 0.5), f"rank {rank}")
     arrow(axes, (6.1, 3.15), (7.7, 3.15))
     write(axes, 6.9, 2.7, label)
     canvas(axes, 12.4)
@@ -114,27 +118,29 @@ def bug(axes: Axes) -> None:
 
 
 def chunks(axes: Axes) -> None:
-    for rank in range(4):
-        x = 1.3 + 2.5 * rank
+    width, height = 10 / RANKS, 4.2 / RANKS
+    for rank in range(RANKS):
+        x = 0.05 + width * (rank + 0.5)
         write(axes, x, 0.5, f"rank {rank}", 22)
-        for chunk in range(4):
+        for chunk in range(RANKS):
             first = chunk == rank
-            text = f"c{chunk} starts here" if first else f"c{chunk}"
-            box(axes, x, 1.5 + 1.05 * chunk, 2.3, 1.05, text, tint(RANKS[rank], 1 if first else 0.3))
-    arrow(axes, (10.3, 0.98), (10.3, 2.02), "<|-|>")
-    write(axes, 10.8, 1.5, "$S/P$", 22)
+            text, colour = f"c{chunk} starts" if first else f"c{chunk}", tint(COLOURS[rank], 1 if first else 0.3)
+            box(axes, x, 0.98 + height * (chunk + 0.5), width - 0.2, height, text, colour)
+    arrow(axes, (10.3, 0.98), (10.3, 0.98 + height), "<|-|>")
+    write(axes, 10.8, 0.98 + height / 2, "$S/P$", 22)
     arrow(axes, (11.4, 0.98), (11.4, 5.17), "<|-|>")
     write(axes, 11.75, 3.1, "$S$", 22)
     canvas(axes, 12.2)
 
 
 def overlap(axes: Axes) -> None:
-    backward = 6.0  # ms, assumed
+    backward = 6.0  # its length in the picture; it is assumed to take twice as long as one all-reduce
+    unit = 2 * seconds("ring", 8) / backward
     for y, buckets, title in (
         (1.1, 1, "one all-reduce at the end"),
         (3.8, 4, "one per bucket, as soon as it is ready"),
     ):
-        compute, send, end = backward / buckets, 1e3 * seconds("ring", 8, SIZE / buckets), 0.0
+        compute, send, end = backward / buckets, seconds("ring", 8, SIZE / buckets) / unit, 0.0
         for bucket in range(buckets):
             end = max(end, compute * (bucket + 1)) + send
             label = str(bucket + 1) if buckets > 1 else ""
@@ -143,20 +149,24 @@ def overlap(axes: Axes) -> None:
         write(axes, 5, y - 0.7, title, 22)
         write(axes, 1, y, "backward")
         write(axes, 1, y + 0.75, "all-reduce")
-        write(axes, 2.75 + end, y + 0.75, f"{end:.1f} ms")
+        write(axes, 2.75 + end, y + 0.75, f"{1e3 * unit * end:.1f} ms")
     canvas(axes, 12.2)
 
 
-def root_traffic(axes: Axes) -> None:
-    ticks = {}
-    for left, ranks in ((0, 4), (5.5, 8)):
-        totals, places = traffic("star", ranks), left + np.arange(ranks)
-        colours = [ALGORITHMS["star"]] + [tint(GREY)] * (ranks - 1)
-        axes.bar_label(axes.bar(places, totals, color=colours), fmt="%g $S$", padding=4)
-        axes.text(places.mean() + 0.5, 4.5, f"{ranks} ranks", ha="center", size=24)
-        ticks |= {place: str(rank or "root") for rank, place in enumerate(places)}
-    axes.set_xticks(list(ticks), list(ticks.values()))
-    axes.set(xlabel="rank", ylabel="bytes sent", yticks=[], ylim=(0, 7.8))
+def ddp(axes: Axes) -> None:
+    axes.figure.set_figheight(2.6)
+    stages = (
+        ("backward()", "computes this\nrank's gradients", PHASES["backward"]),
+        ("DDP", "packs them into\nbuckets, and calls\nall-reduce on each", GREY),
+        ("NCCL on GPUs, Gloo on CPUs", "runs the all-reduce,\noften as our ring", PHASES["all_reduce"]),
+    )
+    for x, (name, work, colour) in zip((1.7, 5.9, 10.1), stages):
+        write(axes, x, 0.3, name)
+        box(axes, x, 1.55, 3.3, 1.7, work, tint(colour, 0.3))
+    for x in (3.4, 7.6):
+        arrow(axes, (x, 1.55), (x + 0.8, 1.55))
+    canvas(axes, 12.2)
+    axes.set_ylim(2.6, 0)
 
 
 def invariant(axes: Axes) -> None:
@@ -197,16 +207,23 @@ def message(axes: Axes) -> None:
 
 
 def crossover(axes: Axes) -> None:
-    ranks = np.arange(2, 65)
+    equal = SIZE * NETWORK.beta / NETWORK.alpha
+    ranks = np.arange(2, round(8 / 3 * equal) + 1)
     latency, bandwidth = 1e3 * np.transpose([terms(int(p)) for p in ranks])
     curve(axes, ranks, latency + bandwidth, "total", INK)
     curve(axes, ranks, latency, "latency term", PHASES["latency"])
     curve(axes, ranks, bandwidth, "bandwidth term", PHASES["transfer"])
-    equal = SIZE * NETWORK.beta / NETWORK.alpha
+    top = 1.04 * (latency + bandwidth)[-1]
     axes.axvline(equal, color=GREY, linestyle=":", linewidth=2)
-    axes.text(equal - 1, 8.3, "bandwidth-bound", ha="right")
-    axes.text(equal + 1, 8.3, "latency-bound")
-    axes.set(xlabel="ranks $P$", ylabel="time (ms)", xlim=(0, 64), ylim=(0, 9), xticks=range(0, 65, 8))
+    axes.text(0.96 * equal, 0.92 * top, "bandwidth-bound", ha="right")
+    axes.text(1.04 * equal, 0.92 * top, "latency-bound")
+    axes.set(
+        xlabel="ranks $P$",
+        ylabel="time (ms)",
+        xlim=(0, ranks[-1]),
+        ylim=(0, top),
+        xticks=np.round(np.arange(9) * equal / 3),
+    )
 
 
 def log_axes(axes: Axes, x: dict[float, str], y: dict[float, str]) -> None:
@@ -255,12 +272,12 @@ def gpus(axes: Axes) -> None:
     write(axes, 2e9, 1e-3, "bandwidth-bound")
     times = {1e-4: "100 µs", 1e-3: "1 ms", 1e-2: "10 ms", 0.1: "100 ms"}
     log_axes(axes, {1e5: "100 kB", 1e6: "1 MB", 1e7: "10 MB", 1e8: "100 MB", 1e9: "1 GB", 1e10: "10 GB"}, times)
-    axes.set(xlabel="array size $S$", ylabel="time")
+    axes.set(xlabel="buffer size $S$", ylabel="time")
 
 
 def stagnation(axes: Axes) -> None:
     counts = [1, *range(256, 5000, 256), 5000]
-    for dtype in ("fp32", "fp16", "bf16"):
+    for dtype in ("fp32", "fp16"):
         sums = [sum_of_ones(count, dtype) for count in counts]
         curve(axes, counts, sums, f"{dtype}: {sums[-1]:.0f}", FORMATS[dtype])
     axes.set(xlabel="ones added", ylabel="computed sum", xlim=(0, 5000), ylim=(0, 5200))
@@ -282,7 +299,7 @@ CHARTS: dict[str, Callable[[Axes], None]] = {
     "allreduce": allreduce,
     "chunks": chunks,
     "overlap": overlap,
-    "traffic": root_traffic,
+    "ddp": ddp,
     "invariant": invariant,
     "bug": bug,
     "bytes": bytes_sent,

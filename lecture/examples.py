@@ -8,9 +8,11 @@ from pathlib import Path
 from typing import Any
 
 import numpy as np
+from source import DeckError
 
 import ringlab as rl
 
+RANKS = 4  # in the pictures and animations of the star and the ring: 3, 4 or 5
 NETWORK, SIZE = rl.Network(alpha=50e-6, beta=1 / 10e9), 12e6  # as in lesson 06
 LARGE_NETWORK, LARGE_SIZE, LARGE_RANKS = rl.Network(alpha=5e-6, beta=1 / 25e9), 7e9 * 2, 512
 NOTEBOOKS = Path(__file__).resolve().parents[1] / "notebooks"
@@ -72,14 +74,34 @@ def choices(question: str) -> list[str]:
     raise ValueError(f"{path.name} has no prediction with the id {question}")
 
 
-def votes(answers: dict[str, object], prefixes: dict[str, str]) -> dict[str, dict[str, str]]:
-    """Letter the choices as the lessons do, so that `ringlab class --codes` can count a vote."""
-    lines, right = {}, {}
-    for question, answer in answers.items():
-        offered = choices(question)
-        texts = [f"({letter})\u00a0{prefixes.get(question, '')}{text}" for letter, text in zip("ABCDEF", offered)]
-        lines[question], right[question] = "\u2003\u2003".join(texts), texts[offered.index(str(answer))]
-    return {"choices": lines, "answer": right}
+def vote(question: str, offered: list[Any], answer: object, prefix: str = "") -> dict[str, str]:
+    """Letter the choices. While they are those of the lesson's question, `ringlab class --codes` can count the vote."""
+    texts = [f"({letter})\u00a0{prefix}{choice}" for letter, choice in zip("ABCDEF", offered)]
+    source = f"This is question {question} of the lessons." if list(map(str, offered)) == choices(question) else ""
+    return {"choices": " \u2003".join(texts), "answer": texts[offered.index(answer)], "source": source}
+
+
+def ring_example() -> dict[str, str]:
+    """Return what the slides say about the ring of RANKS ranks."""
+    if RANKS not in (3, 4, 5):
+        raise DeckError(
+            f'Slide "Reduce-scatter": RANKS = {RANKS} in examples.py, but the vote needs 3 ranks, '
+            "and the digits of more than 5 ranks do not fit on a slide."
+        )
+    trace = rl.run(rl.reduce_scatter, ranks=RANKS, wire="virtual").trace
+    sums = np.cumsum(10 ** np.arange(RANKS))
+    return {
+        "ranks": str(RANKS),
+        "others": str(RANKS - 1),
+        "gradients": " + ".join(f"*g*~{rank}~" for rank in range(RANKS)),
+        "inputs": ", ".join(str(10**rank) for rank in range(RANKS)),
+        "sums": ", ".join(map(str, sums[1:])),
+        "sum": str(sums[-1]),
+        "without_1": str(sums[-1] - 10),
+        "owner": str(trace.owner(2)),
+        "path": " → ".join(str((2 + hop) % RANKS) for hop in range(RANKS)),
+        "sent_by_1": ", ".join(f"c{(1 - k) % RANKS}" for k in range(trace.rounds)),
+    }
 
 
 def duration(time: float) -> str:
@@ -95,9 +117,14 @@ def rate(network: rl.Network) -> str:
 
 def variables() -> dict[str, Any]:
     large = (LARGE_RANKS, LARGE_SIZE, LARGE_NETWORK)
-    owner = rl.run(rl.reduce_scatter, wire="virtual").trace.owner(2)
-    crossover = min(range(2, 1000), key=lambda ranks: abs(np.subtract(*terms(ranks))))
-    stalls = {dtype: f"{sum_of_ones(5000, dtype):.0f}" for dtype in ("fp16", "bf16")}
+    ring = ring_example()
+    crossover = round(SIZE * NETWORK.beta / NETWORK.alpha)
+    if not 3 <= crossover <= 200:
+        raise DeckError(
+            f'Slide "At how many ranks are the two terms equal?": NETWORK and SIZE in examples.py give {crossover}. '
+            "The charts of the crossover and of the tree can show 3 to 200."
+        )
+    stall = f"{sum_of_ones(5000, 'fp16'):.0f}"
     slowdown, busy = slow_ring()
     gpus = rl.read_nccl(rl.A100)
     fitted = gpus.network()
@@ -113,11 +140,15 @@ def variables() -> dict[str, Any]:
             )
         ones[f"{adds}-{sends}"] = f"{float(run.outputs[0][0]):g}"
     return {
-        **votes({"03-1": owner, "06-12": crossover, "09-1": stalls["fp16"]}, {"03-1": "rank "}),
+        "ring": ring,
+        "owner_vote": vote("03-1", list(range(RANKS)), int(ring["owner"]), "rank\u00a0"),
+        "crossover_vote": vote("06-12", sorted({14, crossover, 2 * crossover, 10 * crossover}), crossover),
+        "stall_vote": vote("09-1", choices("09-1"), stall),
         "mean_of_means": f"{means.outputs[0][0]:g}",
         "true_mean": f"{np.concatenate(shards).mean():g}",
         "large": {
             "size": f"{LARGE_SIZE / 1e9:g}\u00a0GB",
+            "parameters": f"{LARGE_SIZE / 2e9:g} billion",
             "ranks": str(LARGE_RANKS),
             "alpha": duration(LARGE_NETWORK.alpha),
             "bandwidth": rate(LARGE_NETWORK),
@@ -125,9 +156,7 @@ def variables() -> dict[str, Any]:
             "ring": duration(seconds("ring", *large)),
             "star": duration(seconds("star", *large)),
             "latency": duration(terms(*large)[0]),
-            "crossover": f"{LARGE_SIZE * LARGE_NETWORK.beta / LARGE_NETWORK.alpha:,.0f}",
         },
-        "owner": str(owner),
         "sent": {name: f"{traffic(name, 8).max():g}\u00a0*S*" for name in ("ring", "star")},
         "size": f"{SIZE / 1e6:g}\u00a0MB",
         "alpha": duration(NETWORK.alpha),
@@ -142,7 +171,7 @@ def variables() -> dict[str, Any]:
         "slowdown": f"{slowdown:.0f}",
         "utilization": f"{busy.mean():.0%}",
         "gpus": {"alpha": duration(fitted.alpha), "bandwidth": rate(fitted), "error": f"{misfit:.0%}"},
-        "stalls": stalls,
+        "stall": stall,
         "growth": f"{rounding_error('ring', 1024) / rounding_error('ring', 4):.0f}",
         "ones": ones,
     }
