@@ -164,7 +164,7 @@ class Chunks(list):
         parts, self._parts, self._reordered = state
         self._rebind(slice(None), parts)
 
-    def __iadd__(self, arrays):
+    def __iadd__(self, arrays):  # type: ignore[misc]
         self[:] += [arrays] * len(self) if _is_single(arrays) else arrays
         return self
 
