@@ -174,7 +174,7 @@ def _known_mistake(answers, ranks, length):
     move = own.mean(axis=0)
     guesses = [
         (ranks * move, "That equals a step with the sum of the gradients, not their mean."),
-        (-move, "That equals adding the update. The gradient points uphill."),
+        (-move, "That equals the step in the opposite direction. The gradient points uphill."),
         (move / RATE, "That equals a step with a learning rate of 1, not 0.1."),
         (0, "The weights did not change."),
         (own, "That equals a step with each rank's own gradient, not the mean."),

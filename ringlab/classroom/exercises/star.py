@@ -93,7 +93,8 @@ def _diagnose(said, p, k):
     into, out = map(float, counted(p, k))
     if not is_vector([said], 1):
         return f"{returned(said)}, but should return a multiple of S"
-    return not _near(said, into + out) and f"says {said:.4g} S, but a run counts {into:.4g} S in and {out:.4g} S out"
+    counts = f"{into:.4g} S in and {out:.4g} S out, {into + out:.4g} S in all"
+    return not _near(said, into + out) and f"says {said:.4g} S, but a run counts {counts}"
 
 
 def _mistakes(p, k):
