@@ -87,7 +87,9 @@ def _snapshot(value: Any, depth: int) -> Any:
         keys = ", ".join(shown(snapshot(key, 0)) for key in itertools.islice(value, MAX_SHOWN))
         text = f"a dict with the keys {keys}{', ...' * (len(value) > MAX_SHOWN)}" if value else "{}"
         kept = itertools.islice(value.items(), MAX_ITEMS if depth > 0 else 0)
-        entries = {shown(snapshot(key)): snapshot(one, depth - 1) for key, one in kept if type(key) in (int, str)}
+        entries = {
+            shown(snapshot(key)): snapshot(one, depth - 1) for key, one in kept if type(key) in (int, str, tuple)
+        }
         whole = "{" + ", ".join(f"{key}: {shown(one)}" for key, one in entries.items()) + "}"
         text = whole if len(entries) == len(value) and len(whole) <= MAX_TEXT else text
         return {"kind": "dict", "text": harmless(text, MAX_TEXT), "len": len(value), "entries": entries}
@@ -147,7 +149,7 @@ def _sequence(values: Any, depth: int) -> dict[str, Any]:
     text = _listed(items[:MAX_SHOWN], len(parts), {"list": "[]", "tuple": "()"}.get(kind, "{}"), [])
     if len(text) > MAX_TEXT or parts is not values:
         text = f"a {kind} of {plural(len(parts), 'array' if {*map(kind_of, items)} == {'array'} else 'item')}"
-    return {"kind": kind, "text": text, "len": len(parts), "items": items}
+    return {"kind": kind, "text": "set()" if text == "{}" else text, "len": len(parts), "items": items}
 
 
 def _listed(head: list[Any], length: int, brackets: str, last: list[Any]) -> str:

@@ -77,6 +77,7 @@ def explain_exception(rank: Rank, many_ranks: bool = True) -> Account | None:
     untold = [one for one in operands if not any(f"{code(one)} is" in text for text in origins)]
     unfilled = _unfilled(step, operands)
     facts = [*_operand_values(step, untold), *origins]
+    facts = facts or _operand_values(step, [ast.Name(name) for name in step.reads if not misuse])
     plain, fix = in_plain_words(node, operands, step, message)
     if (
         not plain

@@ -128,6 +128,7 @@ def _explained(attempt: Attempt, execution: Execution, report: Report) -> Report
         if attempt.verdict not in ("STALL", "OVER_BOUND"):
             failure = " ".join([*attempt.lines, rank.error["text"] if rank.error else ""])
             cause = find_cause(Evidence(execution, symptom.focus, attempt.needs, failure))
+    cause = None if cause and cause.sentences[0] in symptom.sentences else cause
     first, *more = attempt.lines
     if symptom.has_symptom:
         told = "\n".join(attempt.error.lines) if attempt.error else ""
@@ -138,7 +139,13 @@ def _explained(attempt: Attempt, execution: Execution, report: Report) -> Report
     step = found.source or found.focus.step
     guilty = (step.frame.file, found.guilty) if found.guilty else None
     centre = step if guilty else found.focus.step
-    table = build_table(execution, centre, found.focus.wrong_step, guilty, replace(attempt.style, unit=attempt.unit))
+    table = build_table(
+        execution,
+        centre,
+        found.focus.wrong_step and bool(found.sentences),
+        guilty,
+        replace(attempt.style, unit=attempt.unit),
+    )
     lines = [*cause.sentences, *lines] if cause else lines
     return replace(report, lines=lines, table=table, legend=attempt.legend, fix=found.fix or attempt.fix, account=found)
 

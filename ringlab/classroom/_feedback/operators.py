@@ -24,7 +24,7 @@ def note_on(node: ast.AST, step: Step, error: str) -> Note | None:
     """Return the note on one part of a step that feeds the wrong value. `error` is the text of the failure."""
     held = step.before
     match node:
-        case ast.BinOp(left, ast.BitXor(), right) if code_of(left) in ("2", "10") or code_of(right).startswith("-"):
+        case ast.BinOp(left, ast.BitXor(), right) if _means_a_power(left, right, step, error):
             text = f"`^` is exclusive or, not a power: {arithmetic(node, step) or code(node)}"
             return Note(text, "A power is written with `**`.", False)
         case ast.BinOp(ast.Constant(1), ast.FloorDiv()) if evaluate(node, held) == 0:
@@ -69,6 +69,12 @@ def _on_assignment(target: ast.expr, source: ast.expr, step: Step, error: str) -
             text = f"every fraction is cut off, because it is stored in an array of integers: {code(name)}{made}"
             return Note(text, f"An array keeps its dtype. Give {code(name)} a float dtype.", False)
     return None
+
+
+def _means_a_power(left: ast.expr, right: ast.expr, step: Step, error: str) -> bool:
+    """`rank ^ 1` is a partner in a hypercube, but these have no use as exclusive or."""
+    refused = bool(step.raised) and ("for ^: 'float'" in error or "'bitwise_xor' not supported" in error)
+    return refused or code_of(left) in ("2", "10") or code_of(right).startswith("-")
 
 
 def _is_refused(result: float, size: float, error: str) -> bool:

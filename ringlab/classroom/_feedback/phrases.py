@@ -267,12 +267,12 @@ def containers_in(step: Step) -> list[str]:
     return [sentence(f"on {line_of(step)}, {code(name)} is {value(step.before[name])}") for name in built][:1]
 
 
-def is_self_contained(node: ast.expr, step: Step) -> bool:
-    """Return whether an expression uses only the checker's arguments, their lengths and counters from 0."""
+def is_self_contained(node: ast.expr, step: Step, correct: Iterable[str] = ()) -> bool:
+    """Return whether an expression uses only the checker's arguments, their lengths, counters and `correct` names."""
     counters = [name for loop, number in step.loops for name in loop.start.binds if step.before.get(name) == number]
     names = (one.id for one in names_in(node) if isinstance(one.ctx, ast.Load) and one.id in step.before)
     given = [name for name in step.frame.parameters if not step.frame.caller and step.origin(name) is None]
-    return all(name in (*counters, *given) or _is_plain_length(name, step) for name in names)
+    return all(name in (*counters, *given, *correct) or _is_plain_length(name, step) for name in names)
 
 
 def in_a_list(things: Iterable[object], most: int = 5) -> str:

@@ -89,10 +89,14 @@ def bounded(printed: str) -> list[str]:
 
 def _table_as_text(table: Table, legend: str) -> list[str]:
     lines = [f"{table.title}:"]
-    lines += [f" {'>' if place == table.guilty else ' '}{place[1]:>3}  {text}" for place, text in table.rows.items()]
+    files = list(dict.fromkeys(file for file, _ in table.rows))
+    numbers = {place: str(place[1]) + "'" * files.index(place[0]) for place in table.rows}  # primed in another cell
+    lines += [
+        f" {'>' if place == table.guilty else ' '}{numbers[place]:>3}  {text}" for place, text in table.rows.items()
+    ]
     mark = " <-- here" if table.guilty else " (see above)"
     for column in table.columns:
-        cells = [(place[1], column.cells[place]) for place in column.cells if place in table.rows]
+        cells = [(numbers[place], column.cells[place]) for place in column.cells if place in table.rows]
         said = [f"[{number}] {f'{cell.subject} {cell.text}'.strip()}{mark * cell.wrong}" for number, cell in cells]
         lines.append(f"  {column.label}: {'; '.join(said)}")
     return [*lines, *(f"  {remark}" for remark in (legend, *table.remarks) if remark)]

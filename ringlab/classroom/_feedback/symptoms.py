@@ -19,8 +19,8 @@ def at_return(execution: Execution, rank: Rank) -> Account | None:
     node, facts = last.node.value, []
     if chosen := phrases.condition_of(last):
         facts = [sentence(f"{phrases.condition(chosen)}, so {line_of(last)} returns {code(node)}")]
-    elif is_number(rank.main.value):
-        facts = phrases.working(last, [node])[:1]
+    elif not isinstance(node, ast.Name) and (worked := phrases.arithmetic(node, last)):
+        facts = [sentence(f"on {line_of(last)}, {worked}")]
     return Account(Focus(last, wrong_step=False), facts)
 
 

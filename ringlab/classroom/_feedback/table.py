@@ -1,20 +1,22 @@
 """The student's code with its values: one row per line, and one column per round or per rank."""
 
 import ast
+import copy
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
 from ...trace._expressions import UNKNOWN, code_of, evaluate, resolved
-from ...trace._values import shown
+from ...trace._values import kind_of, shown
 from ...verdicts.wording import harmless
+from .dataflow import base_of
 from .execution import LOOPS, Execution, Frame, Rank, Step, is_array, names_in
 
 MAX_COLUMNS = 6
 MAX_ROWS = 24
-MAX_CODE = 90  # characters of a source line
+MAX_CODE = 120  # characters of a source line
 MAX_CELL = 120
-MAX_ARRAY = 30
+MAX_ARRAY = 46
 Place = tuple[str, int]  # file and line
 
 
@@ -52,6 +54,9 @@ class Table:
 def _narrow(value: Any) -> str:
     """A value for a cell. Of a long array of fractions, only the ends are shown."""
     text = shown(value)
+    if kind_of(value) == "list" and value["len"] == len(value["items"]):
+        whole = f"[{', '.join(map(shown, value['items']))}]"
+        return whole if len(whole) <= 2 * MAX_ARRAY else text
     if (
         is_array(value)
         and len(text) > MAX_ARRAY
@@ -91,7 +96,11 @@ def build_table(execution: Execution, wrong: Step, marked: bool, guilty: Place |
             at = number if column.steps and _ends_at(column.steps[0]) <= _ends_at(wrong) else at
         most = MAX_COLUMNS
     first = max(0, min(at - most // 2, len(columns) - most))
-    if len(columns) > most or rank.end == "cut":
+    kept = columns[first : first + most]
+    if not marked and wrong is rank.steps[-1] and len(columns) > most == MAX_COLUMNS:  # one works from the start
+        kept = columns[:most] if rank.end else [*columns[: most - 1], columns[-1]]
+        remarks.append(f"The table leaves out {'later columns' if rank.end else 'columns before the last'}.")
+    elif len(columns) > most or rank.end == "cut":
         sides = ["earlier"] * (first > 0) + ["later"] * (first + most < len(columns) or rank.end == "cut")
         remarks.append(f"The table leaves out {' and '.join(sides)} columns.")
     rows = {
@@ -111,7 +120,7 @@ def build_table(execution: Execution, wrong: Step, marked: bool, guilty: Place |
         top = max(0, min(middle - MAX_ROWS // 2, len(rows) - MAX_ROWS))
         remarks.append(f"{len(rows) - MAX_ROWS} more lines of code are not shown.")
         rows = {place: rows[place] for place in places[top : top + MAX_ROWS]}
-    return Table(title, rows, columns[first : first + most], guilty, remarks)
+    return Table(title, rows, kept, guilty, remarks)
 
 
 def _ends_at(step: Step) -> tuple[int, int]:
@@ -126,8 +135,9 @@ def _label(steps: list[Step], rank: Rank, unit: str) -> str:
         return "values"
     stopped = not rank.finished and any(name.id.startswith(("send", "recv")) for name in names_in(loop.node))
     if not loop.communicates and not stopped:
-        inner = max((step.all_loops for step in steps), key=len)
-        return "pass " + ", ".join(str(max(number, 0)) for _, number in inner)
+        passes = [[str(number) for _, number in step.all_loops if number >= 0] for step in steps]
+        inner = max([one for one, step in zip(passes, steps) if step.loops] or passes, key=len)
+        return f"pass {', '.join(inner)}" if inner else "values"
     outermost = dict.fromkeys(step.all_loops[0][0] for step in rank.steps[: loop.start.index] if step.all_loops)
     return f"{unit} {max(number, 0) + sum(len(one.passes) for one in outermost if one.communicates)}"
 
@@ -164,7 +174,8 @@ def _sends(frame: Frame) -> bool:
 
 
 def _is_formula(frame: Frame) -> bool:
-    return frame.caller is not None and not frame.loops and not any(step.communicates for step in frame.steps)
+    has_loops = any(isinstance(node, LOOPS) for node in ast.walk(frame.node))
+    return frame.caller is not None and not has_loops and not any(step.communicates for step in frame.steps)
 
 
 def _columns(
@@ -229,7 +240,7 @@ def _what_it_did(step: Step, rank: Rank, show: Callable[[Any], str]) -> tuple[st
     if len(sent) > 1:
         sent = [f"sends {len(sent)} messages"]
     stored = [
-        (target, evaluate(target, step.after if isinstance(target, ast.Name) else step.before | _owner(target, step)))
+        (target, evaluate(target, step.after if isinstance(target, ast.Name) else _with_owner(target, step)))
         for target in step.targets
     ]
     stored = [(target, held) for target, held in stored if held is not UNKNOWN]
@@ -260,11 +271,11 @@ def _what_it_did(step: Step, rank: Rank, show: Callable[[Any], str]) -> tuple[st
     return item if sent else "", ", ".join([*sent, *texts])
 
 
-def _owner(target: ast.expr, step: Step) -> dict[str, Any]:
-    """The container of an assigned item after the step. Its index is evaluated as it was before."""
-    while isinstance(target, (ast.Subscript, ast.Attribute)):
-        target = target.value
-    return {target.id: step.after.get(target.id)} if isinstance(target, ast.Name) else {}
+def _with_owner(target: ast.expr, step: Step) -> dict[str, Any]:
+    """The variables before a step, for an item's index, but with the item's container as it is afterwards."""
+    variables, name = copy.copy(step.before), base_of(target)
+    variables[name] = step.after.get(name)
+    return variables
 
 
 def _is_code(frame: Frame, number: int) -> bool:

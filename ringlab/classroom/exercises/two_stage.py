@@ -117,7 +117,7 @@ def _diagnose(runs: Any, grads: list[Any], rates: list[float]) -> str | None:
     if _near(total, np.dot(rates, np.mean(grads, axis=1))):
         return None
     lost = "it fails" if total is None else "the updates do not add up to the mean gradients times their rates"
-    return returned(result, f"When {IDLE_STEPS} steps with zero gradients follow, {lost}.")
+    return f"goes wrong after its first update\nWhen {IDLE_STEPS} steps with zero gradients follow, {lost}."
 
 
 def _example(runs: Any, grads: list[Any], rates: list[float]) -> Example:

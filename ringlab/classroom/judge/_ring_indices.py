@@ -150,8 +150,10 @@ def wrong_index(execution: Execution, seen: Seen) -> Account | None:
     right = code(f"({step.frame.parameters[1]} {'-' if way == 1 else '+'} {k}{offsets}) % {p}")
     fix = f"The chunk to {'update' if first.stores else 'send'} on {line_of(step)} is {right}"
     fix += "." if counters else ", where `k` counts this loop's passes from 0."
-    certain = other or (formula and phrases.is_self_contained(formula[1], formula[0]))
+    peers = [code_of(node) for at, note in rank.events("send", "recv") for node in peer_in(at, note["kind"])]
+    certain = other or (formula and phrases.is_self_contained(formula[1], formula[0], peers))
     certain = certain or (not formula and all(phrases.is_self_contained(node, step) for node in suspects))
+    lines = [one for one in lines if not one.startswith(tuple(f"{code(name)} comes" for name in peers))]
     return Account(focus, lines, why, fix, source.line * bool(certain), source)
 
 

@@ -21,6 +21,7 @@ from ...verdicts._autograders import is_grading
 from ...wires.codec import copied, numbers_in
 from .._feedback.example import Example, Words, literal
 from .._feedback.repeat import capturing_prints
+from .._feedback.report import Report
 from ..exercises import _feedback
 from ..exercises.asking import Raised, ask
 from ..exercises.case_checks import is_vector
@@ -75,10 +76,11 @@ def check_pair(pair, at_most, timeout, seed=None):
     most = given.number("at_most", at_most["bytes"], above=0) if at_most else 1
     name = " and ".join(getattr(function, "__name__", "a function") for function in pair)
     try:
-        returned = launch(_try, RANKS, args=(method, (seed or 0) % 1000), timeout=timeout, progress=False)
+        with capturing_prints() as printed:
+            returned = launch(_try, RANKS, args=(method, (seed or 0) % 1000), timeout=timeout, progress=False)
     except RinglabError as error:
         found = Finding(error.verdict, "pair_ended", error.lines[0], error.rank, where=error.lines[0], error=error)
-        return _verdict(name, found, error.lines[:3], error.details, _report(method, found, most, timeout))
+        return _verdict(name, found, error.lines[:3], printed, error.details, _report(method, found, most, timeout))
     found, share = _look(returned)
     if found is None and share >= 1:
         found = Finding("OVER_BOUND", "pair_bytes", f"a message has {share:.2f} times the bytes of the original array")
@@ -88,9 +90,9 @@ def check_pair(pair, at_most, timeout, seed=None):
         )
     if found is None:
         lines = ["passed with 4 ranks: every element is eventually sent, and all ranks decode the same sums"]
-        return _verdict(name, None, [*lines, f"a message has {share:.2g} of the original bytes"])
+        return _verdict(name, None, [*lines, f"a message has {share:.2g} of the original bytes"], printed)
     start = {"NOT_WRITTEN": "", "OVER_BOUND": "correct, but over the limit: "}.get(found.verdict, f"{found.verdict}: ")
-    return _verdict(name, found, [start + found.text, LINE], (), _report(method, found, most, timeout))
+    return _verdict(name, found, [start + found.text, LINE], printed, (), _report(method, found, most, timeout))
 
 
 def _report(method, found, most, timeout):
@@ -147,9 +149,11 @@ def _example(found, most, result, size, spike):
     return shows.get(found.family) and Example(call, near, decoded)
 
 
-def _verdict(name, found, lines, details=(), report=None):
+def _verdict(name, found, lines, printed, details=(), report=None):
     if report:
         lines = [lines[0], *(line for line in report.lines if found.text.lower() not in line.lower()), LINE]
+    elif printed.getvalue() and not is_grading():
+        report = Report([line for line in lines if line != LINE], printed=printed.getvalue())
     what = (found.where or f"{found.text[0].upper()}{found.text[1:]}.", *WORDS[found.family]) if found else ()
     verdict = Verdict(
         name=name,
@@ -236,7 +240,7 @@ def _look(returned):
         whole, debts = gradients.sum(axis=0), np.abs(owed.astype(float)).sum(axis=0)
         if debts.sum() > 1.1 * np.abs(whole).sum():
             place = {"size": size, "element": int(np.argmax(debts / np.abs(whole)))}
-            text = f"element {place['element']} of {size}: the residual outgrows the gradients"
+            text = f"in {STEPS} steps with error feedback, the residual outgrows the gradients"
             return Finding("WRONG_RESULT", "pair_grows", text, fill=place), share
         found = sent.sum(axis=0) + owed.sum(axis=0)
         (wrong,) = np.nonzero(~np.isclose(found, whole, rtol=1e-3))  # of many roundings
