@@ -103,4 +103,4 @@ def test_the_owner_may_keep_the_second_error_in_its_own_residual(owner, share):
 
 def test_compressing_only_the_mean_loses_nothing_but_is_not_two_stages():
     answer = function_in(SOLVED["two_stage"].replace("compress(row)", "row"))
-    assert "Each rank must compress" in rl.exercises.two_stage.check(answer).text
+    assert "without the ranks' compression" in rl.exercises.two_stage.check(answer).text
