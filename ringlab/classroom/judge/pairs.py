@@ -240,7 +240,8 @@ def _look(returned):
         whole, debts = gradients.sum(axis=0), np.abs(owed.astype(float)).sum(axis=0)
         if debts.sum() > 1.1 * np.abs(whole).sum():
             place = {"size": size, "element": int(np.argmax(debts / np.abs(whole)))}
-            text = f"in {STEPS} steps with error feedback, the residual outgrows the gradients"
+            text = f"in a test of {STEPS} steps, element {place['element']} of {size}:"
+            text += " the residual outgrows the gradients"
             return Finding("WRONG_RESULT", "pair_grows", text, fill=place), share
         found = sent.sum(axis=0) + owed.sum(axis=0)
         (wrong,) = np.nonzero(~np.isclose(found, whole, rtol=1e-3))  # of many roundings
