@@ -46,16 +46,14 @@ class Layout:
         self.minutes: dict[str, float] = listed["clock"]
         self.title_sizes = {slide["slide"]: slide["title"] for slide in measured}
         self.refuse(
-            listed["problems"] + [(one["slide"], MISFITS[one["problem"]]) for one in measured if one["problem"]]
+            listed["problems"] + [[one["slide"], MISFITS[one["problem"]]] for one in measured if one["problem"]]
         )
         self.boxes = {box["id"]: Box(**box, **listed["boxes"][box["id"]]) for one in measured for box in one["boxes"]}
 
     def refuse(self, problems: list[tuple[int, str]]) -> None:
-        lines = [
-            f'Slide {slide}, "{self.titles[slide - 1]}": {text}' for slide, text in sorted(set(map(tuple, problems)))
-        ]
+        lines = [f'Slide {slide}, "{self.titles[slide - 1]}": {text}' for slide, text in sorted(problems)]
         if lines:
-            raise DeckError("\n".join(lines))
+            raise DeckError("\n".join(dict.fromkeys(lines)))
 
     def expect(self, box: Box, text: str, form: str) -> None:
         """Raise DeckError unless every word of the box is in the text that was written for it."""

@@ -4,7 +4,7 @@
 local Inlines = pandoc.Inlines
 local SPACED = " = + − × ⋅ · ± < > ≤ ≥ ≈ ≠ ≡ ≪ ≫ → ← ⇒ ∈ "
 local ENTITIES = { lt = "<", gt = ">", amp = "&", quot = '"' }
-local ACCENTS = { ["‾"] = "\u{304}", ["¯"] = "\u{305}" }
+local ACCENTS = { ["→"] = "\u{20d7}", ["‾"] = "\u{304}", ["¯"] = "\u{305}" }
 
 local function parse(mathml)
   local open = { {} }

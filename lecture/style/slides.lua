@@ -106,7 +106,7 @@ local function for_powerpoint(slide)
   end
   for number, page in ipairs(slide.pages) do
     local notes, shown = slide.notes:clone(), List()
-    if #slide.pages > 1 then notes:insert(1, pandoc.Para(("Step %d of %d. %s"):format(number, #slide.pages, page.caption or ""))) end
+    if #slide.pages > 1 then notes:insert(2, pandoc.Para(("Step %d of %d. %s"):format(number, #slide.pages, page.caption or ""))) end
     blocks:extend({ pandoc.Header(2, slide.title, { id = number == 1 and slide.id or "" }), pandoc.Div(notes, { class = "notes" }) })
     for _, box in ipairs(slide.leaves) do
       local frame = box.id == page.animated and page.frame or box.image and box.id < page.animated and #box.picture.frames or 1
