@@ -48,6 +48,11 @@ def test_a_labelled_point_is_inside_an_open_ring():
     assert 'fill="none"' in arcs
 
 
+def test_the_label_of_a_point_at_an_edge_turns_inwards():
+    _, *marks = rl.plot(lines={"y": [0, 1, 2]}, vlines={x: (x, x, "below") for x in range(3)}).data
+    assert [mark["textposition"] for mark in marks] == ["bottom right", "bottom center", "bottom left"]
+
+
 def test_every_line_of_a_note_names_its_series():
     _, _, *note = rl.plot(lines={"a": [1], "b\na note that takes more than one line": [2]}).layout["annotations"]
     assert [line["name"] for line in note] == ["b", "b"]

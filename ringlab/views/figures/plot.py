@@ -147,7 +147,8 @@ def plot(
     if xticks is not None:
         xaxis["tickvals"] = [tick for tick in _numbers(xticks, "xticks") if _drawable(tick, logx)]
     shown = [v for t in data for v in t["y"]] if ylim is None else _limits(ylim, logy)
-    yaxis = _axis(ylabel, logy, yunit, shown, 0.06 if ylim is None else 0)
+    padding = 0.15 if any(len(spots[label][1]) == 1 for label in markers) else 0.06  # room for a point's label
+    yaxis = _axis(ylabel, logy, yunit, shown, padding if ylim is None else 0)
     axes = f"{ylabel or 'y'} against {xlabel or 'x'}"
     layout = figures.layout(str(title or axes), xaxis, yaxis, showlegend=False, height=HEIGHT)
     verticals = [_vertical(label, *spots[label], row, xaxis, yaxis) for row, label in enumerate(markers)]
@@ -341,7 +342,10 @@ def _spot(at: Any) -> tuple[float, list[float], str]:
 def _vertical(label: Any, at: float, ys: list[float], side: str, row: int, xaxis: Spec, yaxis: Spec) -> Spec:
     low, high = (_place(ys[0], yaxis), _place(ys[-1], yaxis)) if ys else yaxis["range"]
     lines = str(label).split("\n")
-    side = side or ("above" if len(ys) == 1 else "left" if _share(_place(at, xaxis), xaxis) > 0.75 else "right")
+    across = _share(_place(at, xaxis), xaxis)
+    side = side or ("above" if len(ys) == 1 else "left" if across > 0.75 else "right")
+    if side in ("above", "below") and not 0.08 < across < 0.92:  # a centred label would cross the edge
+        side += " left" if across > 0.5 else " right"
     level, share = ("top", 0.0) if "above" in side else ("bottom", 1.0) if "below" in side else ("middle", 0.5)
     heights = [low, high - (high - low) * (share if ys else 0.01 + len(lines) * (0.03 + 0.07 * (row % 3))), high]
     text = ["", "<br>".join(f" {literal(line)} " for line in lines), ""]
