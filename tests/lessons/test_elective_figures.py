@@ -1,8 +1,9 @@
-"""The title of each chart in lessons 12 to 18b is true of the data stored under it.
+"""The title of each chart in lessons 12 to 18b is true of the data stored under it, and follows a reader's edits.
 
 Each lesson's own tests try these conclusions with other seeds and settings.
 """
 
+import ast
 import json
 import re
 
@@ -19,7 +20,8 @@ def charts():
     for path in sorted(NOTEBOOKS.glob("1[2-8]*.ipynb")):
         for cell in json.loads(path.read_text(encoding="utf-8"))["cells"]:
             for output in cell.get("outputs", ()):
-                if figure := output.get("data", {}).get(PLOTLY):
+                figure = output.get("data", {}).get(PLOTLY)
+                if figure and any("name" in series for series in figure["data"]):
                     title = " ".join(re.sub("<[^>]*>", " ", figure["layout"]["title"]["text"]).split())
                     yield pytest.param(title, figure["data"], id=f"{path.name[:3]}{title[:30]}")
 
@@ -49,66 +51,69 @@ def most_held(x):
 
 
 CLAIMS = {  # the beginning of a title, and what it says of the x and y values of the series
-    "Compression keeps either a few exact elements": lambda x, y: (
-        np.array_equal(y["top 10%"] != 0, abs(y["gradient"]) >= np.sort(abs(y["gradient"]))[-4])
+    "Compression keeps fewer elements": lambda x, y: (
+        np.array_equal(y["top-k"] != 0, abs(y["gradient"]) >= np.sort(abs(y["gradient"]))[-4])
         and (len(set(y["scaled sign"])), len(set(y["ternary"]))) == (2, 3)
     ),
-    "Top-1 compression diverges": lambda x, y: rises(y["top-1"]) and y["error feedback"][-1] < 0.01,
-    "Sparse messages grow": lambda x, y: (
+    "With error feedback, top-1 converges": lambda x, y: rises(y["no feedback"]) and y["feedback"][-1] < 0.01,
+    "Sparse messages reach 163%": lambda x, y: (
         rises(y["real gradients"][:16]) and y["random vectors"][-1] > y["uncompressed"][0]
     ),
-    "Only the ring's rounding error grows": lambda x, y: (
+    "Only the ring's error grows": lambda x, y: (
         rises(y["ring"]) and all(y[name][-1] < 1.05 * y[name][0] for name in ("all-gather", "all-to-all"))
     ),
-    "With momentum, sending only the top 1% is worse": lambda x, y: all(y["top 1%"] > y["uncompressed"]),
-    "Masking moves the best learning rate": lambda x, y: (
-        y["with masking"].argmin() > y["without masking"].argmin()
-        and y["with masking"].min() > max(0.75 * y["without masking"].min(), 3 * y["uncompressed"][0])
+    "With momentum, top 1% leaves": lambda x, y: (
+        sorted((name for name in y if "line" not in name), key=lambda name: y[name].min())
+        == ["uncompressed + momentum", "top 1%", "uncompressed", "top 1% + momentum"]
     ),
-    "A few power iterations come close": lambda x, y: all(
+    "The best rate is 2.5 with masking, 0.6 without": lambda x, y: (
+        [x[name][y[name].argmin()] for name in ("correction + masking", "momentum correction")] == [2.5, 0.6]
+    ),
+    "Power iteration approaches": lambda x, y: all(
         y[name][3] < 1.05 * y[f"{name}, line"][3] < y[name][0] for name in ("2 columns", "8 columns")
     ),
-    "Each crash throws the job back": lambda x, y: (
+    "40 steps of progress take 50": lambda x, y: (
         y["progress"][1:][np.diff(y["progress"]) < 0].tolist() == y["checkpoints"][[0, 2]].tolist() == [10, 30]
     ),
-    "Checkpointing wastes least": lambda x, y: y["total"].argmin() == abs(y["saving"] - y["repeated work"]).argmin(),
-    "A spare absorbs one crash": lambda x, y: (
-        y["one spare"][[0, 6, -1]].tolist() == [32, 32, 43] and y["no spare"][[0, 6, -1]].tolist() == [32, 43, 64]
+    "The formula is lowest": lambda x, y: y["total"].argmin() == abs(y["saving"] - y["repeated work"]).argmin(),
+    "The ring shrinks only when": lambda x, y: (
+        y["spares = 1"][[0, 6, -1]].tolist() == [4, 4, 3] and y["spares = 0"][[0, 6, -1]].tolist() == [4, 3, 2]
     ),
-    "More and longer links": lambda x, y: y["ring"][-1] > 100 * y["grid"][-1] > 1e4 * y["exponential"][-1],
-    "Gossip in random pairs": lambda x, y: y["ring neighbours"][-1] > 100 * y["random pairs"][20::21].max(),
-    "Infrequent averaging slows learning only": lambda x, y: all(
-        y["similar data"][-1] < 1.1 * every_step < y["different data"][-1] / 2
-        for every_step in y["averaging after every step, on either data"][[199, -1]]
+    "The exponential graph agrees fastest": lambda x, y: (
+        y["ring"][-1] > 100 * y["grid"][-1] > 1e4 * y["exponential"][-1]
     ),
-    "With more local steps": lambda x, y: (
-        (np.diff(abs(y["federated averaging"] - y["true minimum"])) >= 0).all()
-        and y["federated averaging"][[0, -1]] == pytest.approx([0.8, 0.5])
+    "Random pairs cut the error by 30%": lambda x, y: y["ring"][-1] > 100 * y["random pairs"][20::21].max(),
+    "On non-IID data, K = 20 leaves 4.": lambda x, y: (
+        y["IID, K = 20"][-1] < 1.1 * y["IID, K = 1"][-1] and y["non-IID, K = 20"][-1] // y["non-IID, K = 1"][-1] == 4
     ),
-    "An absent client stalls training only": lambda x, y: (
-        y["unique data"][8] > 0.95 * y["unique data"][4] and y["common data"][8] < 0.7 * y["common data"][4]
+    "With K = 200, FedAvg is off by 0.30": lambda x, y: (
+        (np.diff(abs(y["FedAvg"] - y["true minimum"])) >= 0).all() and y["FedAvg"][[0, -1]] == pytest.approx([0.8, 0.5])
     ),
-    "The fast sites wait": lambda x, y: (
+    "An absent client can stall": lambda x, y: (
+        y["non-IID"][8] > 0.95 * y["non-IID"][4] and y["IID"][8] < 0.7 * y["IID"][4]
+    ),
+    "The slowest uplink": lambda x, y: (
         rises(-seconds_by_lane(x["waiting"], y["waiting"]))
         and set(bars(x["receiving"])[:, 0])
         == {bars(x["sending"])[-1, 1]}  # all replies start when the slowest has sent
     ),
-    "With small messages, more hosts": lambda x, y: y["ring"][-1] / y["ring"][0] > 20 * y["tree"][-1] / y["tree"][0],
-    "A simple cost model is close for small and large messages": lambda x, y: (
-        max((ratio := y["measured"] / y["model"][::8])[[0, 1, 4, 5]]) < 2 < 3 < min(ratio[2:4])
+    "On 256 hosts, a ring takes 52": lambda x, y: y["ring"][-1] // y["tree"][-1] == 52,
+    "Polaris takes up to 9.2×": lambda x, y: all(
+        max(y[job][[0, 1, 4, 5]]) < 2 < 3 < min(y[job][2:4]) and round(max(y[job])) == worst
+        for job, worst in (("8 hosts", 9), ("256 hosts", 5))
     ),
-    "DDP starts its all-reduces": lambda x, y: during(x["all-reduce"], x["backward"]),
-    "FSDP must fetch the weights": lambda x, y: all(
+    "DDP queues a bucket": lambda x, y: during(x["all-reduce"], x["backward"]),
+    "FSDP communicates in both passes": lambda x, y: all(
         during(x["all-gather"], x[name]) for name in ("forward", "backward")
     ),
     "Tensor parallelism sends less": lambda x, y: (
         np.sign(y["tensor parallel"] - y["data parallel"]).tolist() == [-1, -1, 0, 1]
     ),
-    "In GPipe, every stage waits": lambda x, y: (
+    "GPipe leaves a stage 27% idle": lambda x, y: (
         seconds_by_lane(x["waiting"], y["waiting"]).tolist() == [90] * 4 and most_held(x) == 8
     ),
-    "Alternating the passes, a stage holds at most 4 of 8": lambda x, y: most_held(x) == 4,
-    "More microbatches leave": lambda x, y: rises(-y["3 / (M + 3)"]) and y["measured"][-1] < y["measured"][0],
+    "1F1B holds at most 4 of 8": lambda x, y: most_held(x) == 4,
+    "More microbatches leave": lambda x, y: rises(-y["formula"]) and y["measured"][-1] < y["measured"][0],
 }
 
 
@@ -130,3 +135,67 @@ def test_the_hierarchical_allreduce_is_faster_on_16_links_than_the_ring_on_4():
         assert len({(e.rank, e.peer) for e in sends if e.rank // 4 != e.peer // 4}) == links
         seconds.append(run.seconds)
     assert seconds[1] > 3 * seconds[0]
+
+
+def edited(lesson, cells, edits):
+    """Run the first cell that holds each text of `cells`, with `edits`. Return the last value and the variables."""
+    (path,) = NOTEBOOKS.glob(f"{lesson}_*.ipynb")
+    book = json.loads(path.read_text(encoding="utf-8"))["cells"]
+    code = ["".join(cell["source"]) for cell in book if cell["cell_type"] == "code"]
+    source = "\n".join(next(cell for cell in code if text in cell) for text in ["import ringlab", *cells])
+    for old, new in edits.items():
+        assert old in source, old
+        source = source.replace(old, new)
+    tree, variables = ast.parse(source), {"__name__": "__main__"}
+    last = ast.Expression(tree.body.pop().value)
+    exec(compile(tree, path.name, "exec"), variables)
+    return eval(compile(last, path.name, "eval"), variables), variables
+
+
+EDITS = [  # the lesson, its cells, the edits, and words of the figure, worked out from the lesson's formulas
+    ("10", ["p = 64"], {"p = 64": "p = 5"}, "On 5 ranks, every bucket takes 8 rounds"),
+    ("11", ["weak =", "Strong scaling"], {"0.8, 1e9": "0.8, 4e9"}, f"speedup of {0.8 / (2 * 4 / 50):g} "),
+    ("11", ["simulated =", "peaks"], {"=100e-6": "=1e-3", ", 16, 32, 64, 128": ""}, "α = 1000 µs (points)"),
+    (
+        "12",
+        ["versions", "def sparse_ring", "def sparsify", "counted"],
+        {"16, 0.1": "2, 0.2", "p = 8": "p = 2"},
+        f"reach {2 * (1 - 0.8**2):.0%}",
+    ),
+    ("13", ["uptimes", "young"], {"60, 24 * 3600": "50, 3600"}, f"at {(2 * 50 * 3600) ** 0.5 / 60:g} minutes"),
+    ("14b", ["def fedavg_limit", "levels"], {"[1.0, 4.0]": "[1.0, 9.0]"}, f"off by {0.9 - 0.5:.2f}"),
+    ("15", ["def hierarchical", "rl.cables"], {"4, 4, 2**18": "1, 3, 6"}, "is 1.0× as fast"),
+    (
+        "15",
+        ["def model_times", "size, hosts ="],
+        {"= 1000, 2 ** np.arange(1, 9)": "= 0, np.array([2, 4])"},
+        f"On 4 hosts, a ring takes {(56 * 0.6 + 6 * 5) / (14 * 0.6 + 4 * 5):.3g}×",
+    ),
+    ("18b", ["def run_stage", "def simulate", "busy"], {"= 4, 8": "= 3, 2"}, f"{2 / (2 + 2):.0%} idle"),
+    (
+        "18b",
+        ["def run_stage", "def simulate", "busy", "warmup", "alternating =", "1F1B holds"],
+        {"= 4, 8": "= 3, 5"},
+        "at most 3 of 5",
+    ),
+    (
+        "20",
+        ["def merge", "def ring_attention", "def simulate", "threshold"],
+        {"4, 1e9, 64": "2, 1e9, 8", "alpha=1e-6": "alpha=6.5536e-5"},
+        "above 64 tokens",
+    ),
+]
+
+
+@pytest.mark.parametrize(("lesson", "cells", "edits", "words"), EDITS)
+def test_the_words_of_a_figure_follow_an_edit(lesson, cells, edits, words):
+    figure, _ = edited(lesson, cells, edits)
+    assert words in (figure.still() if hasattr(figure, "still") else figure._repr_html_())
+
+
+def test_the_split_matrices_have_the_shapes_of_the_shards():
+    cells = ["def shard", "def block_backward", "def gradient_errors", "still_image"]
+    _, variables = edited("18", cells, {"32, 64, 128": "8, 64, 30", "ranks=4": "ranks=3, wire='virtual'"})
+    boxes = [(np.ptp(box.y), np.ptp(box.x)) for box in variables["figure"].data if box.fill]
+    X, A, H, B = (8, 64), (64, 10), (8, 10), (10, 64)
+    np.testing.assert_allclose(boxes, [X, *[A] * 3, *[H] * 3, *[B] * 3, *[X] * 4])

@@ -122,37 +122,37 @@ def test_08_order_and_cancellation():
 
 
 def test_10_overlap():
-    text = saved("10", "Only an all-reduce in the background can hide")[1]
+    text = saved("10", "Only a background all-reduce")[1]
     assert re.findall(r"(\w+): communication overlaps", text) == ["background"]
     for _, exposed in curves("10", "until their latencies add up").values():
         assert 0 < exposed.argmin() < len(exposed) - 1
-    best, cliff = (trace["x"][0] for trace in saved("10", "latencies add up")[0]["data"] if "text" in trace)
+    cliff, best = (trace["x"][0] for trace in saved("10", "latencies add up")[0]["data"] if "text" in trace)
     assert best == round((0.1 / 700e-6) ** 0.5)
     assert cliff == pytest.approx((0.1 - 0.035) / 14e-6, rel=0.1)  # the all-reduces outlast the backward pass
-    few = saved("10", "the last bucket stays exposed, whatever the bucket size")[0]["data"]
+    few = saved("10", "exposed at every size")[0]["data"]
     for backward, exposed in zip(few[::3], few[2::3], strict=True):
         assert exposed["base"][-1] >= round(backward["base"][-1] + backward["x"][-1], 2) and exposed["x"][-1] > 0
-    eight, many = (numbers("10", f"On {p} ranks", r"(\S+) ms exposed") for p in (8, 64))
+    eight, many = (numbers("10", words, r"(\S+) ms exposed") for words in ("at every size", "On 64 ranks"))
     assert many[:5] == sorted(many[:5], reverse=True) and all(np.greater(many, eight))
 
 
 def test_11_scaling():
-    (p, weak), (_, strong), (_, limit) = curves("11", "stalls below a speedup of 20").values()
+    (p, weak), (_, strong), (_, limit) = curves("11", "tends to a speedup of 20").values()
     assert limit == pytest.approx(20)
     assert all(weak > 0.95 * p) and 19 < strong.max() < 20
-    for _, speedup in curves("11", "adding ranks eventually makes a step slower").values():
+    for _, speedup in curves("11", "more ranks can be slower").values():
         assert speedup[-1] < speedup.max()
-    peaks = [p[speedup.argmax()] for p, speedup in curves("11", "eventually makes a step slower").values()]
-    assert list(marks("11", "eventually makes a step slower")) == [f"peak at <br> {p:.0f} ranks" for p in peaks]
+    peaks = [p[speedup.argmax()] for p, speedup in curves("11", "more ranks can be slower").values()]
+    assert list(marks("11", "more ranks can be slower")) == [f"P = {p:.0f}" for p in peaks]
 
 
 def test_11b_memory():
-    memory = curves("11b", "Only ZeRO-3's memory keeps falling")
+    memory = curves("11b", "Only ZeRO-3's memory tends to zero")
     assert [name for name, (_, y) in memory.items() if y[-1] < 0.99 * y[-2]] == ["ZeRO-3"]
-    (_, held), (_, full) = curves("11b", "a quarter of the gradient, plus one whole layer").values()
+    (_, held), (_, full) = curves("11b", "25% to 73% of a gradient").values()
     assert held[1::4] == pytest.approx(full[0] / 4, rel=0.01)
     assert sum(held[2::4] - held[0]) == full[0]
-    parts = np.array([trace["x"] for trace in saved("11b", "Each ZeRO stage saves memory")[0]["data"][:4]])
+    parts = np.array([trace["x"] for trace in saved("11b", "Temporary buffers add")[0]["data"][:4]])
     assert all(np.diff(parts.sum(axis=0)) < 0) and all(np.diff(parts[3]) > 0)
 
 
@@ -160,24 +160,24 @@ def test_20_ring_attention():
     def work(words):
         return np.array([json.loads(row) for row in re.findall(r"score (\[.*\])", saved("20", words)[1])])
 
-    assert work("in four rounds, every query meets every key").sum() == 24**2
-    assert (work("early tokens go idle") > 0).sum(axis=0).tolist() == [1, 2, 3, 4]
-    assert not np.ptp(work("gives every rank equal work"), axis=1).any()
-    (n, total), (_, alone) = curves("20", "computation hides the transfers").values()
+    assert work("In 4 rounds, every query meets every key").sum() == 24**2
+    assert (work("1.72× the mean work") > 0).sum(axis=0).tolist() == [1, 2, 3, 4]
+    assert not np.ptp(work("1.00× the mean work"), axis=1).any()
+    (n, total), (_, alone) = curves("20", "hidden above 32 tokens").values()
     assert total[n > 33] == pytest.approx(alone[n > 33]) and all(total[n < 31] > alone[n < 31])
 
 
 def test_21_experts():
-    loads = re.findall(r"experts: (\[.*\])", saved("21", "the rank that holds its expert")[1])
+    loads = re.findall(r"experts: (\[.*\])", saved("21", "its expert's rank")[1])
     totals = [sum(json.loads(load)) for load in loads]
     assert (totals[0], max(totals), totals[-1]) == (0, 32, 0)
-    imbalance = curves("21", "evens out the experts' loads")
+    imbalance = curves("21", "takes the imbalance from")
     assert imbalance["busiest expert"][1][0] > 4 and imbalance["busiest expert"][1][-20:].max() < 1.5
 
 
 @pytest.mark.parametrize(
     ("lesson", "words"),
-    [("20", "every query meets every key"), ("20", "early tokens go idle"), ("21", "the rank that holds its expert")],
+    [("20", "every query meets every key"), ("20", "1.72× the mean work"), ("21", "its expert's rank")],
 )
 def test_no_label_of_an_animation_is_empty(lesson, words):
     """Plotly removes an empty label, and a transition does not bring it back in the frame that needs it."""

@@ -164,7 +164,8 @@ def test_the_simulated_waste_matches_the_exact_expectation(tau):
 @pytest.mark.slow
 def test_a_job_resumes_exactly_whenever_it_crashes():
     model, (images, labels) = rl.training.model, rl.training.digits()
-    run_job = definitions("13", model=model, images=images, labels=labels, initial=model.start((64, 8, 10))).run_job
+    initial = model.start((64, 8, 10))
+    run_job = definitions("13", model=model, images=images, labels=labels, initial=initial, SAVE_EVERY=10).run_job
     expected, _ = run_job([])
     resumed, log = run_job([4, 10, 39])  # before the first checkpoint, just after one, and in the last step
     np.testing.assert_array_equal(resumed, expected)

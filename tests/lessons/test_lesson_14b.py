@@ -86,5 +86,5 @@ def test_a_site_with_a_ring_is_one_client_with_a_larger_batch(lesson):
 
 @pytest.mark.parametrize("uplinks", [(2, 50, 500), (30, 8, 30)])
 def test_the_slowest_uplink_sets_the_time_of_a_round(lesson, uplinks):
-    lesson.sites = np.split(np.arange(900), 3)
+    lesson.LATENCY = 0.01
     assert lesson.round_time(uplinks, 3) == pytest.approx(0.015 + 2 * (0.01 + 0.15424 / min(uplinks)), rel=0.01)
