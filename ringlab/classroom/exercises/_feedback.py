@@ -8,7 +8,7 @@ import contextlib
 import re
 from collections.abc import Iterator, Sequence
 from contextvars import ContextVar
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any, TypeVar
 
 from ...programs.simulation import simulate_program
@@ -28,6 +28,7 @@ class Attempts:
     last: Attempt | None = None
     small: bool = False  # whether this run is on the small cases
     has_small: bool = False
+    known: dict[Any, Any] = field(default_factory=dict)
 
 
 _attempts: ContextVar[Attempts | None] = ContextVar("attempts", default=None)
@@ -49,6 +50,12 @@ def choose(realistic: Cases, small: Cases) -> Cases:
         return realistic
     attempts.has_small = True
     return small if attempts.small else realistic
+
+
+def known() -> dict[Any, Any]:
+    """Return a cache that a check shares with its run on the small cases."""
+    attempts = _attempts.get()
+    return attempts.known if attempts else {}
 
 
 def register(attempt: Attempt) -> None:

@@ -68,9 +68,10 @@ def not_written(what: str, function: object) -> Outcome:
     return Outcome(False, f"{STUB}: {what}")
 
 
-def _run(check: Callable[[], Any], small: bool = False) -> tuple[Any, _feedback.Attempts, str]:
+def _run(check: Callable[[], Any], small: bool = False, known: Any = ()) -> tuple[Any, _feedback.Attempts, str]:
     """Return the outcome of a check, its attempts and what it printed."""
     with _feedback.collecting(small) as attempts, capturing_prints() as printed:
+        attempts.known.update(known)
         try:
             outcome = check()
         except Failed as failed:
@@ -96,7 +97,7 @@ def judged(check: Function) -> Function:
             if isinstance(outcome, Outcome) and not is_grading():
                 text, failing = outcome.text, None if outcome or outcome.text.startswith(STUB) else attempts.last
                 if failing and attempts.has_small and "STALL" not in text:
-                    small, again, its_prints = run(small=True)
+                    small, again, its_prints = run(small=True, known=attempts.known)
                     if not small and set(ERRORS.findall(small.text)) <= set(ERRORS.findall(text)):
                         text, failing, printed = small.text, again.last, its_prints
                 outcome._report = _feedback.report_on(text, failing, printed)

@@ -19,7 +19,7 @@ from ...verdicts import RinglabError
 from ...wires.network import Network
 from .._feedback import recorder
 from . import reference
-from ._feedback import Attempt, program_job, register
+from ._feedback import Attempt, known, program_job, register
 from ._problems import Problem, as_data
 from .outcome import Failed, Outcome
 from .playing import failure
@@ -70,11 +70,15 @@ def require_own(*answers: Answer | None) -> None:
 
 def replacements(answer: Answer, checks: Mapping[str, Callable[[Answer], object]]) -> dict[str, Answer]:
     """Return the reference version of each earlier function that fails its check, as `answer` would find it."""
-    found: dict[str, Answer] = {}
+    earlier, found = known().get(tuple(checks), (None, {}))
+    if earlier is answer:
+        return dict(found)
+    found = {}
     for name, passes in checks.items():
         if not passes(functools.partial(_call, answer, dict(found), name)):
             found[name] = getattr(reference, name)
-    return found
+    known()[tuple(checks)] = answer, found
+    return dict(found)
 
 
 def using(answer: Answer, replaced: Mapping[str, Answer]) -> Answer:
