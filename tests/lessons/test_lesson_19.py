@@ -17,7 +17,7 @@ from ringlab.classroom.grading import asked, editions, judge
 from ringlab.verdicts import BadInput
 
 pytestmark = pytest.mark.slow
-solved = partial(answered, "19", "".join(STAGES.values()))
+solved = partial(answered, "19", "".join(STAGES.values()), seconds_per_element=1e-6)
 
 
 def check(stage, lesson):
