@@ -433,7 +433,7 @@ def test_a_hint_quotes_the_learners_file_and_not_the_same_line_of_a_helpers(tmp_
     def mine(chunks, rank, send, recv):
         return ring_helper.ring(chunks, rank, send, recv)
 
-    assert "line 4 of ring_helper.py: chunks[rank] += recv(" in rl.check(mine, ranks=3).hint
+    assert "Line 4 of ring_helper.py: chunks[rank] += recv(" in rl.check(mine, ranks=3).hint
     assert "return ring_helper.ring(chunks, rank, send, recv)" in rl.check(mine, ranks=3, seed=0).hint
 
 

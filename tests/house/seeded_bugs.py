@@ -1902,8 +1902,8 @@ BUGS = [
     Bug(
         "any unused value is a cause",
         "classroom/_feedback/causes.py",
-        "if _takes_message(step) or _updates_a_copy(step):",
-        "if step.binds:",
+        "if _takes_message(step) or",
+        "if step.binds or",
         "classroom/test_feedback.py::test_a_mistake_is_told_with_its_place_and_its_values",
     ),
     Bug(

@@ -9,7 +9,7 @@ import ast
 import itertools
 from collections.abc import Iterator, Sequence
 
-from ...trace._expressions import code_of, is_number, resolved
+from ...trace._expressions import code_of, evaluate, is_number, resolved
 from ...trace._values import kind_of
 from . import phrases
 from .account import Account, Focus
@@ -211,7 +211,7 @@ def _catch_all(step: Step) -> int:
 def _lost(run: Evidence) -> Iterator[Account]:
     """A message, an update of an array in the slice, or a needed input never reaches the result."""
     for step in {step.node: step for step in reversed(run.steps)}.values():
-        if _takes_message(step) or _updates_a_copy(step):
+        if _takes_message(step) or _updates_a_copy(step) or _compares_instead(step, run):
             if found := lost_value(step, run.flow):
                 yield found
     if not run.execution.is_complete:
@@ -242,7 +242,7 @@ def lost_value(step: Step, flow: Dataflow) -> Account | None:
         if isinstance(node.value, ast.Compare):
             text = f"{where} only compares, so {code(resolved(node.value.left, end.before))} is not changed"
         elif code_of(node).startswith("print("):
-            text = f"the `print` on {where} receives a message and does not keep it" * bool(end.notes)
+            text = f"the `print` on {where} takes a message of its own, and does not keep it" * bool(end.notes)
         return _cause(end, text, why, "Assign the value to where it belongs.", end.communicates) if text else None
     name = base_of(end.targets[0]) if end.targets else min(end.changed)
     text = f"{where} stores {value(end.after[name])} in {code(name)}, but that value is never used"
@@ -259,6 +259,8 @@ def lost_value(step: Step, flow: Dataflow) -> Account | None:
 def _takes_message(step: Step) -> bool:
     received = [note.get("value") for note in step.notes if note["kind"] == "recv"]
     results = [call.get("result") for call in step.calls if call.get("new")] if step.communicates else []
+    if received and code_of(step.node).startswith("print("):
+        return True
     if isinstance(step.node, ast.Expr) and (step.changed or len(step.calls) > 1 or len(step.notes) > 1):
         return False  # another call on that line takes it
     return any(map(_holds_arrays, received + results)) or (
@@ -270,6 +272,15 @@ def _updates_a_copy(step: Step) -> bool:
     """Whether a step has the form `x = x / p`, for an array that belongs to a list or to the calling function."""
     names = step.binds if isinstance(step.node, ast.Assign) and isinstance(step.node.value, ast.BinOp) else ()
     return any(name in step.reads and is_array(step.before.get(name)) and _original_of(name, step) for name in names)
+
+
+def _compares_instead(step: Step, run: Evidence) -> bool:
+    """Whether a loop has `x == y` where `=` would have changed a local variable that the wrong value depends on."""
+    match step.node:
+        case ast.Expr(ast.Compare(ast.Name(name), [ast.Eq()]) as test) if step.loops and not run.focus.wrong_step:
+            origin = step.origin(name)
+            return origin in run.feeding and not origin.loops and evaluate(test, step.before) is False
+    return False
 
 
 def _original_of(name: str, step: Step) -> str:

@@ -127,6 +127,7 @@ def _explained(attempt: Attempt, execution: Execution, report: Report) -> Report
         symptom = _symptom(attempt, execution, rank) or symptom
         if attempt.verdict not in ("STALL", "OVER_BOUND"):
             failure = " ".join([*attempt.lines, rank.error["text"] if rank.error else ""])
+            failure += " None" * bool(attempt.example and attempt.example.actual is None)
             cause = find_cause(Evidence(execution, symptom.focus, attempt.needs, failure))
     cause = None if cause and cause.sentences[0] in symptom.sentences else cause
     first, *more = attempt.lines

@@ -46,7 +46,7 @@ def how_often(count: int) -> str:
 def arithmetic(node: ast.expr, step: Step) -> str:
     """Return "`(rank - k) % p` is (0 - 2) % 4 = 2", or "" if there is nothing to work out."""
     result = evaluate(node, step.before)
-    if result is UNKNOWN or isinstance(node, ast.Constant):
+    if result is UNKNOWN or isinstance(getattr(node, "operand", node), ast.Constant):
         return ""
     if isinstance(node, ast.IfExp) and is_number(result):
         chosen = node.body if (test := evaluate(node.test, step.before)) else node.orelse

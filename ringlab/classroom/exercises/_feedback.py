@@ -79,6 +79,9 @@ def report_on(text: str, attempt: Attempt | None, printed: str) -> Report:
     lines = CODE.sub(lambda code: "deadlock: " * (code[1] == "DEADLOCK"), text).split("\n")
     if attempt is None:
         return Report(lines, printed=printed)
+    lines = [
+        line for line in lines if not line.endswith(("Does it return its answer?", "inputs are unchanged"))
+    ] or lines
     lead = match[0] if (match := LEAD.match(lines[0])) else ""
     if error := attempt.error:
         attempt = replace(attempt, verdict=error.verdict, rank=attempt.rank if error.rank is None else error.rank)

@@ -225,7 +225,7 @@ def _wrong_message(rank: Rank, finding: Finding) -> Account | None:
             lines += phrases.working(maker, _other_operands(maker))
         why = "A round either adds the received chunk, element by element, or stores it."
         return Account(Focus(maker), lines, why, f"Check what {line_of(maker)} computes from the two arrays.")
-    fix = FAMILIES[finding.family][1] * guilty
+    fix = FAMILIES[finding.family][1] * (guilty or finding.family in ("twice", "dropped", "foreign"))
     in_one_phase = sum(one.node is storing.node for one in rank.steps) < len(rank.events("recv"))
     if " changes " in text:
         lines += [*phrases.working(storing, _other_operands(storing) or suspects), sentence(finding.text)]
@@ -419,6 +419,8 @@ def _other_operands(step: Step) -> list[ast.expr]:
 
 
 def _fill(value: Any) -> Any:
+    if kind_of(value) == "list" and value["len"] == 1:
+        return _fill(value["items"][0])
     return value.get("fill") if isinstance(value, dict) else value
 
 

@@ -741,6 +741,14 @@ MISTAKES = [
         {6: "c = (rank - k - 1) % p\nmine = chunks[c]\nchunks[c] = recv(left)\nchunks[c] += mine"},
         ["`mine`, from line 7, is not a copy: line 8 changes it too"],
     ),
+    case(
+        "a print waits for a message",
+        RING,
+        {9: "chunks[rank - k] = recv(left)\nprint(recv(left))"},
+        ["the `print` on line 10 takes a message"],
+        10,
+    ),
+    case("== for a number", BUCKETS, {6: "total == 0"}, ["line 6 only compares, so `total` is not changed"]),
     case("two slips", RING, ADDS_TWICE | {7: "for k in range(p):"}, ["Line 6 adds 3 times and line 9 adds 4 times"]),
     case("index with :=", RING, {8: "send(chunks[(out := (rank - k) % p)], right)"}, ["(0 - 0) % 4 = 0"], 8),
     case(
