@@ -17,6 +17,7 @@ const KEYS = [
   ["M", "buffers or matrix"],
   ["T", "rounds or as it happened"],
   ["Enter", "history of a chunk, then arrows"],
+  ["0 to 9", "answer a quiz with that chunk"],
   ["Esc", "close, then leave"],
   ["?", "these keys"],
 ];

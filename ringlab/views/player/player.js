@@ -140,6 +140,8 @@ export function mountRing(host, data, options = {}) {
 
   function lines(aloud) {
     if (state.byTime) return [runs.length > 1 ? narrateRace(runs, state.now) : narrateTime(run, state.now)];
+    // With reduced motion, the next question comes with the reply to a right answer, and must not hide that round.
+    if (asking() && state.lead.startsWith("Right")) return [`${state.lead} ${sentence(aloud)}`, quiz.question()];
     if (asking()) return [state.lead || (state.s ? sentence(aloud) : `You are rank ${quiz.rank}.`), quiz.question()];
     const words = [`${state.lead} ${sentence(aloud)}`.trim()];
     if (quiz?.open() && !state.catchingUp) words.push(quiz.ahead());

@@ -249,7 +249,7 @@ export function chartScene(view, range, width) {
     dash: [7, 4],
   }));
   const curves = data.compare ? totals.toReversed() : [...totals, ...terms];
-  const ghost = before ? [{ name: "before", colour: "soft", times: timesOf(data, before, "total"), stroke: 2, dash: [2, 4] }] : [];
+  const ghost = before ? [{ name: narrow ? "··· before" : "before", colour: "soft", times: timesOf(data, before, "total"), stroke: 2, dash: [2, 4] }] : [];
   const selected = [x(stops[at]), y(totals[0].times[at])];
   const soft = { colour: "soft", size: 12 };
   const marks = [

@@ -32,7 +32,7 @@ export const isFirst = (name) => !window[`ringlab-${name}`] && (window[`ringlab-
 export function guardPlainOutputs() {
   function guard(event) {
     const { target, key } = event;
-    const outputs = ".jp-Notebook:has([class*=ringlab-]) :is(.jp-RenderedHTMLCommon,.jp-OutputArea-output) *";
+    const outputs = ".jp-Notebook:has([class*=ringlab-]) :is(.jp-RenderedHTMLCommon,.jp-OutputArea) *";
     if (!target.matches?.(outputs)) return;
     target.toggleAttribute("data-lm-suppress-shortcuts", !isForPage(event));
     if (key === "Escape" && !target.shadowRoot) target.closest(".jp-Cell").focus();

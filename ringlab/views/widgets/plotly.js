@@ -1,6 +1,6 @@
-// What Plotly's charts need from any page that shows them: its colours, and a swipe that scrolls.
+// What Plotly's charts need from any page that shows them: its colours, enough room, and a swipe that scrolls.
 
-import STYLE from "../built/chart-colours.css";
+import STYLE from "./plotly.css";
 import { isFirst } from "./keeping.js";
 
 export function adaptCharts() {

@@ -25,7 +25,7 @@ def my_ring(chunks, rank, send, recv):
 rl.check(my_ring, ranks=4)"""
 LONG = "def cost(p, n, alpha, beta):\n    return p * alpha\n" + "# notes\n" * 50 + "rl.exercises.cost.check(cost)"
 FIGURES = {  # a cell, and a label in its figure
-    "rl.plot([2, 4, 6], points={'ring': [1, 2, 3]}, xlabel='ranks', alt=f'It reaches {1 + 2}.')": "ranks",
+    "rl.plot(points={'ring': [1, 2, 3]}, title='A long title. ' * 4, xlabel='ranks', alt=f'It reaches {1 + 2}.')": "ranks",
     "rl.show(rl.run('ring', wire='virtual'), round=0)": "reduce-scatter",
     "rl.curves(view='curves')": "2(P − 1)",
     "rl.timeline(rl.run('ring', wire='virtual', network=rl.Network(1e-3, 1e-9)))": "rank 0",
@@ -50,7 +50,7 @@ def notebook(browser, server, sources, **device):
 def run(page, number, key="Shift+Enter"):
     cell = page.locator(".jp-CodeCell").nth(number)
     cell.scroll_into_view_if_needed()
-    cell.locator(".cm-line").first.click()
+    cell.locator(".cm-line").first.click(position={"x": 5, "y": 5})  # the cell toolbar may cover its middle
     page.keyboard.press(key)
     return cell
 
@@ -156,10 +156,21 @@ class TestFigures:
         dashes = outputs[2].locator(".picture > svg").evaluate_all("all => all.map(one => one.style.strokeDasharray)")
         assert len(dashes) == 4 and dashes[0] not in dashes[1:]
 
+    def test_a_narrow_notebook_does_not_cut_off_a_title(self, outputs):
+        outputs[0].page.set_viewport_size({"width": 768, "height": 1024})
+        old = outputs[0].locator(".gtitle").element_handle()
+        chart = run(outputs[0].page, 0, "Control+Enter")
+        old.wait_for_element_state("hidden")
+        title, picture = (chart.locator(part).first.bounding_box() for part in (".gtitle", ".main-svg"))
+        assert outputs[0].bounding_box()["width"] < title["width"] <= picture["width"]
+        scroller = chart.locator(".jp-OutputArea-child").first
+        swipe(chart.page, *centre(scroller), -120, 0)
+        expect(scroller).not_to_have_js_property("scrollLeft", 0)
+
 
 def test_the_quiz_has_targets_for_a_finger(show):
     shown = show(rl.show(traced(), ask=0), size=(500, 900), has_touch=True, reduced_motion="reduce")
-    for name, reply in (("c1", "Not c1"), ("c0", "Right: c0")):
+    for name, reply in (("c1", "Not c1"), ("c0", "Right: c0 goes to rank 1. Round 0")):
         box = shown.button(name).bounding_box()
         assert min(box["width"], box["height"]) >= 44
         shown.button(name).tap()
