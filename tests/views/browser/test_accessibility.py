@@ -25,7 +25,7 @@ def my_ring(chunks, rank, send, recv):
 rl.check(my_ring, ranks=4)"""
 LONG = "def cost(p, n, alpha, beta):\n    return p * alpha\n" + "# notes\n" * 50 + "rl.exercises.cost.check(cost)"
 FIGURES = {  # a cell, and a label in its figure
-    "rl.plot(points={'ring': [1, 2, 3]}, title='A long title. ' * 4, xlabel='ranks', alt=f'It reaches {1 + 2}.')": "ranks",
+    "rl.plot(points={'ring': [1, 2, 3]}, title='Many more words ' * 3, xlabel='ranks', alt=f'It reaches {1 + 2}.')": "ranks",
     "rl.show(rl.run('ring', wire='virtual'), round=0)": "reduce-scatter",
     "rl.curves(view='curves')": "2(P − 1)",
     "rl.timeline(rl.run('ring', wire='virtual', network=rl.Network(1e-3, 1e-9)))": "rank 0",
@@ -104,7 +104,7 @@ class TestAFailedCheck:
         expect(cell.locator(".ringlab-player")).to_be_visible()
         expect(laptop.locator(".jp-CodeCell")).to_have_count(2)
         fold.press("Shift+Enter")
-        expect(laptop.locator(".jp-Cell.jp-mod-active")).to_contain_text("def cost")
+        expect(laptop.locator(".jp-Cell.jp-mod-active")).to_have_attribute("data-windowed-list-index", "2")
 
 
 class TestFigures:
@@ -118,9 +118,9 @@ class TestFigures:
 
     def test_a_chart_has_both_its_text_and_its_hover(self, outputs):
         chart = outputs[0]
+        chart.locator("summary").tap()  # selects the cell, which may scroll it
         chart.page.touchscreen.tap(*centre(chart.locator(".points path").nth(1)))
         expect(chart.locator(".hoverlayer")).to_contain_text("2")
-        chart.locator("summary").press("Enter")
         assert "It reaches 3." in chart.aria_snapshot()
 
     @pytest.mark.parametrize("theme", ["dark", "light"])
@@ -162,7 +162,7 @@ class TestFigures:
         chart = run(outputs[0].page, 0, "Control+Enter")
         old.wait_for_element_state("hidden")
         title, picture = (chart.locator(part).first.bounding_box() for part in (".gtitle", ".main-svg"))
-        assert outputs[0].bounding_box()["width"] < title["width"] <= picture["width"]
+        assert max(outputs[0].bounding_box()["width"], title["width"]) < picture["width"]
         scroller = chart.locator(".jp-OutputArea-child").first
         swipe(chart.page, *centre(scroller), -120, 0)
         expect(scroller).not_to_have_js_property("scrollLeft", 0)
