@@ -17,6 +17,7 @@ RANKS = range(4)  # of the two rings that are traced by hand
 RANK_NAMES = [f"rank {rank}" for rank in RANKS]
 BANDWIDTHS = (10, 20, 25, 50)  # GB/s at which 1 MB takes a multiple of 10 µs
 GROUP_BANDWIDTH = 100
+MARGIN = 1.1  # the least ratio of two times of which students must pick the shorter
 
 
 @dataclass(frozen=True)
@@ -64,8 +65,6 @@ def trace(rng: Random, order: Sequence[int], shift: int) -> Question:
     history = runs.trace_ring(list(zip(*rows)), successor, first)
     routes = [[rank for k in range(6) for rank in RANKS if history[rank][k][0] == c] for c in RANKS]
     owners = [route[3] for route in routes]
-    sender = rng.choice(RANKS)
-    gathered = [f"c{chunk}" for chunk, _ in history[sender][3:]]
 
     def value(rank: int, k: int, chunk: int) -> int:
         return int(history[rank][k][1][chunk])
@@ -99,15 +98,6 @@ def trace(rng: Random, order: Sequence[int], shift: int) -> Question:
                 ],
                 table(["", *(f"c{c}" for c in RANKS)], ["rank"], ["value"]),
             ),
-            Part(
-                f"Name the chunk (c0 to c3) that rank {sender} sends in each round of the all-gather.",
-                [
-                    f"In round 3, it sends the chunk that it has completed: **{gathered[0]}**.",
-                    f"In rounds 4 and 5, it forwards what rank {successor.index(sender)} has just sent it: "
-                    f"**{listed(gathered[1:])}**.",
-                ],
-                table(["", "round 3", "round 4", "round 5"], ["chunk"]),
-            ),
         ],
     )
 
@@ -121,12 +111,15 @@ FAULTS = {
 }
 
 
-def diagnose(rng: Random, line: int, direction: int) -> Question:
+def diagnose(rng: Random, line: int, index_line: int, direction: int) -> Question:
     """Every variant has one fault of `FAULTS` and one wrong index, since an index is much harder to find."""
     ahead, behind = ("+", "-")[::direction]
-    start = rng.choice([offset for offset in (1, 2, 3) if (offset + direction) % 4])
-    owned = (start + direction) % 4
-    wrong = rng.choice([offset for offset in (1, 2, 3) if offset != owned])
+    while True:
+        start, wrong = rng.choices((1, 2, 3), k=2)
+        owned = (start + direction) % 4
+        if owned and wrong not in (start, owned):  # with equal offsets, both loops would take the same route
+            break
+    offsets = {4: start, 8: owned, index_line: wrong}
     right = ["def ring(chunks, rank, send, recv):", "    p = len(chunks)"]
     right += [f"    dst, src = (rank {ahead} 1) % p, (rank {behind} 1) % p"]
     for offset, operator in ((start, "+="), (owned, "=")):
@@ -139,7 +132,7 @@ def diagnose(rng: Random, line: int, direction: int) -> Question:
     right += ["    return chunks"]
     good, bad, reason = FAULTS[line]
     faulty = right.copy()
-    faulty[line - 1], faulty[7] = right[line - 1].replace(good, bad), f"    first = rank + {wrong}"
+    faulty[line - 1], faulty[index_line - 1] = right[line - 1].replace(good, bad), f"    first = rank + {wrong}"
     chunk = rng.choice(RANKS)
     early, halfway = runs.run_listing([*faulty[:7], faulty[-1]], 4, chunk)
     senders, final = runs.run_listing(faulty, 4, chunk)
@@ -159,36 +152,37 @@ def diagnose(rng: Random, line: int, direction: int) -> Question:
     listing = "\n".join(f"{number:2}  {text}" for number, text in enumerate(faulty, 1))
     return Question(
         "Diagnose a faulty ring",
-        "This function should be a ring all-reduce, with $P - 1$ rounds in each phase. Lines 1 to 4 are right, but "
-        "two of the other lines are wrong."
+        "This function should be a ring all-reduce, with $P - 1$ rounds in each phase. Two of the lines "
+        f"{listed(sorted([index_line, 5, 7, 9]))} and 11 are wrong. All other lines are right."
         f"\n\n```python\n{listing}\n```\n\n"
-        "It runs as printed on four ranks. Each chunk is one number. At the start, every chunk is 1 on rank 0, "
+        "In (a) and (b), four ranks run this code with both faults in it. "
+        "Each chunk is one number. At the start, every chunk is 1 on rank 0, "
         "10 on rank 1, 100 on rank 2 and 1000 on rank 3. A chunk's *route* lists the ranks that it visits, "
         "from its first sender to its last receiver.",
         [
             follow(
                 f"Give the route of c{chunk} in the first loop, and its value on each rank after that loop.",
                 early,
-                start,
+                offsets[4],
                 faulty[6],
                 halfway,
             ),
             follow(
                 f"Give the route of c{chunk} in the second loop, and its value on each rank when the function returns.",
                 senders[len(early) :],
-                wrong,
+                offsets[8],
                 faulty[10],
                 final,
             ),
             Part(
-                "Name the two wrong lines. For each, say in one sentence why it is wrong, and write the right line.",
+                "Name the two wrong lines, and rewrite them so that the function is right on four ranks.",
                 [
-                    f"Line **{line}**: {reason}.",
-                    f"Write **`{right[line - 1].strip()}`** instead.",
-                    "Line **8**: the all-gather must start with the rank's complete chunk, and this is another one.",
-                    f"A correct first loop ends with `k = p - 2`, and so completes chunk `rank + {start} {behind} "
-                    f"(p - 1)`. Modulo `p`, that gives **`{right[7].strip()}`**. Accept any line that is equivalent on "
-                    "four ranks.",
+                    f"The wrong lines are **{listed(sorted([line, index_line]), ' and ')}**. Any other repair that "
+                    "makes the function right on four ranks also earns all three marks.",
+                    f"In line {line}, {reason}. Write **`{right[line - 1].strip()}`**",
+                    "The second loop must start with the chunk that the first completes. That is chunk "
+                    f"`first {behind} 3`, modulo 4, with the `first` of line 4. "
+                    f"So line {index_line} must be **`{right[index_line - 1].strip()}`** or equal to it modulo 4.",
                 ],
             ),
         ],
@@ -196,8 +190,8 @@ def diagnose(rng: Random, line: int, direction: int) -> Question:
 
 
 JOBS = {
-    "reduce-scatter": "Every rank has another array of {} MB. Each needs a different one of the $P$ equal chunks of "
-    "the sum of these arrays, and nothing else.",
+    "reduce-scatter": "Every rank has another array of {} MB. Rank 0 needs only chunk c0 of the sum of these "
+    "arrays, the next rank only the next chunk, and so on.",
     "all-gather": "Another array of {} MB in total is split into $P$ equal chunks, one on each rank. Every rank needs "
     "the whole array.",
 }
@@ -230,8 +224,8 @@ def traffic(rng: Random, phase: str, grows: bool) -> Question:
                 ],
             ),
             Part(
-                f"{JOBS[phase].format(other)} Name the collective that does exactly this. How many MB does each rank "
-                "send when it runs on the ring?",
+                f"{JOBS[phase].format(other)} Which operation on page 1 does this and no more? How many MB does each "
+                "rank send in it?",
                 [
                     f"This is the **{phase}** on its own.",
                     f"It takes $P - 1$ rounds with chunks of {other} / {p} MB, so a rank sends {product(second)}.",
@@ -262,12 +256,13 @@ def timing(rng: Random, degraded: str, buckets: int) -> Question:
     short = split // (buckets * rounds)
     return Question(
         "Predict the time",
-        f"A ring of {p} ranks, wired in rank order, all-reduces an array of {size} MB. {links(latency, bandwidth)}",
+        f"A ring of {p} ranks, wired in rank order, runs an all-reduce. Each rank has an array of {size} MB. "
+        f"{links(latency, bandwidth)}",
         [
             Part(
                 "How long does one round take, and how long does the all-reduce take?",
                 [
-                    f"A message has {size} / {p} = **{counts.message} MB**.",
+                    f"A message has {size} / {p} = {counts.message} MB. "
                     f"1 MB takes {rate} µs, so a round takes {latency} + {chunk} × {rate} = **{total // rounds} µs**.",
                     f"The all-reduce takes $2(P - 1)$ rounds: {rounds} × {total // rounds} = **{total} µs**.",
                 ],
@@ -282,12 +277,12 @@ def timing(rng: Random, degraded: str, buckets: int) -> Question:
                 ],
             ),
             Part(
-                f"The link is repaired. The array is now cut into {buckets} equal buckets. Each gets a ring all-reduce "
-                "of its own, which starts when the previous one has ended. How long do they take together?",
+                f"The link is repaired. Each array is now cut into {buckets} equal buckets. The ring all-reduces one "
+                "bucket at a time, and finishes it before starting the next. What is the total time for all buckets?",
                 [
                     f"A bucket has {size // buckets} MB and a message {chunk // buckets} MB, so a round takes "
                     f"{latency} + {chunk // buckets} × {rate} = **{short} µs**.",
-                    f"Together they take {buckets} × {rounds} × {short} = **{split} µs**. "
+                    f"The total is {buckets} × {rounds} × {short} = **{split} µs**. "
                     f"The extra {split - total} µs are all latency.",
                 ],
             ),
@@ -295,12 +290,19 @@ def timing(rng: Random, degraded: str, buckets: int) -> Question:
     )
 
 
-def regime(rng: Random, bound: str, unknown: str) -> Question:
-    p, ratio = rng.choice([(6, 2), (6, 3), (8, 2), (8, 4), (9, 3), (12, 3), (12, 4)])
-    bandwidth, chunk = rng.choice([10, 25, 50]), rng.choice([1, 2]) * (1 if bound == "latency" else ratio)
-    size, rate = p * chunk, per_megabyte(bandwidth)
-    latency = chunk * rate * ratio if bound == "latency" else chunk * rate // ratio
-    sooner, wider = rng.sample([2, 4, 5], 2)
+def regime(rng: Random, bound: str, winner: str) -> Question:
+    """The upgrade of the larger term has the smaller factor, so neither the term nor the factor tells the winner."""
+    while True:
+        latency, bandwidth, chunk = rng.randrange(40, 301, 20), rng.choice([10, 25, 50]), rng.choice([2, 3, 4])
+        sooner, wider = sorted(rng.sample([2, 4, 5, 10], 2), reverse=bound == "bandwidth")
+        rate = per_megabyte(bandwidth)
+        terms = {"latency": latency, "bandwidth": chunk * rate}
+        upgraded = {"X": latency / sooner + chunk * rate, "Y": latency + chunk * rate / wider}
+        distinct = len({*terms.values(), *upgraded.values()}) == 4
+        if distinct and terms[bound] == max(terms.values()) and MARGIN * upgraded[winner] <= max(upgraded.values()):
+            break
+    p = rng.choice([4, 5, 7])
+    size = p * chunk
 
     def time(latency: int, bandwidth: int | None) -> int:
         return runs.time([runs.RING], p, size, runs.network(latency, bandwidth))
@@ -308,17 +310,9 @@ def regime(rng: Random, bound: str, unknown: str) -> Question:
     waiting, moving = time(latency, None), time(0, bandwidth)
     x, y = time(latency // sooner, bandwidth), time(latency, bandwidth * wider)
     rounds = waiting // latency
-    if unknown == "ranks":
-        ask = "With the same array and links, on how many ranks (more than one) would the two terms be equal?"
-        solved = (
-            rf"$P = \beta S / \alpha$ = {rate} × {size} / {latency} = **{runs.whole(p * moving / waiting)}** ranks."
-        )
-    else:
-        ask = "With the same ranks and links, for what size of array would the two terms be equal?"
-        solved = rf"$S = \alpha P / \beta$ = {latency} × {p} / {rate} = **{runs.whole(size * waiting / moving)} MB**."
     return Question(
         "Latency or bandwidth?",
-        f"A ring of {p} ranks all-reduces an array of {size} MB. {links(latency, bandwidth)}",
+        f"A ring of {p} ranks runs an all-reduce. Each rank has an array of {size} MB. {links(latency, bandwidth)}",
         [
             Part(
                 "Compute the latency term and the bandwidth term of the whole all-reduce. "
@@ -340,41 +334,40 @@ def regime(rng: Random, bound: str, unknown: str) -> Question:
                     f"**{'X' if x < y else 'Y'}** is faster.",
                 ],
             ),
-            Part(
-                f"Neither upgrade is bought. {ask}",
-                [r"The factor $2(P - 1)$ cancels, so the terms are equal when $\alpha = \beta S / P$.", solved],
-            ),
         ],
     )
 
 
-# How a group works -> its first stage, who takes part in the second, its third stage, and the first one's messages.
+# How a group works -> stage 1, who takes part in stage 2, stage 3, and the reasons for stage 1's rounds and size.
 INSIDE = {
     "ring": (
         "Each group runs a ring reduce-scatter, which leaves each member with one chunk of the group's sum. Call that "
         "chunk the member's *block*.",
         "The ranks whose blocks cover the same part of the array, one from each group, form a ring. All these rings "
-        "work at the same time.",
+        "work at the same time, and each does the following.",
         "Each group runs a ring all-gather of its members' blocks.",
-        "Stages 1 and 3 are each one phase of a ring of {members}, with chunks of {size} / {members} MB",
+        "Stage 1 is one phase of a ring of {members}",
+        "A message is one chunk: {size} / {members} =",
     ),
     "chain": (
         "In each group, the first member sends its whole array to the second in one message. That one adds its own "
         "and sends the result on, and so on, until the last member has the group's sum, called its *block*.",
-        "The last members of all groups form a ring, while the other ranks wait.",
+        "The last members of all groups form one ring, while the other ranks wait.",
         "In each group, the last member's result travels back from member to member, in one message per hop.",
-        "In stages 1 and 3, a whole array passes along a chain of {members}, one hop after another",
+        "Stage 1 passes along a chain of {members}, one hop after another",
+        "A message is a whole array of",
     ),
 }
 ACROSS = {
     "ring": (
-        "The ranks in a ring sum their blocks with an ordinary ring all-reduce.",
-        "The all-reduce cuts a block into {groups} chunks",
+        "The ring runs an ordinary ring all-reduce on its blocks, cutting each block into one piece per rank of "
+        "that ring.",
+        "The all-reduce cuts a block into {groups} pieces",
         "the ring has two phases of {groups} − 1 rounds",
     ),
     "pass_around": (
-        "Each rank in a ring sends its whole block to the next, and in later rounds forwards the block that it has "
-        "just received. They stop as soon as each has seen all the blocks of its ring, which it adds up.",
+        "Each rank of the ring sends its whole block to the next, and in later rounds forwards the block that it has "
+        "just received. Sending stops once each rank has every block of the ring. Each rank then sums these blocks.",
         "Blocks travel whole",
         "a rank needs the other groups' blocks, and gets one per round",
     ),
@@ -382,52 +375,63 @@ ACROSS = {
 
 
 def unfamiliar(rng: Random, inside: str, across: str) -> Question:
-    groups, members = rng.sample([3, 4, 5], 2)
-    p, stages = groups * members, runs.two_level(groups, members, inside, across)
+    ring_wins = rng.choice([True, False])
     while True:
+        groups, members = rng.sample([3, 4, 5], 2)
+        p, stages = groups * members, runs.two_level(groups, members, inside, across)
         size, latency, bandwidth = p * rng.choice([1, 2]), rng.choice([50, 100, 200]), rng.choice([10, 20, 25])
-        network = runs.grouped_network(p, members, latency, GROUP_BANDWIDTH, bandwidth)
-        total, ring = (runs.time(one, p, size, network) for one in (stages, [runs.RING]))
-        if max(total, ring) >= 1.1 * min(total, ring):  # no ties or near-ties
+        one, two = (runs.count(stage, p, size) for stage in stages[:2])
+        if one.rounds == two.rounds or {one.rounds, two.rounds} & {one.message, two.message}:
+            continue  # a number in the wrong cell would earn a mark
+        total = runs.time(stages, p, size, runs.grouped_network(p, members, latency, GROUP_BANDWIDTH, bandwidth))
+        low, high = (total / 1.5, total / MARGIN) if ring_wins else (total * MARGIN, total * 1.5)
+        rivals = [
+            link
+            for link in itertools.product((10, 20, 30, 50, 100, 200), BANDWIDTHS)
+            if low <= 2 * (p - 1) * (link[0] + size // p * per_megabyte(link[1])) <= high
+        ]
+        if rivals:
             break
-    one, two = (runs.count(stage, p, size) for stage in stages[:2])
-    (first, who, last, why), (how, why_size, why_rounds) = INSIDE[inside], ACROSS[across]
+    rival = rng.choice(rivals)
+    ring = runs.time([runs.RING], p, size, runs.network(*rival))
+    (first, who, last, why, what), (how, why_size, why_rounds) = INSIDE[inside], ACROSS[across]
     fast, rate = per_megabyte(GROUP_BANDWIDTH), per_megabyte(bandwidth)
     outer, inner = latency + fast * one.message, latency + rate * two.message
     return Question(
         "Cost another algorithm",
-        f"There are {groups} groups of {members} ranks, and each rank has an array of {size} MB. Any two ranks are "
-        f"linked, with a latency of {latency} µs. A link within a group has {GROUP_BANDWIDTH} GB/s, and each link "
-        f"between groups has its own {bandwidth} GB/s.\n\n"
+        f"There are {groups} groups of {members} ranks, and each rank has an array of {size} MB. Every pair of ranks "
+        f"has a link of its own, with a latency of {latency} µs. Its bandwidth is {GROUP_BANDWIDTH} GB/s if the two "
+        f"are in the same group, and {bandwidth} GB/s otherwise. Links do not share bandwidth.\n\n"
         "This all-reduce has three stages. The groups work at the same time, and "
         f"a stage starts when the previous one has ended.\n\n1. {first}\n2. {who} {how}\n3. {last}",
         [
             Part(
-                "Give the number of rounds in each stage, and the size of one of its messages. "
+                "For stages 1 and 2, give the number of rounds and the size of one message. "
                 "Messages that travel at the same time count as one round.",
                 [
-                    f"{why.format(members=members, size=size)}: **{one.rounds}** rounds each, "
-                    f"with messages of **{one.message} MB**.",
+                    f"{why.format(members=members)}: **{one.rounds}** rounds.",
+                    f"{what.format(members=members, size=size)} **{one.message} MB**.",
                     f"In stage 2, {why_rounds.format(groups=groups)}, which makes **{two.rounds}** rounds.",
                     f"{why_size.format(groups=groups)}, so a message in stage 2 has **{two.message} MB**.",
                 ],
-                table(["", "stage 1", "stage 2", "stage 3"], ["rounds"], ["MB per message"]),
+                table(["", "stage 1", "stage 2"], ["rounds"], ["MB per message"]),
             ),
             Part(
-                "How long does this all-reduce take?",
+                "How long does this all-reduce take, from the start of stage 1 to the end of stage 3?",
                 [
                     f"1 MB takes {fast} µs within a group and {rate} µs between groups. "
                     f"A round takes {latency} + {one.message} × {fast} = **{outer} µs** in "
                     f"stages 1 and 3, and {latency} + {two.message} × {rate} = **{inner} µs** in stage 2.",
-                    f"The total is 2 × {one.rounds} × {outer} + {two.rounds} × {inner} = **{total} µs**.",
+                    "Stage 3 has as many rounds as stage 1, so the total is "
+                    f"2 × {one.rounds} × {outer} + {two.rounds} × {inner} = **{total} µs**.",
                 ],
             ),
             Part(
-                f"A single ring of all {p} ranks passes through the groups one after another. How long would its "
-                "all-reduce take, and which of the two algorithms is faster?",
+                f"On a different network, a single ring of {p} ranks all-reduces the same arrays. {links(*rival)} "
+                "How long does it take? Which is faster, this ring or the three-stage algorithm of (b)?",
                 [
-                    "Every round waits for the links between groups: "
-                    f"2 × {p - 1} × ({latency} + {size // p} × {rate}) = **{ring} µs**.",
+                    f"A message has {size} / {p} = {size // p} MB, so the ring takes "
+                    f"2 × {p - 1} × ({rival[0]} + {size // p} × {per_megabyte(rival[1])}) = **{ring} µs**.",
                     f"The **{'single ring' if ring < total else 'three-stage algorithm'}** is faster.",
                 ],
             ),
@@ -438,10 +442,10 @@ def unfamiliar(rng: Random, inside: str, across: str) -> Question:
 # Each question, and the choices that make up its structure. The lecture's own ring would be easier, and never occurs.
 QUESTIONS: dict[Callable[..., Question], tuple[Iterable[Any], ...]] = {
     trace: ([(0, 1, 3, 2), (0, 2, 1, 3), (0, 2, 3, 1), (0, 3, 1, 2)], [1, 2, 3]),
-    diagnose: (FAULTS, [1, -1]),
+    diagnose: (FAULTS, [4, 8], [1, -1]),
     traffic: (JOBS, [True, False]),
     timing: (["latency", "bandwidth"], [2, 3, 4]),
-    regime: (["latency", "bandwidth"], ["ranks", "size"]),
+    regime: (["latency", "bandwidth"], ["X", "Y"]),
     unfamiliar: (INSIDE, ACROSS),
 }
 

@@ -37,7 +37,7 @@ def ring(p, size, latency, bandwidth):
     return 2 * (p - 1) * message(Fraction(size, p), latency, bandwidth)
 
 
-def solve_trace(text, a, b, c):
+def solve_trace(text, a, b):
     order, first = numbers(text)[:4], numbers(text)[-4:]
     rows = [numbers(line)[1:] for line in text.splitlines() if line.startswith("| c")]
     routes = [(3 * order)[order.index(first.index(chunk)) :] for chunk in range(4)]
@@ -45,7 +45,6 @@ def solve_trace(text, a, b, c):
         sums = dict(zip(route, itertools.accumulate(row[rank] for rank in route[:3])))
         yield from (sums.get(rank, row[rank]) for rank in range(4))
     yield from [route[3] for route in routes] + [sum(row) for row in rows]
-    yield from ([route[k] for route in routes].index(numbers(c)[-1]) for k in (3, 4, 5))
 
 
 def solve_diagnose(text, a, b, c):
@@ -61,18 +60,22 @@ def solve_diagnose(text, a, b, c):
                 values[dst] = values[src] + values[dst] * ("+=" in lines[top + 3])
             yield from route + values
 
+    assert lines[4] != lines[8], "both loops take the same route"
     yield from follow(lines)
     edits = [(line, f"for k in range(p - {less}):") for line in (5, 9) for less in (1, 2, 3)]
     edits += [(line, re.sub(r"\+?=", sign, lines[line])) for line in (7, 11) for sign in ("=", "+=")]
-    edits += [(8, f"first = rank + {offset}") for offset in range(4)]
+    suspects = numbers(re.search(r"Two of the lines (.*) are wrong", text)[1])
+    edits += [(line, f"first = rank + {offset}") for line in (4, 8) for offset in range(4)]
+    edits = [edit for edit in edits if edit[0] in suspects]
     (only_repair,) = (
         pair for pair in itertools.combinations(edits, 2) if list(follow(lines | dict(pair)))[-4:] == [1111] * 4
     )
-    yield from itertools.chain(*only_repair)
+    yield from sorted(line for line, _ in only_repair)
+    yield from (code for _, code in only_repair)
 
 
 def solve_traffic(text, a, b, c):
-    (p, millions, width), (other,), (later,) = map(numbers, (text, b, c))
+    (p, millions, width), (other, *_), (later,) = map(numbers, (text, b, c))
     size = Fraction(millions * width)
     yield from (size / p, 2 * (p - 1), 2 * (p - 1) * size / p)
     yield from ("reduce-scatter" if "the sum" in b else "all-gather", Fraction((p - 1) * other, p))
@@ -82,20 +85,16 @@ def solve_traffic(text, a, b, c):
 def solve_timing(text, a, b, c):
     (p, size, *link), (_, _, worse), (buckets,) = map(numbers, (text, b, c))
     slow, chunk = (worse, link[1]) if "latency" in b else (link[0], worse), Fraction(size, p)
-    yield from (chunk, message(chunk, *link), ring(p, size, *link), message(chunk, *slow), ring(p, size, *slow))
+    yield from (message(chunk, *link), ring(p, size, *link), message(chunk, *slow), ring(p, size, *slow))
     yield from (message(chunk / buckets, *link), buckets * ring(p, Fraction(size, buckets), *link))
 
 
-def solve_regime(text, a, b, c):
+def solve_regime(text, a, b):
     (p, size, latency, bandwidth), (sooner, wider) = numbers(text), numbers(b)
     waiting, moving = ring(p, 0, latency, bandwidth), ring(p, size, 0, bandwidth)
     x, y = ring(p, size, sooner, bandwidth), ring(p, size, latency, wider)
-    assert waiting != moving and x != y
+    assert len({waiting, moving, x, y}) == 4
     yield from (waiting, moving, "latency-bound" if waiting > moving else "bandwidth-bound", x, y, "XY"[y < x])
-    for n in range(2, 200):
-        chunk = Fraction(size, n) if "how many ranks" in c else Fraction(n, p)
-        if message(chunk, 0, bandwidth) == latency:
-            yield n
 
 
 def solve_unfamiliar(text, a, b, c):
@@ -104,8 +103,8 @@ def solve_unfamiliar(text, a, b, c):
     block = Fraction(size, members if "reduce-scatter" in text else 1)
     rounds, piece = (groups - 1, block) if "whole block" in text else (2 * (groups - 1), block / groups)
     total = 2 * (members - 1) * message(block, *fast) + rounds * message(piece, *link)
-    single = ring(groups * members, size, *link)
-    assert total != single
+    single = ring(groups * members, size, *numbers(c)[1:])
+    assert total != single and rounds != members - 1 and not {rounds, members - 1} & {block, piece}
     yield from (members - 1, block, rounds, piece, message(block, *fast), message(piece, *link), total, single)
     yield "single ring" if single < total else "three-stage algorithm"
 
@@ -139,10 +138,24 @@ def test_the_printed_arithmetic_is_right(papers):
 def test_papers_differ_but_have_the_same_steps_and_hold_no_solution(papers):
     assert len({exam.fingerprint(paper) for paper in papers}) == len(papers)
     (steps,) = {tuple(len(part.steps) for question in paper for part in question.parts) for paper in papers}
-    assert sum(steps) == 45
+    assert sum(steps) == 40
     for paper in papers:
         text = exam.document(paper, solutions=False)
         assert not any(step in text for question in paper for part in question.parts for step in part.steps)
+
+
+@pytest.mark.slow
+def test_no_rule_of_thumb_gives_the_verdicts(papers):
+    guesses, winners = [], set()
+    for *_, regime, unfamiliar in papers:
+        (*_, latency, bandwidth), (sooner, wider) = numbers(regime.text), numbers(regime.parts[1].text)
+        waiting, moving, _, x, y, _ = results(regime)
+        larger_term, larger_factor = waiting > moving, latency / sooner > wider / bandwidth
+        ring_wins = results(unfamiliar)[-1] == "single ring"
+        guesses.append((larger_term, x < y, larger_term == (x < y), larger_factor == (x < y), ring_wins))
+        winners.add(("reduce-scatter" in unfamiliar.text, "whole block" in unfamiliar.text, ring_wins))
+    assert all(0.25 <= sum(right) / len(papers) <= 0.75 for right in zip(*guesses))
+    assert len(winners) == 8, "each of the four algorithms both wins and loses"
 
 
 def test_four_consecutive_variants_share_no_structure():
