@@ -6,7 +6,8 @@ import { isFirst } from "./keeping.js";
 export function adaptCharts() {
   if (!isFirst("charts")) return;
   document.head.appendChild(document.createElement("style")).append(STYLE);
-  // Plotly would take the touch for a zoom. A tap still reaches it, as a mouse event, and shows the hover label.
+  // On a chart that can be zoomed, Plotly would take the touch for that.
   const plots = ":is(.figure,.jp-Notebook:has([class*=ringlab-])) .draglayer";
-  addEventListener("touchstart", (/** @type {any} */ event) => event.target.closest(plots) && event.stopPropagation(), true);
+  const zooms = (node) => node.closest(plots) && node.closest(".js-plotly-plot").layout.dragmode !== false;
+  addEventListener("touchstart", (event) => zooms(event.target) && event.stopPropagation(), true);
 }

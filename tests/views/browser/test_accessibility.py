@@ -25,7 +25,7 @@ def my_ring(chunks, rank, send, recv):
 rl.check(my_ring, ranks=4)"""
 LONG = "def cost(p, n, alpha, beta):\n    return p * alpha\n" + "# notes\n" * 50 + "rl.exercises.cost.check(cost)"
 FIGURES = {  # a cell, and a label in its figure
-    "rl.plot(points={'ring': [1, 2, 3]}, title='Many more words ' * 3, xlabel='ranks', alt=f'It reaches {1 + 2}.')": "ranks",
+    "rl.plot(points={'a': [1, 2, 3]}, title='Many more words ' * 3, xlabel='ranks', alt=f'Up to {1 + 2}.')": "ranks",
     "rl.show(rl.run('ring', wire='virtual'), round=0)": "reduce-scatter",
     "rl.curves(view='curves')": "2(P − 1)",
     "rl.timeline(rl.run('ring', wire='virtual', network=rl.Network(1e-3, 1e-9)))": "rank 0",
@@ -51,6 +51,7 @@ def run(page, number, key="Shift+Enter"):
     cell = page.locator(".jp-CodeCell").nth(number)
     cell.scroll_into_view_if_needed()
     cell.locator(".cm-line").first.click(position={"x": 5, "y": 5})  # the cell toolbar may cover its middle
+    page.mouse.move(0, 0)  # a pointer left on a chart would replace the label of a tap
     page.keyboard.press(key)
     return cell
 
@@ -121,7 +122,7 @@ class TestFigures:
         chart.locator("summary").tap()  # selects the cell, which may scroll it
         chart.page.touchscreen.tap(*centre(chart.locator(".points path").nth(1)))
         expect(chart.locator(".hoverlayer")).to_contain_text("2")
-        assert "It reaches 3." in chart.aria_snapshot()
+        assert "Up to 3." in chart.aria_snapshot()
 
     @pytest.mark.parametrize("theme", ["dark", "light"])
     def test_labels_stand_out_in_a_contrast_theme(self, outputs, theme):
