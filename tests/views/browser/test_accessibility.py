@@ -51,7 +51,6 @@ def run(page, number, key="Shift+Enter"):
     cell = page.locator(".jp-CodeCell").nth(number)
     cell.scroll_into_view_if_needed()
     cell.locator(".cm-line").first.click(position={"x": 5, "y": 5})  # the cell toolbar may cover its middle
-    page.mouse.move(0, 0)  # a pointer left on a chart would replace the label of a tap
     page.keyboard.press(key)
     return cell
 
@@ -120,7 +119,7 @@ class TestFigures:
     def test_a_chart_has_both_its_text_and_its_hover(self, outputs):
         chart = outputs[0]
         chart.locator("summary").tap()  # selects the cell, which may scroll it
-        chart.page.touchscreen.tap(*centre(chart.locator(".points path").nth(1)))
+        chart.page.mouse.move(*centre(chart.locator(".points path").nth(1)), steps=3)
         expect(chart.locator(".hoverlayer")).to_contain_text("2")
         assert "Up to 3." in chart.aria_snapshot()
 
