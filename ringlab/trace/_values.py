@@ -47,7 +47,7 @@ def shown(value: Any) -> str:
         return str(value["text"])
     if isinstance(value, float) and abs(value) < 1e10:  # a number with a fraction must not look whole
         texts = (f"{value:.{digits}g}" for digits in range(5, 18))
-        return str(int(value)) if value.is_integer() else next(text for text in texts if not float(text).is_integer())
+        return f"{value:.0f}" if value.is_integer() else next(text for text in texts if not float(text).is_integer())
     if isinstance(value, float):
         return f"{value:.5g}"
     return str(value)

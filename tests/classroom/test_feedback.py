@@ -285,3 +285,12 @@ def test_the_first_exercise_passes_without_a_warning():
 
     verdict = rl.check(average, what="mean", ranks=4)
     assert verdict and not [note for note in verdict.notes if "race" in note]
+
+
+@pytest.mark.slow
+def test_the_capstone_accepts_a_ring_whose_odd_ranks_receive_first():
+    swap = "def swap(x):\n    got = recv(left) if rank % 2 else None\n    send(x, right)\n"
+    swap += "    return got if rank % 2 else recv(left)\np = len(chunks)"
+    edits = {2: swap, 5: "pass", 6: "chunks[rank - k - 1] += swap(chunks[rank - k])"}
+    edits |= {8: "pass", 9: "chunks[rank - k] = swap(chunks[(rank + 1 - k) % p])"}
+    assert rl.exercises.ring_sum.check(define(RING, edits))

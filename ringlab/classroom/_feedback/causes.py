@@ -90,7 +90,13 @@ def _stale(run: Evidence) -> Iterator[Account]:
             was, now = value(step.frame.arguments[name]), value(origin.after[name])
             text = f"{line_of(origin)} overwrites the parameter {code(name)}: it was {was}, and is now {now}"
             why = f"After that line, the {code(name)} that the function was given is gone."
-            yield _cause(origin, text, why, f"Leave {code(name)} as it is. Each rank runs only its own part.", True)
+            yield _cause(
+                origin,
+                text,
+                why,
+                f"Leave {code(name)} as it is. Each rank runs only its own part.",
+                not is_number(step.frame.arguments[name]),
+            )
         if overwriting := next((one for one in _overwrites(name, origin, step) if one in feeding), None):
             was, now = value(overwriting.before[name]), value(overwriting.after[name])
             text = f"{code(name)}, from {line_of(origin)}, is not a copy: {line_of(overwriting)} changes it too,"
@@ -168,7 +174,7 @@ def _cut_short(run: Evidence) -> Iterator[Account]:
     working = set(run.working)
     for step in run.steps:
         node, loop, word = step.node, step.loops[-1][0] if step.loops else None, type(step.node).__name__.lower()
-        if step.error and step.frame.returned and step in working and (line := _catch_all(step)):
+        if step.error and step.frame.returned and step in working and (line := _catch_all(step, run)):
             text = f"{line_of(step)} raises {code(': '.join(filter(None, step.error)))}, but the `except` on"
             why = "After an exception, Python skips the rest of the `try` block."
             yield _cause(step, f"{text} {line_of(step, line)} hides that", why, "Remove the `try` to see the error.")
@@ -198,13 +204,12 @@ def _cut_short(run: Evidence) -> Iterator[Account]:
             yield Account(Focus(last, wrong_step=False), [sentence(text)], why, fix)
 
 
-def _catch_all(step: Step) -> int:
-    """The line of the handler around a step, if it catches everything or does nothing, and a slip has raised."""
+def _catch_all(step: Step, run: Evidence) -> int:
+    """The line of a handler that catches everything, around a statement that raises every time."""
     around = (node for node in statements_of(step.frame.node) if isinstance(node, ast.Try) and node.handlers)
     for handler in [node.handlers[0] for node in around if any(contains(one, step.node) for one in node.body)][-1:]:
-        everything = handler.type is None or code_of(handler.type) in ("Exception", "BaseException")
-        silent = all(isinstance(node, (ast.Pass, ast.Continue)) for node in handler.body)
-        return handler.lineno * ((everything or silent) and step.error[0].endswith("Error"))
+        if handler.type is None or code_of(handler.type) in ("Exception", "BaseException"):
+            return handler.lineno * all(one.error for one in run.flow.runs[step.node])
     return 0
 
 

@@ -147,8 +147,9 @@ def _explained(attempt: Attempt, execution: Execution, report: Report) -> Report
         guilty,
         replace(attempt.style, unit=attempt.unit),
     )
+    fix = found.fix or attempt.fix * (not cause and not rank.failing)
     lines = [*cause.sentences, *lines] if cause else lines
-    return replace(report, lines=lines, table=table, legend=attempt.legend, fix=found.fix or attempt.fix, account=found)
+    return replace(report, lines=lines, table=table, legend=attempt.legend, fix=fix, account=found)
 
 
 def _symptom(attempt: Attempt, execution: Execution, rank: Rank) -> Account | None:

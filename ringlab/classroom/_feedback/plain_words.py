@@ -26,7 +26,7 @@ def in_plain_words(node: ast.AST | None, operands: list[ast.expr], step: Step, m
     kinds, is_call = [kind_of(one) for one in values], isinstance(node, ast.Call)
     if "truth value of an" in message and "array" in message:
         plain = "a whole array is used as a condition, but each of its elements has a truth value of its own"
-        return plain, "To test whether an array is empty, use its `size`. To test its values, use `any()` or `all()`."
+        return plain, "Test for None with `is`, for emptiness with `size`, and the values with `any()` or `all()`."
     if "cannot be sent" in message:
         return "", "Send one array, such as a single chunk."
     if isinstance(node, ast.Call) and code_of(node.func) in ("send", "recv") and kinds[0] == "function":
@@ -53,7 +53,7 @@ def in_plain_words(node: ast.AST | None, operands: list[ast.expr], step: Step, m
         return f"{code(node.value)} is a function, but has square brackets", "Call it with round brackets."
     if isinstance(node, ast.Call) and "not callable" in message and operands[0] is node.func:
         fix = (
-            "Leave out the parentheses, or write `*` to multiply."
+            ("Write `*` to multiply." if node.args else "Leave out the parentheses.")
             if kinds[0] == "number"
             else "Take an item with square brackets."
         )

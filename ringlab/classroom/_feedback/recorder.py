@@ -138,17 +138,6 @@ def note(kind: str, **facts: Any) -> Data:
     return event
 
 
-@contextlib.contextmanager
-def paused() -> Iterator[None]:
-    """Leave out a long computation of the checker's, which tracing would slow down several times."""
-    tracer = sys.gettrace()
-    sys.settrace(None)
-    try:
-        yield
-    finally:
-        sys.settrace(tracer)
-
-
 def observe(observer: Callable[[], list[Data]]) -> None:
     """Call `observer` after every line of this rank, and attach the events that it returns."""
     if (log := _current_log()) is not None:

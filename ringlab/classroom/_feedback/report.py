@@ -69,7 +69,8 @@ class Report:
             parts.append('<p style="margin:8px 0 2px"><b>Your code printed</b></p>')
             parts.append(f'<pre tabindex="0" style="{style}">{escape(chr(10).join(printed))}</pre>')
         if self.fix:
-            summary = '<summary style="cursor:pointer">Hint: how to fix it</summary>'
+            title = "Hint: how to fix it" if self.account and self.account.fix else "Reminder: what the task requires"
+            summary = f'<summary style="cursor:pointer">{title}</summary>'
             parts.append(f"<details>{summary}{_marked_up(self.fix)}</details>")
         return f'<div class="ringlab-feedback tex2jax_ignore mathjax_ignore" style="min-width:0">{"".join(parts)}</div>'
 
@@ -98,7 +99,7 @@ def _table_as_text(table: Table, legend: str) -> list[str]:
     for column in table.columns:
         cells = [(numbers[place], column.cells[place]) for place in column.cells if place in table.rows]
         said = [f"[{number}] {f'{cell.subject} {cell.text}'.strip()}{mark * cell.wrong}" for number, cell in cells]
-        lines.append(f"  {column.label}: {'; '.join(said)}")
+        lines.append(f"  {column.label}: {'; '.join(said)}".rstrip(": "))
     return [*lines, *(f"  {remark}" for remark in (legend, *table.remarks) if remark)]
 
 

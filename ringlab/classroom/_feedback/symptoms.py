@@ -16,6 +16,8 @@ def at_return(execution: Execution, rank: Rank) -> Account | None:
     last = rank.main.steps[-1]
     if not isinstance(last.node, ast.Return) or last.node.value is None:
         return None
+    if rank.main.value is not None and any(frame.loops for frame in rank.frames if frame.file == rank.main.file):
+        return None  # the last line of a long computation is no likelier to be wrong than any other
     node, facts = last.node.value, []
     if chosen := phrases.condition_of(last):
         facts = [sentence(f"{phrases.condition(chosen)}, so {line_of(last)} returns {code(node)}")]

@@ -91,25 +91,25 @@ def build_table(execution: Execution, wrong: Step, marked: bool, guilty: Place |
             column.label = f"rank {number}"
         title, columns, at, most = "What your code did", list(by_rank.values()), list(by_rank).index(rank.number), 4
     else:
+        unit = "pass" if style.label and rank.finished else style.unit  # a column without messages is no round
         for number, column in enumerate(columns):
-            column.label = (style.label and style.label(column.steps)) or _label(column.steps, rank, style.unit)
+            column.label = (style.label and style.label(column.steps)) or _label(column.steps, rank, unit)
             at = number if column.steps and _ends_at(column.steps[0]) <= _ends_at(wrong) else at
         most = MAX_COLUMNS
     first = max(0, min(at - most // 2, len(columns) - most))
     kept = columns[first : first + most]
     if not marked and wrong is rank.steps[-1] and len(columns) > most == MAX_COLUMNS:  # one works from the start
-        kept = columns[:most] if rank.end else [*columns[: most - 1], columns[-1]]
-        remarks.append(f"The table leaves out {'later columns' if rank.end else 'columns before the last'}.")
+        kept = columns[:most] if rank.end else [*columns[: most - 2], Column("..."), *columns[-2:]]
+        remarks.append(f"The table leaves out {'later columns' if rank.end else 'columns in the middle'}.")
     elif len(columns) > most or rank.end == "cut":
         sides = ["earlier"] * (first > 0) + ["later"] * (first + most < len(columns) or rank.end == "cut")
         remarks.append(f"The table leaves out {' and '.join(sides)} columns.")
+    listed = functions | {frame.node: frame for frame in rank.frames if frame.file == wrong.frame.root.file}
     rows = {
         (frame.file, number): harmless(
             frame.lines[number - 1][frame.node.col_offset :].rstrip().expandtabs(4), MAX_CODE
         )
-        for frame in reversed(
-            functions.values()
-        )  # a nested function keeps the indentation that it has in the outer one
+        for frame in reversed(listed.values())  # a nested function keeps the indentation that it has in the outer one
         for number in range(frame.node.lineno, (frame.node.end_lineno or 0) + 1)
         if _is_code(frame, number)
     }
@@ -125,7 +125,10 @@ def build_table(execution: Execution, wrong: Step, marked: bool, guilty: Place |
 
 def _ends_at(step: Step) -> tuple[int, int]:
     """Order steps by when they end: a line that calls a helper ends after the helper's lines."""
-    return max((_ends_at(frame.steps[-1])[0] for frame in step.callees if frame.steps), default=step.index), -step.index
+    return max(
+        (_ends_at(frame.steps[-1])[0] for frame in step.callees if frame.steps and not frame.is_generator),
+        default=step.index,
+    ), -step.index
 
 
 def _label(steps: list[Step], rank: Rank, unit: str) -> str:
@@ -134,7 +137,7 @@ def _label(steps: list[Step], rank: Rank, unit: str) -> str:
     if loop is None:
         return "values"
     stopped = not rank.finished and any(name.id.startswith(("send", "recv")) for name in names_in(loop.node))
-    if not loop.communicates and not stopped:
+    if unit == "pass" or (not loop.communicates and not stopped):
         passes = [[str(number) for _, number in step.all_loops if number >= 0] for step in steps]
         inner = max([one for one, step in zip(passes, steps) if step.loops] or passes, key=len)
         return f"pass {', '.join(inner)}" if inner else "values"
@@ -174,7 +177,9 @@ def _sends(frame: Frame) -> bool:
 
 
 def _is_formula(frame: Frame) -> bool:
-    has_loops = any(isinstance(node, LOOPS) for node in ast.walk(frame.node))
+    has_loops = any(
+        isinstance(node, LOOPS) or getattr(node, "id", "") == frame.node.name for node in ast.walk(frame.node)
+    )
     return frame.caller is not None and not has_loops and not any(step.communicates for step in frame.steps)
 
 
@@ -189,11 +194,10 @@ def _columns(
         if not text and step is not wrong:
             continue
         place, current = (step.frame.file, step.line), columns[-1]
-        again = any(one.node is step.node for one in current.steps)
+        again = any(one.node is step.node or _is_other_call(one, step) for one in current.steps)
         if again and step is not wrong and _is_formula(step.frame):  # show one call per column
             continue
-        in_a_body = any(one.all_loops and not isinstance(one.node, LOOPS) for one in current.steps)
-        if again or (isinstance(step.node, LOOPS) and step.entered and in_a_body and len(step.all_loops) == 1):
+        if again or _starts_a_pass(step, current.steps):
             columns.append(current := Column())
         cell = Cell(subject, harmless(text or "runs", MAX_CELL), step is wrong)
         if earlier := current.cells.get(place):  # several statements on one line
@@ -202,6 +206,20 @@ def _columns(
         current.cells[place] = cell
         current.steps.append(step)
     return columns
+
+
+def _is_other_call(one: Step, other: Step) -> bool:
+    return one.frame.node is other.frame.node and one.frame is not other.frame
+
+
+def _starts_a_pass(step: Step, column: list[Step]) -> bool:
+    """Whether a loop's header needs a new column: this one has another pass, or already has a round of messages."""
+    if not isinstance(step.node, LOOPS) or not step.entered:
+        return False
+    loops = step.all_loops
+    inside = [one for one in column if one.all_loops and one.frame not in step.callees]
+    other_pass = any(one.all_loops != loops[: len(one.all_loops)] for one in inside)
+    return other_pass or (loops[-1][0].communicates and any(one.communicates for one in inside))
 
 
 def _what_it_did(step: Step, rank: Rank, show: Callable[[Any], str]) -> tuple[str, str]:
@@ -225,7 +243,7 @@ def _what_it_did(step: Step, rank: Rank, show: Callable[[Any], str]) -> tuple[st
     if isinstance(node, (ast.If, ast.While)):
         return "", "" if step.entered is None or (
             isinstance(node, ast.While) and not step.entered and step.loops[-1][0].passes
-        ) else str(step.entered)
+        ) else ", ".join([*(f"{name} = {show(step.after[name])}" for name in step.binds), str(step.entered)])
     if isinstance(node, ast.For) and step.entered is False:
         return "", "" if step.loops[-1][0].passes else "no passes"
     if isinstance(node, ast.Return):
@@ -243,11 +261,17 @@ def _what_it_did(step: Step, rank: Rank, show: Callable[[Any], str]) -> tuple[st
         (target, evaluate(target, step.after if isinstance(target, ast.Name) else _with_owner(target, step)))
         for target in step.targets
     ]
-    stored = [(target, held) for target, held in stored if held is not UNKNOWN]
+    stored = [
+        (target, held)
+        for target, held in stored
+        if held is not UNKNOWN and not isinstance(getattr(target, "slice", None), ast.Slice)
+    ]
     if len(stored) == 1 and not isinstance(stored[0][0], ast.Name):
         return resolved(stored[0][0], step.before), ", ".join([*sent, f"is now {show(stored[0][1])}"])
     changed = {code_of(target): held for target, held in stored}
-    if not changed:  # in place, or through a method such as append
+    if not changed and not isinstance(
+        getattr(node, "value", None), ast.Yield
+    ):  # in place, or through a method such as append
         changed = {
             name: step.after[name]
             for name in step.reads
@@ -267,7 +291,7 @@ def _what_it_did(step: Step, rank: Rank, show: Callable[[Any], str]) -> tuple[st
         texts = [*(f"gives {show(one)}" for one in results), *(f"receives {show(one)}" for one in got)][:1]
         calls = ((step.node_at(call["span"]), call["arguments"]) for call in step.calls)
         given = [arguments[0] for call, arguments in calls if call is node.value and arguments]
-        texts = texts or [f"passes {show(one)}" for one in given[:1]]
+        texts = texts or [f"passes {show(one)}" for one in given[:1]] or ["runs"]
     return item if sent else "", ", ".join([*sent, *texts])
 
 

@@ -18,7 +18,7 @@ def _ring(ranks, dead):
 
 CASES = [  # (waiting, to blame, what it is a case of, what to look at)
     (_ring(4, 2), 2, "a ring of 4", "Rank 3 waits for a rank that has not reported. Which one?"),
-    (_ring(8, 3), 3, "a ring of 8", "Follow the chain from any rank to its end."),
+    (_ring(8, 0)[4:] + _ring(8, 0)[:4], 0, "a ring of 8", "Follow the chain from any rank to its end."),
     (
         [(0, 3), (1, 0), (2, 0), (4, 0)],
         3,

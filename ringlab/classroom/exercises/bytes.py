@@ -51,7 +51,7 @@ def check(sent, questions=None):
     """An Outcome: whether `sent(n, p, rank)` is what the ring's counters say. questions: other (n, p, rank)."""
     asked = questions or usual()
     success = f"matches the ring for every n up to {ELEMENTS[-1]} and P up to {RANKS[-1]}"
-    fix = f"In each phase, a rank sends every chunk but one. The first chunk that it sends is number `rank`. {MODULO}"
+    fix = f"In each phase, a rank sends every chunk but one. The reduce-scatter begins with chunk `rank`. {MODULO}"
     return check_cases(
         f"sent{asked[0]}", sent, asked, _diagnose, success, example=_example, mistakes=_mistakes, fix=fix
     )

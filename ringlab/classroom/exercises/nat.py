@@ -39,8 +39,8 @@ def check(links, questions=CASES):
         shut = next((pair for pair in graph.edges if set(pair) <= set(nat)), None)
         try:
             run("neighbours", graph, 3, network=Network(1, 0, nat=tuple(nat)))
-        except Deadlock as error:
-            text = f"not right yet: links({ranks}, {nat}): {error.lines[0].partition(' (network')[0]}"
+        except Deadlock:
+            text = f"not right yet: links({ranks}, {nat}): both ends of a link are behind NAT"
             return Outcome(False, f"{text}\nOf the two ranks in {shut}, neither can accept a connection.")
     return Outcome(
         True, f"passed: gossip ran on all {len(questions)} networks, with no incoming connection through NAT"

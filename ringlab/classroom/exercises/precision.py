@@ -6,7 +6,6 @@ all-reduces that it makes are watched: they must travel in float16, and their in
 was lost.
 """
 
-import contextlib
 import dataclasses
 import functools
 import sys
@@ -17,7 +16,6 @@ import numpy as np
 from ...ranks import progress
 from ...runs import run
 from .._feedback.example import NO_RESULT, Example, Words, literal
-from .._feedback import recorder
 from ._feedback import choose
 from .case_checks import check_cases
 from .outcome import judged
@@ -117,7 +115,6 @@ def _watched(function, grads):
         tracer = sys.gettrace()
         sys.settrace(None)  # recording thousands of messages for the report would take seconds
         try:
-            with recorder.paused() if recorder.Recorder.active else contextlib.nullcontext():
             outcome = execute(dataclasses.replace(spec, wire="virtual"), probe)
         finally:
             sys.settrace(tracer)

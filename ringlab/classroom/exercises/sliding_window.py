@@ -57,7 +57,7 @@ def check(window_attention: Callable[..., Any], questions: Sequence[Case] = CASE
         blocks, size = [min(rank, -(-(window - 1) // tokens)) for rank in range(ranks)], 16 * tokens * width
         if not small and sent > sum(blocks) * (size + 16 * tokens):  # with room for positions
             text = f"{sent:,} bytes are sent, where {sum(blocks) * size:,} are enough"
-            text += f"\nOf the other ranks' blocks, the ranks need {blocks}."
+            text += f"\nBy rank, the numbers of other ranks' blocks that are needed are {blocks}."
             fix = "A rank needs a block only if the window of its first token reaches back into it."
             call = f"`window_attention` {where}where a block of `K` and `V` has {size} bytes."
             return Problem(text, sum(blocks) * size, sent, "bytes sent by all ranks", fix=fix).outcome(

@@ -19,7 +19,7 @@ from .outcome import Outcome, judged
 Case = tuple[int, int, int, float, float]  # rows, columns, bytes, alpha, beta
 CASES = [(rows, columns, 9600, 2e-6, 1e-9) for rows, columns in ((2, 4), (4, 4), (5, 3), (1, 6), (3, 1), (1, 1))]
 CASES += [(3, 2, 480, 7e-6, 3e-9)]
-_SMALL = [(rows, columns, 480, 10.0, 5.0) for rows, columns in ((3, 4), (6, 2), (1, 4), (3, 1), (1, 1))]
+_SMALL = [(rows, columns, 480, 10.0, 5.0) for rows, columns in ((3, 4), (6, 2), (2, 2), (1, 4), (3, 1), (1, 1))]
 
 
 def simulated_seconds(rows: int, columns: int, nbytes: int, alpha: float, beta: float) -> float:

@@ -68,6 +68,10 @@ class FailingCase:
             patterns = [counts, np.full_like(counts, 1.5), counts + 0.1, -counts]
         self.inputs = [_inputs(judged, ranks, one) for one in patterns] + ([finding.buffers] if finding.buffers else [])
 
+    @property
+    def _rank(self) -> int:
+        return int(self.finding.step.rank if self.finding.step else self.finding.rank or 0)
+
     def attempt(self, lines: list[str]) -> Attempt:
         judged, finding = self.judged, self.finding
         return Attempt(
@@ -138,10 +142,8 @@ class FailingCase:
         if wrong.verdict == "UNREAD" and self.seen and not wrong.buffers:
             return Example(call, 0, sum(self.seen.unread.values()), "number of messages that no rank receives")
         right = data.reference(data.Case(buffers, op=judged.op), judged.what, judged.shift)[0]
-        if results and isinstance(
-            mine := results[self.finding.rank or 0], np.ndarray
-        ):  # the rank of the table, if wrong
-            rank = rank if mine.shape == right.shape and np.allclose(mine, right) else self.finding.rank or 0
+        if results and isinstance(mine := results[self._rank], np.ndarray):  # the rank of the table, if wrong
+            rank = rank if mine.shape == right.shape and np.allclose(mine, right) else self._rank
         expected: Any = _by_chunk(right, self.ranks)
         actual = results[rank] if results else NO_RESULT
         if isinstance(actual, dict):

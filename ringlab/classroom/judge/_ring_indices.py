@@ -139,6 +139,7 @@ def wrong_index(execution: Execution, seen: Seen) -> Account | None:
     ):
         fix = f"In round {move.send.round} on rank {rank.number}, the chunk's index has to come to {first.expected}."
         fix += " Follow its names back to where they are set." * (not backwards)
+        fix = fix if phrases.indices(step) else f"In round {move.send.round}, that has to be chunk {first.expected}."
         return Account(focus, lines, why, fix, 0, source)
     loop, passes = step.loops[-1]
     shift = (offset - way * (first.turn - passes + first.stores) + 1) % ranks - 1

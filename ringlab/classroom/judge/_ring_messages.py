@@ -19,9 +19,11 @@ def wrong_forwarding(execution: Execution, seen: Seen, rank: Rank) -> Account:
     """Describe the first message that does not follow from the one before, or else what is returned."""
     rows = [ringlike.moves(seen, one) for one in execution.ranks] if ringlike.direction(seen) is not None else []
     turns, needed = min(map(len, rows), default=0), 2 * (seen.ranks - 1)
+    verified = len(rows) == seen.ranks and len({row[0].came for row in rows if row}) == seen.ranks
     for turn, row in ((turn, row) for turn in range(1, min(turns, needed)) for row in rows):
         came, send = row[turn - 1].recv, row[turn].send
         if send is None or len(came.parts[0] or ()) != 1 or not send.parts[0]:
+            verified = False
             break
         ((chunk, whose),) = came.parts[0]
         due = [(chunk, sorted([*whose, *[came.rank] * (turn < seen.ranks)]))]
@@ -40,6 +42,7 @@ def wrong_forwarding(execution: Execution, seen: Seen, rank: Rank) -> Account:
         lines = [f"each rank receives {plural(turns, 'message')}, but a ring of {seen.ranks} takes {needed} rounds"]
         lines += [phrases.loop_count(loop) for loop in rank.main.loops if loop.communicates][:2]
     else:
+        lines = [f"the messages are those of a correct ring, but {lines[0]}"] if turns == needed and verified else lines
         lines += phrases.containers_in(last)
     fix = "Find the first value in the table that you did not expect."
     return Account(Focus(last, wrong_step=False), list(map(sentence, lines)), "The returned chunks are wrong.", fix)

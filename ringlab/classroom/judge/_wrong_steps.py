@@ -47,7 +47,8 @@ def explain(execution: Execution, seen: Seen, finding: Finding, what: str) -> Ac
                 return replace(found, sentences=[*found.sentences, sentence(finding.text)])
     if finding.step is not None and (found := _not_an_array(execution, rank, finding)):
         return found
-    if ringlike.works_on_a_copy(seen) and what == "allreduce" and finding.family not in ("divided", "mean_not_sum"):
+    elsewhere = ringlike.works_on_a_copy(seen) or _forwards_from_elsewhere(seen, rank)
+    if elsewhere and what == "allreduce" and finding.family not in ("divided", "mean_not_sum"):
         return wrong_forwarding(execution, seen, rank)
     if finding.family in ("dropped", "never", "ignored") and (found := _stale_data(rank, seen)):
         return found
@@ -71,6 +72,13 @@ def explain(execution: Execution, seen: Seen, finding: Finding, what: str) -> Ac
     if finding.step is None or finding.family in ("copying_missing", "never", "too_early", "no_way", "sum_not_mean"):
         return _wrong_ending(rank, finding)
     return _wrong_message(rank, finding)
+
+
+def _forwards_from_elsewhere(seen: Seen, rank: Rank) -> bool:
+    """Whether a ring keeps its partial sums outside `chunks`: its first message changes none, but is added to."""
+    moves = ringlike.moves(seen, rank.number) if ringlike.direction(seen) is not None else []
+    sent = moves[1].send.parts[0] if len(moves) > 1 and moves[0].letter == "N" and moves[1].send else None
+    return any(len(whose) > 1 for _, whose in sent or ())
 
 
 def _not_an_array(execution: Execution, rank: Rank, finding: Finding) -> Account | None:
@@ -225,7 +233,11 @@ def _wrong_message(rank: Rank, finding: Finding) -> Account | None:
             lines += phrases.working(maker, _other_operands(maker))
         why = "A round either adds the received chunk, element by element, or stores it."
         return Account(Focus(maker), lines, why, f"Check what {line_of(maker)} computes from the two arrays.")
-    fix = FAMILIES[finding.family][1] * (guilty or finding.family in ("twice", "dropped", "foreign"))
+    fix = (
+        FAMILIES[finding.family][1]
+        * (guilty or finding.family in ("twice", "dropped", "foreign"))
+        * (not storing.frame.caller)
+    )
     in_one_phase = sum(one.node is storing.node for one in rank.steps) < len(rank.events("recv"))
     if " changes " in text:
         lines += [*phrases.working(storing, _other_operands(storing) or suspects), sentence(finding.text)]

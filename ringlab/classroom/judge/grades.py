@@ -186,6 +186,8 @@ def not_a_ring(seen):
     ways = max(len({step.peer for step in steps if step.kind == "send"}) for steps in seen.programs)
     if 2 * sum(any(step.parts) for step in seen.steps) == len(seen.steps):  # each index has a message of its own
         ways *= 2
+    if any(steps and steps[0].kind == "recv" for steps in seen.programs):  # odd and even ranks take turns
+        ways *= 2
     if seen.ranks > 2 and seen.rounds > (rounds := 2 * (seen.ranks - 1)) * ways:
         text = f"it takes {seen.rounds} rounds; a ring takes {rounds}"
         fix = "In every round, every rank sends one whole chunk and then receives one."

@@ -83,10 +83,14 @@ def check_pair(pair, at_most, timeout, seed=None):
         return _verdict(name, found, error.lines[:3], printed, error.details, _report(method, found, most, timeout))
     found, share = _look(returned)
     if found is None and share >= 1:
-        found = Finding("OVER_BOUND", "pair_bytes", f"a message has {share:.2f} times the bytes of the original array")
+        found = Finding(
+            "OVER_BOUND", "pair_bytes", f"a message has {share:.2f} times the bytes of the original array, on average"
+        )
     elif found is None and share > most + BESIDE * len(SIZES) / (4 * sum(SIZES)):
         found = Finding(
-            "OVER_BOUND", "pair_bytes", f"a message has {share:.2f} of the original bytes, {most:g} are allowed"
+            "OVER_BOUND",
+            "pair_bytes",
+            f"a message has {share:.2f} of the original bytes, {most:g} are allowed on average",
         )
     if found is None:
         lines = ["passed with 4 ranks: every element is eventually sent, and all ranks decode the same sums"]

@@ -130,6 +130,8 @@ def _hints(judged, finding, account):
         return where, why, fix
     unproven = finding.verdict == "WRONG_RESULT" and account.focus.wrong_step and not account.guilty
     why, fix = account.why or why, account.fix or (FOLLOW if unproven else fix)
+    if not account.focus.wrong_step and account.why:
+        where = f"Look at what rank {account.focus.step.rank} returns."
     if quoted and line != finding.line:
         same_round = finding.step and any(one.line == finding.line for one in account.focus.step.inputs())
         start = (

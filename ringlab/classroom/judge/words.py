@@ -42,7 +42,7 @@ FAMILIES = {
         "Replace it with a chunk index. Each rank forwards the chunk it has just received.",
     ),
     "copying_missing": (
-        "The reduce-scatter is correct: each rank has one complete chunk. The all-gather is missing.",
+        "The reduce-scatter is correct: each rank has one complete chunk. No all-gather runs after it.",
         "Pass the complete chunks around the ring for P-1 more rounds, and store (=) each one you receive.",
     ),
     "adding_missing": (
@@ -159,7 +159,7 @@ FAMILIES = {
     ),
     "no_way": (
         "No chain of messages leads from the first rank to the second.",
-        "Every input needs a path to every other rank: check the destination of each send.",
+        "Every input needs a path to every other rank.",
     ),
     "forgot_own": (
         "Each of these sums lacks the input of the rank that computed it.",

@@ -357,7 +357,6 @@ MISTAKES = [
             6: "    chunks[(rank - k - 1) % p] += recv((rank - 1) % p)",
         },
         ["overwrites the parameter `rank`"],
-        5,
     ),
     case(
         "index for data",
@@ -656,7 +655,6 @@ MISTAKES = [
         RING,
         {5: "send(chunks[rank], (rank + 1) % p)", 6: "got = recv((rank - 1) % p)\nrank = (rank - 1) % p"},
         ["overwrites the parameter `rank`: it was 0, and is now 3"],
-        7,
     ),
     case(
         "an element that no line sets",
@@ -749,6 +747,25 @@ MISTAKES = [
         10,
     ),
     case("== for a number", BUCKETS, {6: "total == 0"}, ["line 6 only compares, so `total` is not changed"]),
+    case(
+        "a running sum that its owner does not keep",
+        RING,
+        {
+            2: "p, acc = len(chunks), chunks[rank]",
+            5: "send(acc, right)",
+            6: "acc = recv(left) + chunks[rank - k - 1]",
+            8: "send(acc, right)",
+            9: "chunks[rank - k] = acc = recv(left)",
+        },
+        ["the messages are those of a correct ring"],
+    ),
+    case(
+        "an expected exception",
+        RING,
+        ADDS_TWICE | {2: "p = len(chunks)\ntry:\n    p = {}[0]\nexcept KeyError:\n    pass"},
+        ["line 13 adds"],
+        13,
+    ),
     case("two slips", RING, ADDS_TWICE | {7: "for k in range(p):"}, ["Line 6 adds 3 times and line 9 adds 4 times"]),
     case("index with :=", RING, {8: "send(chunks[(out := (rank - k) % p)], right)"}, ["(0 - 0) % 4 = 0"], 8),
     case(
