@@ -28,7 +28,12 @@ CHECKS = {  # the check, a correct answer, and an edit that breaks it
     "03b ring_allgather": (rl.exercises.pipes.check, GATHER, "parts[(rank - k) % p]", "x"),
     "06 cost": (rl.exercises.cost.check, COST, "(p - 1)", "p"),
     "09 safe_mean": (rl.exercises.precision.check, SAFE_MEAN, "g / 4", "g"),
-    "19 train": (rl.exercises.resume.check, SOLVED["resume"], "len(mine) / len(batch) * grad", "grad / comm.size"),
+    "19 train": (
+        partial(rl.exercises.resume.check, None),
+        SOLVED["resume"],
+        "len(mine) / len(batch) * grad",
+        "grad / comm.size",
+    ),
 }
 
 
