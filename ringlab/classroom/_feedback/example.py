@@ -22,7 +22,7 @@ class Words(str):
 
 @dataclass(frozen=True)
 class Example:
-    """`call` has all the inputs, with code between backticks. `what` names the compared value, as in "result on rank 1".
+    """`call` has all the inputs, with code between backticks. `what` is the compared value, as in "result on rank 1".
 
     Values are numbers, text, arrays or nested sequences of those. Numbers within `tolerance`, relatively, are equal.
     """

@@ -78,7 +78,8 @@ class _SmallModel(_Model):
 @one_process()
 def check(train_replica: Answer) -> Outcome:
     """Train a least-squares model in cases of rising difficulty, and compare every replica with one process."""
-    model, cases = choose(_Model(), _SmallModel()), choose(list(CASES), list(_SMALL))
+    model = choose(_Model(), _SmallModel())
+    cases: Sequence[tuple[int, tuple[int, ...], float, bool, str]] = choose(CASES, _SMALL)
     for ranks, sizes, rate, alike, what in cases:
         batches = np.split(model.samples(ranks), np.cumsum(sizes))[:-1]
         run = simulate(_replica, ranks, model, train_replica, batches, rate, alike)
