@@ -178,7 +178,7 @@ def diagnose(rng: Random, line: int, index_line: int, direction: int) -> Questio
                 "Name the two wrong lines, and rewrite them so that the function is right on four ranks.",
                 [
                     f"The wrong lines are **{listed(sorted([line, index_line]), ' and ')}**. Any other repair that "
-                    "makes the function right on four ranks also earns all three marks.",
+                    "makes the function right on four ranks also earns all three marks, whichever lines it changes.",
                     f"In line {line}, {reason}. Write **`{right[line - 1].strip()}`**",
                     "The second loop must start with the chunk that the first completes. That is chunk "
                     f"`first {behind} 3`, modulo 4, with the `first` of line 4. "
@@ -224,7 +224,7 @@ def traffic(rng: Random, phase: str, grows: bool) -> Question:
                 ],
             ),
             Part(
-                f"{JOBS[phase].format(other)} Which operation on page 1 does this and no more? How many MB does each "
+                f"{JOBS[phase].format(other)} Which phase of the ring does this and no more? How many MB does each "
                 "rank send in it?",
                 [
                     f"This is the **{phase}** on its own.",
@@ -232,7 +232,8 @@ def traffic(rng: Random, phase: str, grows: bool) -> Question:
                 ],
             ),
             Part(
-                f"The same model is now trained on {later} ranks. In one all-reduce of the gradients, how many MB does "
+                f"The same model is now trained on {later} ranks. Each has a full gradient. "
+                "In one all-reduce of the gradients, how many MB does "
                 "each rank of a ring send? How many would the root of a star send? Do not count what is received.",
                 [
                     f"$S$ is unchanged, so chunks have {size} / {later} MB, and a rank sends {product(resized)}.",
@@ -278,7 +279,8 @@ def timing(rng: Random, degraded: str, buckets: int) -> Question:
             ),
             Part(
                 f"The link is repaired. Each array is now cut into {buckets} equal buckets. The ring all-reduces one "
-                "bucket at a time, and finishes it before starting the next. What is the total time for all buckets?",
+                "bucket at a time, as if it were the array, and finishes it before starting the next. "
+                "What is the total time for all buckets?",
                 [
                     f"A bucket has {size // buckets} MB and a message {chunk // buckets} MB, so a round takes "
                     f"{latency} + {chunk // buckets} × {rate} = **{short} µs**.",
@@ -345,7 +347,7 @@ INSIDE = {
         "chunk the member's *block*.",
         "The ranks whose blocks cover the same part of the array, one from each group, form a ring. All these rings "
         "work at the same time, and each does the following.",
-        "Each group runs a ring all-gather of its members' blocks.",
+        "Each group runs a ring all-gather of its members' blocks, one whole block per message.",
         "Stage 1 is one phase of a ring of {members}",
         "A message is one chunk: {size} / {members} =",
     ),
@@ -407,7 +409,7 @@ def unfamiliar(rng: Random, inside: str, across: str) -> Question:
         [
             Part(
                 "For stages 1 and 2, give the number of rounds and the size of one message. "
-                "Messages that travel at the same time count as one round.",
+                "Messages that travel at the same time count as one round, even if some ranks are idle.",
                 [
                     f"{why.format(members=members)}: **{one.rounds}** rounds.",
                     f"{what.format(members=members, size=size)} **{one.message} MB**.",
