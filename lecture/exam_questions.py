@@ -347,7 +347,7 @@ INSIDE = {
         "chunk the member's *block*.",
         "The ranks whose blocks cover the same part of the array, one from each group, form a ring. All these rings "
         "work at the same time, and each does the following.",
-        "Each group runs a ring all-gather of its members' blocks, one whole block per message.",
+        "Each group runs a ring all-gather of its members' blocks, one block per message.",
         "Stage 1 is one phase of a ring of {members}",
         "A message is one chunk: {size} / {members} =",
     ),
