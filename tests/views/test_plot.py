@@ -7,6 +7,7 @@ import math
 import numpy as np
 import plotly.graph_objects as go
 import pytest
+from jupyter_client.manager import run_kernel
 
 import ringlab as rl
 from ringlab.verdicts import BadInput
@@ -138,3 +139,12 @@ def test_the_notes_of_coinciding_curves_do_not_overlap(end):
     labels = rl.plot(lines=lines).layout["annotations"]
     heights = sorted(one["ay"] if "ay" in one else -one["yshift"] for one in labels)
     assert len(heights) == 9 and np.diff(heights).min() >= 15
+
+
+@pytest.mark.slow
+def test_a_chart_with_a_display_id_is_updated_in_place():
+    code = "import ringlab as rl\nchart = rl.plot([1, 2], {'a': [1, 2]})\ndisplay(chart, display_id=True).update(chart)"
+    messages = []
+    with run_kernel() as client:
+        client.execute_interactive(code, output_hook=messages.append, timeout=120)
+    assert [one["msg_type"] for one in messages if "data" in one["content"]] == ["display_data", "update_display_data"]

@@ -92,9 +92,10 @@ def build_table(execution: Execution, wrong: Step, marked: bool, guilty: Place |
         title, columns, at, most = "What your code did", list(by_rank.values()), list(by_rank).index(rank.number), 4
     else:
         unit = "pass" if style.label and rank.finished else style.unit  # a column without messages is no round
+        moment = _ends_at(wrong, rank)
         for number, column in enumerate(columns):
             column.label = (style.label and style.label(column.steps)) or _label(column.steps, rank, unit)
-            at = number if column.steps and _ends_at(column.steps[0]) <= _ends_at(wrong) else at
+            at = number if column.steps and _ends_at(column.steps[0], rank) <= moment else at
         most = MAX_COLUMNS
     first = max(0, min(at - most // 2, len(columns) - most))
     kept = columns[first : first + most]
@@ -123,12 +124,23 @@ def build_table(execution: Execution, wrong: Step, marked: bool, guilty: Place |
     return Table(title, rows, kept, guilty, remarks)
 
 
-def _ends_at(step: Step) -> tuple[int, int]:
-    """Order steps by when they end: a line that calls a helper ends after the helper's lines."""
-    return max(
-        (_ends_at(frame.steps[-1])[0] for frame in step.callees if frame.steps and not frame.is_generator),
-        default=step.index,
-    ), -step.index
+def _ends_at(step: Step, rank: Rank) -> tuple[int, int]:
+    """Order steps by when they end: a line that calls a helper or resumes a generator ends after that one's lines."""
+    end = _last_of_callees(step)
+    while end + 1 < len(rank.steps) and _runs_under(rank.steps[end + 1].frame, step.frame):
+        end += 1
+    return end, -step.index
+
+
+def _last_of_callees(step: Step) -> int:
+    ends = (frame.steps[-1].index for frame in step.callees if frame.steps and not frame.is_generator)
+    return max(ends, default=step.index)
+
+
+def _runs_under(inner: Frame, outer: Frame) -> bool:
+    while inner.caller and inner.caller.frame is not outer:
+        inner = inner.caller.frame
+    return inner.caller is not None
 
 
 def _label(steps: list[Step], rank: Rank, unit: str) -> str:
@@ -187,7 +199,7 @@ def _columns(
     rank: Rank, root: Frame, functions: dict[ast.FunctionDef, Frame], wrong: Step | None, style: Style
 ) -> list[Column]:
     columns, roots = [Column()], _calls_up_to(root, rank)
-    for step in sorted(rank.steps, key=_ends_at):
+    for step in sorted(rank.steps, key=lambda one: _ends_at(one, rank)):
         if step.frame.node not in functions or step.frame.root not in roots:
             continue
         subject, text = _what_it_did(step, rank, style.show)
@@ -217,7 +229,9 @@ def _starts_a_pass(step: Step, column: list[Step]) -> bool:
     if not isinstance(step.node, LOOPS) or not step.entered:
         return False
     loops = step.all_loops
-    inside = [one for one in column if one.all_loops and one.frame not in step.callees]
+    inside = [
+        one for one in column if one.all_loops and not (one.index > step.index and _runs_under(one.frame, step.frame))
+    ]
     other_pass = any(one.all_loops != loops[: len(one.all_loops)] for one in inside)
     return other_pass or (loops[-1][0].communicates and any(one.communicates for one in inside))
 

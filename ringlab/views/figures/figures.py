@@ -10,7 +10,9 @@ shows it without words for those who cannot see it. JupyterLab prefers plotly's 
 """
 
 import base64
+import inspect
 import math
+import traceback
 from html import escape, unescape
 
 from ...trace.trace import run_of
@@ -68,6 +70,9 @@ class Figure:
         """Show the text as a second output, because a front end that draws the chart ignores the first one's HTML."""
         from IPython.display import display
 
+        callers = (frame for frame, _ in traceback.walk_stack(inspect.currentframe()))
+        if any(frame.f_code is display.__code__ and frame.f_locals["display_id"] for frame in callers):
+            raise NotImplementedError  # IPython then shows the bundle as one output, which the id can update
         bundle = self._repr_mimebundle_()
         if not in_jupyter():
             display(bundle, raw=True)
