@@ -10,6 +10,7 @@ import pytest
 
 import ringlab as rl
 from ringlab import verdicts
+from ringlab.ranks import pool
 from ringlab.ranks.launching import preflight
 from ringlab.ranks.process_group import ProcessGroup
 from ringlab.ranks.supervision.supervisor import Supervisor
@@ -93,6 +94,7 @@ def test_a_rank_computes_on_one_thread_and_takes_little_memory():
             memory = next(int(line.split()[1]) for line in file if line.startswith("VmRSS"))
         return len(os.listdir("/proc/self/task")), memory / 1024, os.environ["OMP_NUM_THREADS"]
 
+    pool.close()  # with the fork server, in which an earlier test may have preloaded PyTorch
     with rl.World(ranks=2) as world:
         for threads, megabytes, told in world.launch(program):
             assert (threads, told) == (2, "1"), "itself, and the watch over its kernel"
