@@ -238,14 +238,13 @@ def _wrong_message(rank: Rank, finding: Finding) -> Account | None:
         * (guilty or finding.family in ("twice", "dropped", "foreign"))
         * (not storing.frame.caller)
     )
-    in_one_phase = sum(one.node is storing.node for one in rank.steps) < len(rank.events("recv"))
     if " changes " in text:
         lines += [*phrases.working(storing, _other_operands(storing) or suspects), sentence(finding.text)]
     return Account(
         Focus(storing, suspects),
         lines,
         fix=fix,
-        guilty=storing.line * (guilty and not storing.frame.caller and in_one_phase),
+        guilty=storing.line * (guilty and not storing.frame.caller),
     )
 
 
