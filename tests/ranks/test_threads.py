@@ -122,8 +122,8 @@ def test_a_thread_that_starts_in_the_middle_of_a_call(wire, chunk, resident):
             message[:] = -1
             got.append(comm.recv(1, tag=2))
 
-        thread = threading.Thread(target=side)
-        signal.signal(signal.SIGUSR1, lambda *_: thread.start())
+        thread, once = threading.Thread(target=side), threading.Lock()
+        signal.signal(signal.SIGUSR1, lambda *_: once.acquire(blocking=False) and thread.start())
         pid = comm.broadcast(os.getpid())
         exact = [exact_sum(comm, x, turn) for turn in range(2)]
         if comm.rank == 0:
@@ -135,8 +135,8 @@ def test_a_thread_that_starts_in_the_middle_of_a_call(wire, chunk, resident):
         theirs = comm._endpoint._block.others[0].state
         while not (theirs[INSIDE] and theirs[PHASE] == RECEIVING):
             comm.sleep(1e-3)
-        os.kill(pid, signal.SIGUSR1)
         while not comm._endpoint.probe(0, wire_tag(0, 1)):  # a `recv` could be taken for a deadlock
+            os.kill(pid, signal.SIGUSR1)  # a signal just before a blocking read is not handled until that read ends
             comm.sleep(1e-3)
         message = comm.recv(0, tag=1)
         exact.append(exact_sum(comm, x, 2))
