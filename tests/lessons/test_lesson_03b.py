@@ -1,8 +1,12 @@
 """Lesson 03b: the standalone script, what happens when it has a bug, and the all-gather exercise."""
 
 import inspect
+import queue
+import re
 import subprocess
 import sys
+import threading
+import time
 
 import numpy as np
 import psutil
@@ -113,7 +117,44 @@ def relay_of_lists(x, rank, p, right, left):
     return np.concatenate(parts)
 
 
-@pytest.mark.parametrize("answer", [allgather(), relay_of_lists])
+def slow_sender_that_never_ends(x, rank, p, right, left):
+    """Another one: a rank may return while its last message is still in the queue."""
+    parts, outbox = [x] * p, queue.Queue()
+
+    def serve():
+        while True:
+            message = outbox.get()
+            time.sleep(0.005 * rank)
+            right.send(message)
+
+    threading.Thread(target=serve, daemon=True).start()
+    for k in range(p - 1):
+        outbox.put(parts[rank - k])
+        parts[rank - k - 1] = left.recv()
+    return np.concatenate(parts)
+
+
+def test_a_rank_that_fails_still_delivers_what_it_has_begun_to_send():
+    def rank_1_leaves(x, rank, p, right, left):
+        if rank != 1:
+            threading.Timer(0.02, right.send, [x]).start()
+            left.recv()
+        return x
+
+    assert re.search(r"rank 2 waits on .* for rank 1, which has returned", repr(pipes.check(rank_1_leaves)))
+
+
+def test_a_print_in_a_thread_has_the_rank_that_started_it():
+    def prints(x, rank, p, right, left):
+        thread = threading.Thread(target=print, args=[f"from {rank}"])
+        thread.start()
+        thread.join()
+        return x
+
+    assert sorted(re.findall(r"\[rank (\d)\] from (\d)", repr(pipes.check(prints)))) == [(r, r) for r in "0123"]
+
+
+@pytest.mark.parametrize("answer", [allgather(), relay_of_lists, slow_sender_that_never_ends])
 def test_correct_answers_pass(answer):
     outcome = pipes.check(answer)
     assert outcome, outcome

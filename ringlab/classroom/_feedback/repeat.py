@@ -28,6 +28,7 @@ Job = Callable[..., Any]  # job(watch, *args) runs all ranks, and calls watch(ra
 MAX_RANKS = 8  # with more, only those that the feedback is about are recorded
 PATIENCE = 1.5  # seconds for the repeat of a run that has timed out before
 this_thread = threading.local()  # a job whose ranks are threads sets `rank` here instead of calling `watch`
+rank_of_thread: dict[threading.Thread, int] = {}  # also has the threads that such a rank starts, which are not recorded
 
 
 @dataclass(frozen=True)
@@ -97,7 +98,7 @@ def _on_worker(call: dict[str, Any], block: Block) -> Callable[[], dict[str, Any
     class ByRank(Printer):
         @staticmethod
         def _who(block: Block) -> bytes:
-            return b"%s%d%s" % (WHO, current_rank(), WHO_END)
+            return b"%s%d%s" % (WHO, rank_of_thread.get(threading.current_thread(), current_rank()), WHO_END)
 
     def play() -> dict[str, Any]:
         sys.stdout = sys.stderr = ByRank(block)

@@ -1,11 +1,17 @@
-"""Watch what arrives on a pipe. A student's answer calls into this file, so the grader allows it."""
+"""Watch the pipes and threads of an answer. The answer calls into this file, so the grader allows it."""
 
-from collections.abc import Callable, Sequence
+import contextlib
+import threading
+import time
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 import numpy as np
 
 from .._feedback import recorder
+from .._feedback.repeat import rank_of_thread
+
+GRACE = 0.5  # seconds for which the threads of a rank that has ended may still send
 
 
 def noting(receive: Callable[..., Any], inputs: Sequence[Any], sender: int, owners: list[int | None]) -> Any:
@@ -21,3 +27,29 @@ def noting(receive: Callable[..., Any], inputs: Sequence[Any], sender: int, owne
         return message
 
     return noted
+
+
+@contextlib.contextmanager
+def inheriting_ranks() -> Iterator[None]:
+    """Give every new thread the rank of the thread that starts it."""
+    start = threading.Thread.start
+
+    def _start(thread: threading.Thread) -> None:
+        if (rank := rank_of_thread.get(threading.current_thread())) is not None:
+            rank_of_thread[thread] = rank
+        start(thread)
+
+    threading.Thread.start = _start  # type: ignore[method-assign, assignment]
+    try:
+        yield
+    finally:
+        rank_of_thread.clear()
+        threading.Thread.start = start  # type: ignore[method-assign]
+
+
+def await_senders(rank: int, receiver_ended: threading.Event) -> None:
+    """Wait for a rank's other threads while their receiver still runs. One that serves a queue may never end."""
+    me, deadline = threading.current_thread(), time.monotonic() + GRACE
+    while any(one is not me and rank_of_thread.get(one) == rank for one in threading.enumerate()):
+        if receiver_ended.wait(0.001) or time.monotonic() > deadline:
+            return

@@ -19,10 +19,10 @@ from ...verdicts.wording import listed, plural
 from .._feedback import recorder, waits
 from .._feedback.example import NO_RESULT, Example, Words, literal
 from .._feedback.phrases import in_a_list
-from .._feedback.repeat import run_job, this_thread
+from .._feedback.repeat import rank_of_thread, run_job, this_thread
 from . import _steps
 from ._feedback import Attempt, point_to, register
-from ._pipe_ends import noting
+from ._pipe_ends import await_senders, inheriting_ranks, noting
 from .outcome import Outcome, judged, not_written
 from .playing import failure, takes
 
@@ -193,6 +193,7 @@ def _run_ring(watch: Callable[[int], None], function: Callable[..., object], len
     received: list[list[int | None]] = [[] for _ in range(p)]
     wrong: list[tuple[int, Any]] = []
     errors: list[tuple[int, str]] = []
+    has_ended = [threading.Event() for _ in range(p)]
 
     def participate(rank: int) -> None:
         this_thread.rank, left = rank, readers[rank - 1]
@@ -210,6 +211,8 @@ def _run_ring(watch: Callable[[int], None], function: Callable[..., object], len
             told = describe_exception(error)
             text = "; ".join(told["instead"]) or told["text"]
             errors.append((rank, f"{told['type']}{': ' * bool(text)}{text}, at line {told['line']}"))
+        has_ended[rank].set()
+        await_senders(rank, has_ended[(rank + 1) % p])
         writers[rank].close()  # a neighbour that is still waiting gets EOFError rather than a timeout
 
     def on_thread_error(ended: Any) -> None:
@@ -220,11 +223,13 @@ def _run_ring(watch: Callable[[int], None], function: Callable[..., object], len
     in_threads: list[str] = []
     threading.excepthook, hook = on_thread_error, threading.excepthook
     threads = [threading.Thread(target=participate, args=(rank,), daemon=True) for rank in range(p)]
-    for thread in threads:
-        thread.start()
+    rank_of_thread.update(zip(threads, range(p)))
     stuck = recorder.Recorder.active is not None and recorder.Recorder.active.endless
-    for thread in threads:
-        thread.join(QUIET / p if stuck else None)
+    with inheriting_ranks():
+        for thread in threads:
+            thread.start()
+        for thread in threads:
+            thread.join(QUIET / p if stuck else None)
     threading.excepthook = hook
     first = min(
         errors, key=lambda error: (error[1].startswith("EOFError"), len(received[error[0]]), error[0]), default=None
