@@ -81,8 +81,11 @@ def test_the_items_of_a_list_may_be_any_sequence(item: str) -> None:
     assert check("launch_order", SOLVED["launch_order"].replace("return result", f"return [{item} for one in result]"))
 
 
-@pytest.mark.parametrize(("factor", "largest"), [("scale / 2", 1), ("scale * 1.5", 3), ("1", 7), ("1 / scale", 24.5)])
-def test_a_decoder_with_the_wrong_scale_fails(factor: str, largest: int) -> None:
+@pytest.mark.parametrize(
+    ("factor", "largest"),
+    [("scale / 2", 1), ("scale * 1.5", 3), ("1", 7), ("1 / scale", 24.5), ("scale * 7 / 8", 1.75)],
+)
+def test_a_decoder_with_the_wrong_scale_fails(factor: str, largest: float) -> None:
     verdict: Any = rl.check(tuple(functions_in(FOUR_BITS.replace("* scale", f"* {factor}"))))
     assert verdict.verdict == "WRONG_RESULT" and verdict._report.table
     assert "[2, -1.5, -1, 0.5]" in verdict._report.example.call

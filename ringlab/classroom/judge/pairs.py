@@ -6,7 +6,6 @@ values must have the right magnitude; and it must be fewer bytes. The gradients 
 has more elements than a byte has numbers.
 """
 
-import contextlib
 import functools
 import itertools
 
@@ -25,6 +24,7 @@ from .._feedback.report import Report
 from ..exercises import _feedback
 from ..exercises.asking import Raised, ask
 from ..exercises.case_checks import is_vector
+from ._magnitudes import SLACK, is_misscaled, wrong_factor
 from .finding import Finding
 from .hinting import LINE, remembered
 from .verdict import Milestones, Verdict
@@ -147,9 +147,8 @@ def _example(found, most, result, size, spike):
         return decoded[spike] / x[spike] <= 0 and Example(
             call, Words(f"about {x[spike]:g}"), decoded[spike], f"element {spike}"
         )
-    shows = {"pair_grows": useless} | dict.fromkeys(
-        ("pair_scale", "pair_never"), _is_misscaled(x, np.array(decoded, float))
-    )
+    misscaled, peak_is_off = is_misscaled(x, np.array(decoded, float)), abs(decoded[0] / x[0] - 1) > 2 * SLACK
+    shows = {"pair_grows": useless, "pair_never": misscaled, "pair_scale": misscaled or peak_is_off}
     return shows.get(found.family) and Example(call, near, decoded)
 
 
@@ -197,31 +196,8 @@ def _try(comm, method, first):
     # Also without a residual, which can grow until the inputs have the one size that a wrong decoder gets right.
     halves = (_gradient(np.arange(max(SIZES)), comm.rank, step) / 2 for step in range(8))
     plain = [np.array([x, method.decompress(method.compress(x))], float) for x in halves]
-    return [*sums, _wrong_factor(method, *np.hstack(plain)) or _wrong_factor(method, *np.hstack(trips))]
-
-
-def _wrong_factor(method, x, decoded):
-    """The size of the decoded values relative to their inputs, if rounding cannot explain it."""
-    if not _is_misscaled(x, decoded):
-        return None
-    with contextlib.suppress(Exception):  # a coarse format may be biased, but exact when all magnitudes are equal
-        again = method.decompress(method.compress(np.resize(np.array([2, -2], np.float32), max(SIZES))))
-        if again.any() and np.allclose(abs(again[again != 0]), 2, rtol=0.02):
-            return None
-    return float(abs(decoded).sum() / abs(x[decoded != 0]).sum())
-
-
-@np.errstate(all="ignore")
-def _is_misscaled(x, decoded):
-    """Whether `decoded` is smaller than the scale of least error, or larger than the unbiased one.
-
-    Top-k has the first scale and stochastic rounding the second. Rounding in one direction shifts it by about as much
-    as the rounding error, so the margin grows with that error.
-    """
-    kept, product = x[decoded != 0], x @ decoded
-    best = product / (decoded @ decoded)
-    margin = 1.02 + min(0.6, 2 * np.sqrt(max(0, 1 - best * product / (kept @ kept))))
-    return bool(best > margin or product / (x @ x) > margin)
+    factor = functools.partial(wrong_factor, lambda x: method.decompress(method.compress(x)), max(SIZES))
+    return [*sums, factor(*np.hstack(plain)) or factor(*np.hstack(trips))]
 
 
 def _gradient(places, rank, step):
