@@ -26,3 +26,4 @@ format:
     keep-typ: true
   pptx:
     reference-doc: style/reference.pptx
+    syntax-highlighting: tango  # the default has pale comments

@@ -89,9 +89,9 @@ class Pictures:
         return stem
 
     def drawn(self, frames: list[Frame], live: str, content: list[str]) -> Picture:
-        for frame in frames:  # a palette keeps the committed PowerPoint file small
+        for frame in frames:  # a palette keeps the PowerPoint file small; fewer colours would tint the greys
             with Image.open(self.folder / frame.raster) as image:
-                small = image.convert("RGB").quantize(128, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE)
+                small = image.convert("RGB").quantize(256, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE)
             small.save(self.folder / frame.raster)
         return Picture(frames, small.width / small.height, live, "\0".join(content))
 

@@ -77,6 +77,11 @@ def test_the_homework_code_runs_in_lesson_03_and_passes_only_a_ring():
     assert not eval(call, names | {"my_ring": rl.ALGORITHMS["star"]})
 
 
+def test_the_notes_grade_every_lesson_that_is_handed_in():
+    [handed_in] = re.findall(r"\*\*lessons (.*)\*\*, and hand in", SOURCE)
+    assert re.findall(r"--lesson (\w+)", SOURCE) == handed_in.split(" and ")
+
+
 @pytest.mark.slow
 def test_the_ddp_code_takes_the_step_of_one_process():
     torch = importlib.import_module("torch") if os.environ.get("CI") else pytest.importorskip("torch")
