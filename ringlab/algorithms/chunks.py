@@ -66,7 +66,8 @@ class Chunks(list):
     [0.0, 1.0, 2.0, 3.0, 9.0]
     """
 
-    __slots__ = ("__dict__", "_items")  # the same items in a plain list, which Python indexes faster
+    __slots__ = ("__dict__", "__weakref__", "_items")  # the same items in a plain list, which Python indexes faster
+    __hash__ = object.__hash__  # type: ignore[assignment]
     _reordered = False  # whether the chunks may have left the order of `_parts`, which is the buffer's
     _overwritten: tuple = ()  # former views of the chunks into which another chunk was copied
 
@@ -77,10 +78,18 @@ class Chunks(list):
 
     @property
     def buffer(self):
-        """All chunks as one array: the buffer itself, or a copy while they are in another order."""
+        """All chunks as one array: the buffer itself, or a read-only copy while they are in another order."""
         if self._reordered and not all(map(operator.is_, self, self._parts)):
-            return np.concatenate(self)
+            joined = np.concatenate(self)
+            joined.flags.writeable = False
+            return joined
         return self._buffer
+
+    @buffer.setter
+    def buffer(self, array):
+        if array is not self._buffer:  # after `chunks.buffer /= p` Python assigns the buffer to itself
+            type(self).__init__(self, array, len(self))
+            self._reordered = True  # the caller's buffer no longer holds the result
 
     def __setitem__(self, index, value):
         if index.__class__ is slice:
@@ -110,7 +119,7 @@ class Chunks(list):
 
     def _note_moves(self, places, values):
         """Where a value is another chunk, refuse a move that loses data, and remember the view that it overwrites."""
-        if any(_among(self._overwritten, x) for x in values):
+        if any(_among(self._overwritten, x) and not np.may_share_memory(x, self[i]) for i, x in zip(places, values)):
             raise ValueError(f"the chunk being moved has already been overwritten: to swap chunks, {_USE_A_LIST}")
         for place, x in [(place, x) for place, x in zip(places, values) if _among(self, x) and x is not self[place]]:
             part = self[place]
@@ -272,6 +281,8 @@ def viewed(message, adder):
     if type(message) in (list, tuple):
         labelled = any(isinstance(part, np.ndarray) for part in message)  # an int beside an array is its index
         return type(message)([part if labelled and type(part) is int else viewed(part, adder) for part in message])
+    if type(message) is dict:
+        return {key: part if np.isscalar(part) else viewed(part, adder) for key, part in message.items()}
     if isinstance(message, (int, float, complex, np.number)) and not isinstance(message, bool):
         return np.asarray(message).view(adder)
     return message
@@ -293,7 +304,8 @@ def has_mask(x):
 def returned_buffer(returned, chunks):
     """The flat array of what an algorithm returned: its Chunks, or a list of arrays; plain data says what else."""
     if returned is chunks:
-        return chunks.buffer.view(np.ndarray)
+        buffer = chunks.buffer
+        return np.asarray(buffer) if buffer is chunks._buffer else np.array(buffer)
     if has_mask(returned):
         return {"returned": "a masked array, whose mask would be lost"}
     if isinstance(returned, np.ndarray):

@@ -1,5 +1,8 @@
 """Messages in a narrower dtype than the sum: cast on the way out, widened on the way in, on any wire."""
 
+from collections.abc import Callable
+from typing import Any
+
 import numpy as np
 
 from ..algorithms.chunks import Chunks
@@ -27,8 +30,7 @@ class Casting:
     def out(self, x):
         """A message (an array, or a list of arrays) as it travels; with `adopt` the arrays themselves change."""
         if not isinstance(x, np.ndarray):
-            x = list(x) if isinstance(x, Chunks) else x
-            return type(x)([self.out(part) for part in x]) if type(x) in (list, tuple) else x
+            return _map_parts(self.out, list(x) if isinstance(x, Chunks) else x)
         if x.dtype != self.dtype:
             return x
         with np.errstate(all="ignore"):  # an overflow is found in the result, and told there
@@ -40,8 +42,14 @@ class Casting:
     def back(self, x):
         """What came, in the dtype of the sum."""
         if not isinstance(x, np.ndarray):
-            return type(x)([self.back(part) for part in x]) if type(x) in (list, tuple) else x
+            return _map_parts(self.back, x)
         if x.dtype != self.wire_dtype:
             return x
         with np.errstate(all="ignore"):
             return x.astype(self.dtype)
+
+
+def _map_parts(cast: Callable[[Any], Any], message: Any) -> Any:
+    if type(message) is dict:
+        return {key: cast(part) for key, part in message.items()}
+    return type(message)(map(cast, message)) if type(message) in (list, tuple) else message

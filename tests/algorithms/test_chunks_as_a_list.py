@@ -3,6 +3,7 @@
 import copy
 import pickle
 import random
+import weakref
 
 import numpy as np
 import pytest
@@ -115,3 +116,55 @@ def test_all_chunks_are_cast_like_a_list():
         return [mine + theirs for mine, theirs in zip(chunks, recv(1 - rank))]
 
     assert rl.run(swap, [np.ones(6)] * 2, wire="virtual", wire_dtype="float16").sent == (6 * 2,) * 2
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("wire", ["virtual", "pipe", "shm"])
+@pytest.mark.parametrize("in_place", [True, False])
+def test_the_buffer_can_be_assigned(wire, in_place):
+    def mean(chunks, rank, send, recv):
+        rl.ring_allreduce(chunks, rank, send, recv)
+        if in_place:
+            chunks.buffer /= 2
+        else:
+            chunks.buffer = chunks.buffer / 2
+        return chunks
+
+    assert rl.run(mean, [np.full(2, 1.0), np.full(2, 2.0)], wire=wire).outputs[0].tolist() == [1.5, 1.5]
+    assert rl.launch(lambda comm: comm.allreduce(np.full(2, comm.rank + 1.0), algorithm=mean)[0], 2, wire) == [1.5] * 2
+
+
+def test_a_write_to_the_buffer_of_reordered_chunks_is_not_lost_silently():
+    chunks = Chunks(np.arange(4.0), 4)
+    chunks.reverse()
+    with pytest.raises(ValueError, match="read-only"):
+        chunks.buffer[:] = 0
+
+
+def test_an_earlier_view_can_be_assigned_to_its_own_chunk():
+    chunks = Chunks(np.arange(2.0), 2)
+    old = chunks[0]
+    chunks[0] = chunks[1]
+    old += 10
+    chunks[0] = old
+    assert chunks.buffer.tolist() == [11, 1]
+
+
+def test_chunks_can_be_a_weak_key():
+    chunks = Chunks(np.arange(4.0), 2)
+    assert weakref.WeakKeyDictionary({chunks: "state"})[chunks] == "state"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("wire", ["virtual", "pipe"])
+def test_an_array_in_a_dict_has_the_operation_and_the_wire_dtype(wire):
+    def swap(chunks, rank, send, recv):
+        send({"x": chunks.buffer}, 1 - rank)
+        total = recv(1 - rank)["x"]
+        total += chunks.buffer
+        return total
+
+    inputs = [np.full(6, 2.0), np.full(6, 3.0)]
+    wide, narrow = (rl.run(swap, inputs, op="max", wire=wire, wire_dtype=one) for one in (None, "float16"))
+    assert wide.outputs[0].tolist() == narrow.outputs[0].tolist() == [3] * 6
+    assert wide.sent[0] - narrow.sent[0] == 6 * (8 - 2)
