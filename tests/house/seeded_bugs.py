@@ -21,8 +21,8 @@ BUGS = [
     Bug(
         "a swap loses a chunk",
         "algorithms/chunks.py",
-        "if any(_among(self._overwritten, x) for x in values):",
-        "if False:",
+        "_among(self._overwritten, x)",
+        "False",
         "algorithms/test_chunks_as_a_list.py::test_chunks_agree_with_a_list_or_refuse",
     ),
     Bug(
@@ -1902,7 +1902,7 @@ BUGS = [
     Bug(
         "any unused value is a cause",
         "classroom/_feedback/causes.py",
-        "if _takes_message(step) or",
+        "if _takes_message(step, run) or",
         "if step.binds or",
         "classroom/test_feedback.py::test_a_mistake_is_told_with_its_place_and_its_values",
     ),

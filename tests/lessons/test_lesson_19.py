@@ -104,6 +104,9 @@ RIGHT = [
     ("resume", ("reversed(params)]", "job.backward(comm, params, job.batches[0])]",  # a trial, and a count summed once
                 "    for step in", "    n = comm.allreduce(np.ones(1), algorithm=job.algorithm)[0]\n    for step in",
                 ":: comm.size", ":: int(n)")),
+    ("resume", ("        grads = (", ("        counts = np.eye(comm.size)[comm.rank] * len(mine)\n"  # one for each rank
+                "        n = int(comm.allreduce(counts, algorithm=job.algorithm).sum())\n        grads = ("),
+                "/ len(batch)", "/ n")),
     ("resume", ("    for step in", ("    trial = job.backward(comm, params, job.batches[-1])\n"  # a whole warm-up step
                 "    sum_gradients(comm, trial, sizes, job.cap, job.algorithm)\n    for step in"))),
 ]  # fmt: skip

@@ -26,6 +26,7 @@ class Account:
 
     `source` is the step that made the value in question, if that is another one. `guilty` is a line of that step's
     function that has to change, or 0 if several could. `has_symptom` says that the checker's sentence is not needed.
+    `is_aside` marks a fact that may be harmless, and so follows the symptom.
     """
 
     focus: Focus
@@ -35,3 +36,4 @@ class Account:
     guilty: int = 0
     source: Step | None = None
     has_symptom: bool = False
+    is_aside: bool = False

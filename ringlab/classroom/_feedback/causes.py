@@ -193,7 +193,8 @@ def _cut_short(run: Evidence) -> Iterator[Account]:
             if never and run.needs and run.would_matter(loop.node.body) and loop.node.body[0] not in run.flow.runs:
                 names = [one for one in step.parts if isinstance(one, ast.Name) and one.id in step.reads]
                 text = " ".join([sentence(phrases.loop_count(loop)), *phrases.working(step, names)[:1]])
-                yield _cause(step, text, "Its body never runs on any rank.", "Check where it starts and stops.")
+                why, fix = "That loop's body never runs on any rank.", "Check whether it should in this case."
+                yield Account(Focus(step), [text], why, fix, is_aside=run.focus.wrong_step)
     for frame in run.rank.frames[::-1] if "None" in run.failure else ():
         caller, last = frame.caller, frame.steps[-1]
         used = caller in run.feeding and not isinstance(caller.node, ast.Expr) if caller else frame is run.root
@@ -216,7 +217,7 @@ def _catch_all(step: Step, run: Evidence) -> int:
 def _lost(run: Evidence) -> Iterator[Account]:
     """A message, an update of an array in the slice, or a needed input never reaches the result."""
     for step in {step.node: step for step in reversed(run.steps)}.values():
-        if _takes_message(step) or _updates_a_copy(step) or _compares_instead(step, run):
+        if _takes_message(step, run) or _updates_a_copy(step) or _compares_instead(step, run):
             if found := lost_value(step, run.flow):
                 yield found
     if not run.execution.is_complete:
@@ -261,7 +262,7 @@ def lost_value(step: Step, flow: Dataflow) -> Account | None:
     return _cause(end, text, why, f"Check which line should use {code(name)}, or where the value should be stored.")
 
 
-def _takes_message(step: Step) -> bool:
+def _takes_message(step: Step, run: Evidence) -> bool:
     received = [note.get("value") for note in step.notes if note["kind"] == "recv"]
     results = [call.get("result") for call in step.calls if call.get("new")] if step.communicates else []
     if received and code_of(step.node).startswith("print("):
@@ -269,7 +270,7 @@ def _takes_message(step: Step) -> bool:
     if isinstance(step.node, ast.Expr) and (step.changed or len(step.calls) > 1 or len(step.notes) > 1):
         return False  # another call on that line takes it
     return any(map(_holds_arrays, received + results)) or (
-        not step.notes and not step.callees and any(map(is_number, results))
+        not run.focus.wrong_step and not step.notes and not step.callees and any(map(is_number, results))
     )
 
 

@@ -148,7 +148,8 @@ def _explained(attempt: Attempt, execution: Execution, report: Report) -> Report
         replace(attempt.style, unit=attempt.unit),
     )
     fix = found.fix or attempt.fix * (not cause and not rank.failing)
-    lines = [*cause.sentences, *lines] if cause else lines
+    if cause:
+        lines = [*lines, *cause.sentences] if cause.is_aside else [*cause.sentences, *lines]
     return replace(report, lines=lines, table=table, legend=attempt.legend, fix=fix, account=found)
 
 

@@ -60,7 +60,9 @@ def _on_assignment(target: ast.expr, source: ast.expr, step: Step, error: str) -
         if "Error" in error and step.frame.lines[step.line - 1].encode()[: source.end_col_offset].endswith(b","):
             return Note(f"the comma at the end makes {code(target)} a tuple, {value(new)}", "Remove the comma.")
     if new is None and "None" in error and isinstance(source, ast.Call) and not step.callees:
-        return Note(f"{code(source.func)} returns None, so {code(name)} becomes None", "Do not assign that result.")
+        users = (one for one in step.frame.steps if name in one.reads and one.origin(name) is step)
+        if any(one.raised or isinstance(one.node, ast.Return) or one.communicates for one in users):
+            return Note(f"{code(source.func)} returns None, so {code(name)} becomes None", "Do not assign that result.")
     stored = evaluate(target, step.before | {name: new})
     stored = stored if is_array(stored) else evaluate(getattr(target, "value", target), step.before | {name: new})
     if is_array(stored) and stored["dtype"][0] in "iu" and isinstance(target, ast.Subscript):

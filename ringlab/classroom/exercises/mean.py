@@ -99,7 +99,7 @@ def check(weighted_mean, questions=None):
             point_to(case=0)
             return not_written("weighted_mean(comm, grad, count) gives None", weighted_mean)
         for number, counts in enumerate(cases):
-            for rank in range(ranks):
+            for rank in sorted(range(ranks), key=lambda rank: not counts[rank]):
                 point_to(rank=rank)
                 outcome = _compare(returned[rank][number], counts, rank, rows_of)
                 if outcome is not None:
@@ -145,7 +145,7 @@ def _decompose(found, wanted, grads, counts, rank):
     """Name the numerator and the denominator that give exactly this result, or return ""."""
     total, ranks, own = sum(counts), len(counts), counts[rank]
     division = functools.partial(at_division, total)
-    if (np.isnan(found).any() or not np.any(found)) and 0 in counts:
+    if (np.isnan(found).any() or not np.any(found)) and 0 in counts and own:
         point_to(locate=at_sum, rank=counts.index(0), fix="NaN times 0 is NaN, and so is any sum with NaN.")
         return f"Rank {counts.index(0)} has no samples, so its `grad` is NaN."
     if not np.any(found):

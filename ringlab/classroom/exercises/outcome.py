@@ -19,7 +19,7 @@ from . import _feedback
 
 STUB = "not written yet"  # how the text of an exercise begins that nobody has tried
 MAX_TEXT = 4000  # characters
-ERRORS = re.compile(r"\w+Error\b")  # a small case must not fail by an exception that the judged one did not raise
+ERRORS = re.compile(r"\w+Error\b|STALL|KILLED|EXITED")  # a small case may end so only if the judged one did
 
 
 class Outcome:

@@ -3,10 +3,10 @@
 import ast
 from typing import Any
 
-from ...trace._expressions import evaluate
+from ...trace._expressions import evaluate, is_number
 from ...trace._values import kind_of
 from .._feedback import phrases
-from .._feedback.execution import Rank, Step
+from .._feedback.execution import Execution, Rank, Step
 
 Note = dict[str, Any]
 
@@ -43,3 +43,15 @@ def chunk_indices(step: Step, slot: int) -> list[ast.expr]:
     names = (node for node in step.parts if isinstance(node, ast.Name))
     arrays: list[ast.expr] = [node for node in names if kind_of(step.before.get(node.id)) == "array"]
     return ([node for node in found if evaluate(node, step.before) == slot] or found or arrays)[:1]
+
+
+def is_renumbered(execution: Execution) -> bool:
+    """Whether a line changes a chunk through an index that is not its number, as after a rotation of the list."""
+    for step, change in (event for rank in execution.ranks.values() for event in rank.events("change")):
+        items = (node for node in step.parts if isinstance(node, ast.Subscript))
+        found = [
+            evaluate(one.slice, step.before) for one in items if kind_of(evaluate(one.value, step.before)) == "list"
+        ]
+        if found and all(is_number(index) and index % execution.size != change["slot"] for index in found):
+            return True
+    return False

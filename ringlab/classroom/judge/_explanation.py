@@ -25,6 +25,7 @@ from .._feedback.phrases import in_a_list
 from .._feedback.repeat import Repeat, repeat
 from .._feedback.table import Style
 from . import _wrong_steps, data, faults, ringlike
+from ._events import is_renumbered
 from ._ring_indices import wrong_modulus
 from .diagnosis import diagnose
 from .finding import Finding
@@ -178,9 +179,8 @@ class FailingCase:
         if all(len({step.peer for step in mine}) <= 2 for mine in seen.programs):
             found = wrong_modulus(found, self.ranks)
         name = [*rank.main.parameters, "chunks"][0]
-        named = functools.partial(
-            re.sub, r"`[^`]*`|\bc(\d+)\b", lambda one: f"`{name}[{one[1]}]`" if one[1] else one[0]
-        )
+        form = "original chunk {}" if is_renumbered(execution) else f"`{name}[{{}}]`"
+        named = functools.partial(re.sub, r"`[^`]*`|\bc(\d+)\b", lambda one: form.format(one[1]) if one[1] else one[0])
         return replace(found, sentences=list(map(named, found.sentences)), has_symptom=True)
 
 

@@ -13,7 +13,7 @@ from .._feedback.execution import Execution, Step, names_in
 from .._feedback.phrases import code, line_of, sentence
 from .._feedback.waits import peer_in
 from . import ringlike
-from ._events import chunk_indices, event_at, name_of_size, storing_step
+from ._events import chunk_indices, event_at, is_renumbered, name_of_size, storing_step
 from .seen import Seen
 
 
@@ -33,7 +33,12 @@ def wrong_modulus(found: Account, ranks: int) -> Account:
     """Begin an account with the modulus of its index or peer, if that is computed and is not the number of ranks."""
     for focus in filter(None, (found.focus, found.focus.also)):
         for step, node in phrases.expressions_behind(focus.step, focus.suspects):
-            if isinstance(node, ast.BinOp) and is_modulo(node) and code_of(node.right) != "2":
+            if (
+                isinstance(node, ast.BinOp)
+                and is_modulo(node)
+                and code_of(node.right) != "2"
+                and _uses_rank(step, node)
+            ):
                 if is_number(modulus := evaluate(node.right, step.before)) and modulus != ranks:
                     text = f"on {line_of(step)}, {code(node)} wraps around at {shown(modulus)}"
                     text += f", but there are {ranks} ranks"
@@ -41,6 +46,11 @@ def wrong_modulus(found: Account, ranks: int) -> Account:
                     why = "Ranks and chunks are both numbered from 0 to P - 1, so in a ring their numbers wrap at P."
                     return Account(focus, lines, why, "Check that modulus.")
     return found
+
+
+def _uses_rank(step: Step, node: ast.expr) -> bool:
+    names = {name.id for _, one in phrases.expressions_behind(step, [node]) for name in names_in(one)}
+    return not names.isdisjoint(step.frame.root.parameters[1:2])
 
 
 def wrong_index(execution: Execution, seen: Seen) -> Account | None:
@@ -110,6 +120,9 @@ def wrong_index(execution: Execution, seen: Seen) -> Account | None:
     focus = Focus(step, suspects)
     places = {(one.stores, (one.move.recv if one.stores else one.move.send).line) for one in found}
     formula = next((pair for pair in phrases.expressions_behind(step, suspects) if _is_formula(*pair, ranks)), None)
+    if is_renumbered(execution):
+        fix = f"In round {move.send.round} on rank {rank.number}, that has to be the original chunk {first.expected}."
+        return Account(focus, lines, "Each rank forwards the chunk that it has just received.", fix)
     why = "Each rank forwards the chunk that it has just received, and a chunk keeps its index from rank to rank."
     if formula and (counter := _shifted_counter(*formula, first.expected)):
         return Account(focus, [counter, *lines[:1]], why, "Count from 0 in that loop, or shift its indices to match.")

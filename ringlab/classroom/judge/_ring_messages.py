@@ -38,7 +38,8 @@ def wrong_forwarding(execution: Execution, seen: Seen, rank: Rank) -> Account:
             return Account(focus, [sentence(text), sentence(stored)], RULE, "Compare what those two lines do.")
     last = rank.main.steps[-1]
     lines = [f"what {line_of(last)} returns on rank {rank.number} is not the expected result"]
-    if turns and turns != needed and len(set(map(len, rows))) == 1:
+    by_chunk = all(len(move.recv.parts[0] or ()) == 1 for row in rows for move in row)
+    if by_chunk and turns and turns != needed and len(set(map(len, rows))) == 1:
         lines = [f"each rank receives {plural(turns, 'message')}, but a ring of {seen.ranks} takes {needed} rounds"]
         lines += [phrases.loop_count(loop) for loop in rank.main.loops if loop.communicates][:2]
     else:

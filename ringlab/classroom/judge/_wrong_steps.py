@@ -85,8 +85,10 @@ def _not_an_array(execution: Execution, rank: Rank, finding: Finding) -> Account
     """The message of the wrong step holds no array."""
     _, note = event_at(rank, finding.step.place)
     sender = execution.ranks.get(note["peer"]) if note["kind"] == "recv" else rank
-    for step, sent in sender.events("send") if sender and _has_no_array(note["value"]) else ():
-        if _has_no_array(sent["value"]) and (data := _data_in(step)):
+    sends = sender.events("send") if sender and _has_no_array(note["value"]) else []
+    for step, sent in sends:
+        beside = (other["value"] for one, other in sends if one.all_loops == step.all_loops)  # it may be their label
+        if all(map(_has_no_array, beside)) and (data := _data_in(step)):
             what = "the number " * is_number(sent["value"]) + phrases.value(sent["value"])
             text = f"{line_of(step)} sends {code(data[0])}, which is {what} and not one of the chunks"
             why, fix = "The receiver uses exactly what `send` is given.", "Send the chunk itself."
@@ -158,8 +160,10 @@ def _turns_around(rank: Rank, seen: Seen, finding: Finding) -> Account | None:
 
 
 def _has_no_array(message: Any) -> bool:
-    items = message.get("items", ()) if kind_of(message) in ("list", "tuple") else ()
-    return "array" not in map(kind_of, (message, *items))
+    if kind_of(message) not in ("list", "tuple", "dict"):
+        return kind_of(message) != "array"
+    parts = message["entries"].values() if "entries" in message else message["items"]
+    return len(parts) == message["len"] and all(map(_has_no_array, parts))
 
 
 def _data_in(step: Step) -> list[ast.expr]:

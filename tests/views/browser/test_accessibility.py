@@ -83,9 +83,9 @@ class TestAFailedCheck:
     def test_is_scrolled_into_view_and_announced(self, laptop, number, key):
         laptop.set_viewport_size({"width": 1366, "height": 768})
         cell = run(laptop, number, key)
-        cell.locator("table" if number else ".ringlab-hints button").first.wait_for()
         sentence = cell.locator(".ringlab-feedback p").first
         expect(laptop.locator("body > [aria-live]").last).to_contain_text(sentence.inner_text())
+        cell.locator("table" if number else ".ringlab-hints button").first.wait_for()
         for part in (cell.get_by_role("status").filter(has_text="Failed"), sentence, cell.locator("thead").first):
             expect(part).to_be_in_viewport(ratio=0.9)
 
