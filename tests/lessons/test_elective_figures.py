@@ -62,7 +62,7 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     "Only the ring's error grows": lambda x, y: (
         rises(y["ring"]) and all(y[name][-1] < 1.05 * y[name][0] for name in ("all-gather", "all-to-all"))
     ),
-    "With momentum, top 1% leaves": lambda x, y: (
+    "Top 1% + momentum leaves": lambda x, y: (
         sorted((name for name in y if "line" not in name), key=lambda name: y[name].min())
         == ["uncompressed + momentum", "top 1%", "uncompressed", "top 1% + momentum"]
     ),
@@ -97,7 +97,7 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
         and set(bars(x["receiving"])[:, 0])
         == {bars(x["sending"])[-1, 1]}  # all replies start when the slowest has sent
     ),
-    "On 256 hosts, a ring takes 52": lambda x, y: y["ring"][-1] // y["tree"][-1] == 52,
+    "For 1,000 bytes, a tree is up to 52": lambda x, y: max(y["ring"] // y["tree"]) == 52,
     "Polaris takes up to 9.2×": lambda x, y: all(
         max(y[job][[0, 1, 4, 5]]) < 2 < 3 < min(y[job][2:4]) and round(max(y[job])) == worst
         for job, worst in (("8 hosts", 9), ("256 hosts", 5))
@@ -169,7 +169,7 @@ EDITS = [  # the lesson, its cells, the edits, and words of the figure, worked o
         "15",
         ["def model_times", "size, hosts ="],
         {"= 1000, 2 ** np.arange(1, 9)": "= 0, np.array([2, 4])"},
-        f"On 4 hosts, a ring takes {(56 * 0.6 + 6 * 5) / (14 * 0.6 + 4 * 5):.3g}×",
+        f"For 0 bytes, a tree is up to {(56 * 0.6 + 6 * 5) / (14 * 0.6 + 4 * 5):.3g}×",
     ),
     ("18b", ["def run_stage", "def simulate", "busy"], {"= 4, 8": "= 3, 2"}, f"{2 / (2 + 2):.0%} idle"),
     (
