@@ -98,6 +98,12 @@ def curves(
     if not (linear and min(ranks) > 1 and all(1 / EXTREME <= value <= EXTREME for value in values)):
         if view in (None, "curves"):
             return figure
+        for name, term in (("alpha", "latency"), ("beta", "bandwidth")):
+            if not getattr(network, name):
+                raise BadInput(
+                    f"with {name} = 0, there is no {term} term for view={view!r} to draw",
+                    f"use a small positive {name}, or view='curves'",
+                )
         raise BadInput(
             f"view={view!r} needs a time that is a latency term plus a bandwidth term",
             "use 2 ranks or more, a positive alpha, beta and nbytes, and gamma = 0 for algorithms other than the ring",

@@ -68,6 +68,8 @@ def test_the_figures_that_apply_are_offered(options, names):
         ({"view": "rounds", "algorithm": "tree"}, "only the ring"),
         ({"view": "rounds", "ranks": 64}, "at most 32 ranks"),
         ({"view": "rounds", "nbytes": 0}, "a latency term plus"),
+        ({"view": "rounds", "network": rl.Network(0, 1e-9)}, "alpha = 0, there is no latency term"),
+        ({"view": "compare", "network": rl.Network(1e-6, 0)}, "beta = 0, there is no bandwidth term"),
         ({"view": "rounds", "live": True}, "leave out live="),
         ({"view": "compare", "network": rl.Network(1e-6, 1e-9, 1e-9)}, "gamma > 0"),
     ],
