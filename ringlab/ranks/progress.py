@@ -20,7 +20,7 @@ class Progress:
     def __init__(self, what, total=None, unit="messages"):
         self._what, self._total, self._unit = what, total, unit
         self._next = time.monotonic() + PATIENCE
-        self._bar = None
+        self._bar = self._output = None
         if threading.current_thread() is not threading.main_thread():
             self._next = float("inf")
 
@@ -30,6 +30,8 @@ class Progress:
     def __exit__(self, *_):
         if self._bar is not None:
             self._bar.close()
+        if self._output is not None:  # a saved widget would reopen as "model not found"
+            self._output.update({"text/plain": ""}, raw=True)
 
     @property
     def shown(self):
@@ -43,10 +45,18 @@ class Progress:
             return
         self._next = now + EVERY
         if self._bar is None:
-            from tqdm.auto import tqdm  # a widget in Jupyter, text in a terminal
-
-            self._bar = tqdm(
-                desc=self._what, total=self._total, initial=count, unit=f" {self._unit}", leave=False, mininterval=EVERY
-            )
+            self._bar = self._open(count)
         self._bar.set_postfix_str(note, refresh=False)
         self._bar.update(count - self._bar.n)
+
+    def _open(self, count):
+        from tqdm.auto import tqdm  # a widget in Jupyter, text in a terminal
+
+        options = {"desc": self._what, "total": self._total, "initial": count, "unit": f" {self._unit}"}
+        if not any(base.__module__ == "tqdm.notebook" for base in getattr(tqdm, "__mro__", ())):
+            return tqdm(**options, leave=False, mininterval=EVERY)
+        from IPython.display import display
+
+        bar = tqdm(**options, leave=False, mininterval=EVERY, display=False)
+        self._output = display(bar.container, display_id=True)
+        return bar

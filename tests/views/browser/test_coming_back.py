@@ -223,3 +223,29 @@ def test_an_explorer_without_a_kernel_falls_back_to_its_last_result(page, server
     asked.output("rl.explore(ranks=8")
     expect(ranks).to_be_hidden()
     asked.has_no_error()
+
+
+SLOW = """import os, time
+import ringlab as rl
+os.environ.pop("RINGLAB_PROGRESS", None)
+def slow(comm):
+    while comm.broadcast([not os.path.exists("bar-seen")])[0]:
+        time.sleep(0.1)
+print(len(rl.launch(slow, ranks=2)), "finished")"""
+
+
+def test_a_progress_bar_leaves_nothing_behind(page, server):
+    asked = Asked(page, server, "bar.ipynb", SLOW)
+    asked.run(0)
+    bar = page.locator(".jp-OutputArea .progress")
+    bar.wait_for()
+    (file,) = server.folder.rglob(asked.name)
+    file.with_name("bar-seen").touch()
+    asked.output("2 finished")
+    expect(bar).to_have_count(0)
+    asked.save("2 finished")
+    assert "widget-view" not in file.read_text(encoding="utf-8")
+    server.end_kernels()
+    asked.open_again()
+    asked.output("2 finished")
+    asked.has_no_error()
