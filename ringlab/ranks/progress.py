@@ -6,6 +6,7 @@ Only on the main thread: in a notebook, what a thread shows would land under wha
 import os
 import threading
 import time
+from typing import Any
 
 PATIENCE = 2.0  # seconds before a bar is shown
 EVERY = 0.1  # seconds between two looks at it
@@ -49,7 +50,7 @@ class Progress:
         self._bar.set_postfix_str(note, refresh=False)
         self._bar.update(count - self._bar.n)
 
-    def _open(self, count):
+    def _open(self, count: int) -> Any:
         from tqdm.auto import tqdm  # a widget in Jupyter, text in a terminal
 
         options = {"desc": self._what, "total": self._total, "initial": count, "unit": f" {self._unit}"}
