@@ -1,7 +1,8 @@
 """An answer in another style, with one mistake: the report is about the mistake, and not about the style."""
 
+import numpy as np
 import pytest
-from bank.mistakes import MEAN, RING, check, define, marked_lines, sentences
+from bank.mistakes import GATHER, MEAN, RING, check, define, marked_lines, sentences
 
 import ringlab as rl
 from ringlab.classroom.exercises.asking import ask
@@ -29,6 +30,16 @@ STYLES = {
         RING, {5: "send(rank - k, right); send(chunks[rank - k], right)", 6: "i = recv(left); chunks[i] += recv(left)"},
         {6: "i = recv(left); chunks[i] = recv(left)"}, "line 6", "not one of the chunks",
     ),
+    "sends bytes": (
+        RING, {5: "send(chunks[rank - k].tobytes(), right)",
+               6: "chunks[rank - k - 1] += np.frombuffer(recv(left), chunks[0].dtype)"},
+        {6: "chunks[rank - k - 1] = np.frombuffer(recv(left), chunks[0].dtype)"}, "line 6", "line 5",
+    ),
+    "indexes another list": (
+        RING, {6: "c = chunks[rank - k - 1]; peers = [left, right]; c += recv(peers[0])"},
+        {8: "send(chunks[(rank - k) % p], right)"}, "line 8 sends `chunks[0]`", "original",
+    ),
+    "sums in place": (MEAN, {}, {5: "n = count; comm.allreduce(n)"}, "line 5 discards", "line 4"),
     "rotates": (RING, ROTATED, {8: "send(chunks[(rank + 1 - k) % p], right)"}, "sends original chunk 3", "chunks[3]"),
     "counts within a phase": (
         RING,
@@ -72,7 +83,28 @@ def test_an_empty_loop_follows_the_wrong_step():
     assert "line 8 overwrites" in lines[0] and "runs 0 times" in lines[1]
 
 
+def test_a_relay_is_not_held_to_the_rounds_of_a_ring():
+    edits = {5: "right.send(x); left.recv(); break"}
+    edits[6] = "if rank == 1: right.send(x)\nif rank == 2: left.recv()\nreturn x"
+    said = sentences(check(GATHER, edits))
+    assert "returns the arrays of rank 0" in said and "needs 3" not in said
+
+
+def test_a_scale_that_ignores_negative_elements_fails_in_the_notebook_as_in_grading():
+    source = """def safe_mean(grads):
+    scale = 60000 / len(grads) / float(np.abs(grads).max())
+    total = rl.run("ring", [scale * g.astype(float) for g in grads], wire_dtype="fp16").outputs[0]
+    return total / scale / len(grads)"""
+    assert rl.exercises.precision.check(define(source))
+    assert "-inf" in sentences(rl.exercises.precision.check(define(source.replace("np.abs", "np.array"))))
+
+
+def test_a_cost_may_be_a_float32():
+    assert rl.exercises.cost.check(lambda p, n, alpha, beta: np.float32(2 * (p - 1) * (alpha + beta * n / p)))
+
+
 def test_a_timeout_on_the_small_case_does_not_replace_the_judged_failure(monkeypatch):
-    monkeypatch.setattr("ringlab.classroom.exercises.case_checks.ask", lambda *asked: ask(*asked, timeout=3.0))
+    limits = iter([60.0, 1.0])
+    monkeypatch.setattr("ringlab.classroom.exercises.case_checks.ask", lambda *asked: ask(*asked, next(limits)))
     outcome = rl.exercises.cost.check(define("def cost(p, n, alpha, beta):\n    while alpha > 0.5: pass\n    return 1"))
     assert "returned 1, but" in sentences(outcome) and "does not end" not in sentences(outcome)

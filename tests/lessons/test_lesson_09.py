@@ -290,7 +290,7 @@ ANSWERS = {
     ),
     "right for 64 only": (
         lambda grads: added([np.float32(grad) / 8 for grad in grads], wire_dtype="fp16") / 8,
-        "16 ranks: the mean of 16 times 2000 came out as 500",
+        "16 ranks: the mean of 16 times -2000 came out as -500",
     ),
     "the whole run": (
         lambda grads: rl.run("ring", grads, wire="virtual"),

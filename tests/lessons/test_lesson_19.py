@@ -93,6 +93,7 @@ RIGHT = [
     ("bf16_wire", (BOUND, "(p + 1) / 256 * magnitude", FINAL_ROUNDING, "        pass",
                    "send(narrow(x), to)", "(np.copyto(x, narrow(x)), send(narrow(x), to))")),
     ("bf16_wire", (*THERE_AND_BACK, *ROUNDS_OWN_CHUNK)),
+    ("bf16_wire", ("send(narrow(x), to)", "send((rank, narrow(x)), to)", "recv(source).", "recv(source)[1].")),
     ("bf16_wire", (*THERE_AND_BACK, *ROUNDS_OWN_CHUNK, "(rank - k - 2)", "(rank - k)")),  # its ring is broken
     ("step_time", ("    return done", "    sizes.clear()\n    return np.float32(done)")),
     ("step_time", ("(alpha + beta * nbytes / p)", "(alpha + beta * itemsize * np.ceil(nbytes / itemsize / p))")),

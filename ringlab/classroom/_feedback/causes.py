@@ -269,8 +269,9 @@ def _takes_message(step: Step, run: Evidence) -> bool:
         return True
     if isinstance(step.node, ast.Expr) and (step.changed or len(step.calls) > 1 or len(step.notes) > 1):
         return False  # another call on that line takes it
+    may_matter = isinstance(step.node, ast.Expr) or not run.focus.wrong_step  # a number may be kept just to look at
     return any(map(_holds_arrays, received + results)) or (
-        not run.focus.wrong_step and not step.notes and not step.callees and any(map(is_number, results))
+        may_matter and not step.notes and not step.callees and any(map(is_number, results))
     )
 
 

@@ -2,7 +2,6 @@
 
 import contextlib
 import threading
-import time
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
@@ -11,7 +10,8 @@ import numpy as np
 from .._feedback import recorder
 from .._feedback.repeat import rank_of_thread
 
-GRACE = 0.5  # seconds for which the threads of a rank that has ended may still send
+# The threads of a rank that has ended may send for so many pauses. Unlike a deadline, a count stretches under load.
+PAUSES, PAUSE = 40, 0.015
 
 
 def noting(receive: Callable[..., Any], inputs: Sequence[Any], sender: int, owners: list[int | None]) -> Any:
@@ -49,7 +49,8 @@ def inheriting_ranks() -> Iterator[None]:
 
 def await_senders(rank: int, receiver_ended: threading.Event) -> None:
     """Wait for a rank's other threads while their receiver still runs. One that serves a queue may never end."""
-    me, deadline = threading.current_thread(), time.monotonic() + GRACE
-    while any(one is not me and rank_of_thread.get(one) == rank for one in threading.enumerate()):
-        if receiver_ended.wait(0.001) or time.monotonic() > deadline:
+    me = threading.current_thread()
+    for _ in range(PAUSES):
+        busy = any(one is not me and rank_of_thread.get(one) == rank for one in threading.enumerate())
+        if not busy or receiver_ended.wait(PAUSE):
             return

@@ -9,7 +9,7 @@ import numpy as np
 
 from .._feedback.example import Example, Words, literal
 from . import reference, ring_sum, stages
-from ._feedback import choose, point_to
+from ._feedback import choose, collecting, point_to
 from ._problems import Problem, as_array, as_data, call_on_ranks, is_stub
 from .case_checks import _example_of, _known_mistake, results_of
 from .outcome import Outcome, judged, not_written
@@ -79,7 +79,7 @@ def _examine(ring_bf16: Answer, replaced: dict[str, Any], seed: int) -> Outcome:
             return run
         if not any(run.sent) and is_stub(ring_bf16):
             return not_written("ring_bf16(chunks, rank, send, recv) sends nothing", ring_bf16)
-        if problem := _diagnose_ring(run, x):
+        if problem := _diagnose_ring(run, x, _data_bytes(stages.using(ring_bf16, replaced), x, sum(run.sent))):
             return problem.outcome(_describe(x), f"not right yet: with {len(x)} ranks, ")
     return Outcome(True, PASSED)
 
@@ -104,7 +104,17 @@ def _describe(x: Any) -> str:
     return f"{call} Rounding may change a sum by about {len(x) * U:.0%}."
 
 
-def _diagnose_ring(run: Any, x: Any) -> Problem | None:
+def _data_bytes(ring_bf16: Answer, x: Any, sent: int) -> int:
+    """Return the bytes sent on `x` without labels such as an index, which do not grow when `x` is twice as long."""
+    allowed = 4 * (len(x) - 1) * x.shape[1]
+    if sent <= allowed:
+        return sent
+    with collecting():  # this run is not the one to report
+        longer = stages.simulate(_reduce, len(x), ring_bf16, np.tile(x, 2))
+    return allowed if not isinstance(longer, Outcome) and sum(longer.sent) - sent == allowed else sent
+
+
+def _diagnose_ring(run: Any, x: Any, data_bytes: int) -> Problem | None:
     p, exact, magnitude = len(run), x.sum(axis=0, dtype=float), abs(x).sum(axis=0, dtype=float)
     outputs, elements = np.array(list(run)), 2 * (p - 1) * exact.size
 
@@ -122,7 +132,7 @@ def _diagnose_ring(run: Any, x: Any) -> Problem | None:
             tolerance,
         )
 
-    if sum(run.sent) > 2 * elements:
+    if data_bytes > 2 * elements:
         rule = "A ring sends each element 2(p - 1) times, and bf16 takes 2 bytes in both phases."
         text = f"the messages take {sum(run.sent) / (2 * elements):.3g} times the bytes of a bf16 ring\n{rule}"
         return Problem(text, 2 * elements, sum(run.sent), "bytes sent by all ranks")

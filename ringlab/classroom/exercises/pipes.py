@@ -134,15 +134,16 @@ def _first_mistake(results: list[Any], received: list[list[int | None]], lengths
                 f"in round {round} rank {sender} sends {again} again, instead"
                 f" of one that it has received since, so {returns}"
             )
-    if len(came) != p - 1 and (traceable or not came):
+    in_rounds = all(len(one) == len(came) for one in received)  # a relay may need fewer messages on some ranks
+    if len(came) != p - 1 and ((traceable and in_rounds) or not came):
         point_to(rank=rank, locate=functools.partial(_steps.at_loop_of, "recv"))
         return f"rank {rank} receives {plural(len(came), 'array')} but needs {p - 1}, and returns {has}"
-    if traceable:
+    if traceable and len(came) == p - 1:
         shuffled = None not in result and sorted(result) == list(range(p))
         point_to(rank=rank, locate=functools.partial(_steps.at_store, came))
         wanted = "which is not rank order" if shuffled else "instead of every array once"
         return f"rank {rank} receives the arrays of ranks {listed(came)}, as it should, but returns {has}, {wanted}"
-    for round, (receiver, messages) in itertools.product(range(p - 1), enumerate(received)):
+    for round, (receiver, messages) in itertools.product(range(p - 1), enumerate(received if in_rounds else ())):
         owner, sender = (receiver - round - 1) % p, (receiver - 1) % p
         if round < len(messages) and (whose := messages[round]) not in (None, owner) and lengths[whose]:
             point_to(rank=sender, event=("recv", round))

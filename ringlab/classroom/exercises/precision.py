@@ -25,10 +25,12 @@ RANKS = (64, 16)
 VALUES = (2000.0, 1.0, 1e-6, -3e-5, 0.0)
 CLOSE = {2000.0: 0.01, 1.0: 0.01, 1e-6: 0.4, 3e-5: 0.05, 0.0: 0.01}  # relative; a millionth has 4 bits in float16
 _LARGEST = "fp16's largest number is 65,504"
+_NEGATIVE = (-VALUES[0], *VALUES[1:])  # the largest magnitude is not the largest value
 _SMALL = [  # ranks, and the elements: a value that all ranks hold, or one for each
     (64, (2000.0, 1.0, 1e-6), True),
     (16, (1.0, tuple(range(0, 32, 2)), (-3, 1) * 8), True),
     (16, VALUES, True),
+    (16, _NEGATIVE, True),
 ]
 
 
@@ -54,7 +56,7 @@ def fresh(rng):
 
 
 @judged
-def check(safe_mean, questions=tuple((ranks, VALUES) for ranks in RANKS)):
+def check(safe_mean, questions=((RANKS[0], VALUES), (RANKS[1], _NEGATIVE))):
     """An Outcome: whether `safe_mean(grads)` gives the mean, over a wire of float16.
 
     questions: other (ranks, VALUES).

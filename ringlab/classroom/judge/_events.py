@@ -6,6 +6,7 @@ from typing import Any
 from ...trace._expressions import evaluate, is_number
 from ...trace._values import kind_of
 from .._feedback import phrases
+from .._feedback.dataflow import base_of
 from .._feedback.execution import Execution, Rank, Step
 
 Note = dict[str, Any]
@@ -48,7 +49,7 @@ def chunk_indices(step: Step, slot: int) -> list[ast.expr]:
 def is_renumbered(execution: Execution) -> bool:
     """Whether a line changes a chunk through an index that is not its number, as after a rotation of the list."""
     for step, change in (event for rank in execution.ranks.values() for event in rank.events("change")):
-        items = (node for node in step.parts if isinstance(node, ast.Subscript))
+        items = (node for node in step.parts if isinstance(node, ast.Subscript) and base_of(node) in step.changed)
         found = [
             evaluate(one.slice, step.before) for one in items if kind_of(evaluate(one.value, step.before)) == "list"
         ]

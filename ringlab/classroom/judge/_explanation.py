@@ -157,7 +157,8 @@ class FailingCase:
                 expected, actual = (list(Chunks(one, self.ranks)) for one in (right, results[rank]))
         if judged.what == "reduce_scatter":
             expected = Words(f"one chunk of `{literal(expected)}`, a different one on each rank")
-        return Example(call, expected, actual, f"result on rank {rank}", 4 * float(np.finfo(buffers[0].dtype).eps))
+        what = f"result on rank {rank}" + ", by chunk" * isinstance(expected, list)
+        return Example(call, expected, actual, what, 4 * float(np.finfo(buffers[0].dtype).eps))
 
     def _locate(self, execution: Execution, rank: Rank) -> Account | None:
         seen, finding = self.seen, self.finding

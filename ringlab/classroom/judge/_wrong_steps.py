@@ -160,10 +160,8 @@ def _turns_around(rank: Rank, seen: Seen, finding: Finding) -> Account | None:
 
 
 def _has_no_array(message: Any) -> bool:
-    if kind_of(message) not in ("list", "tuple", "dict"):
-        return kind_of(message) != "array"
-    parts = message["entries"].values() if "entries" in message else message["items"]
-    return len(parts) == message["len"] and all(map(_has_no_array, parts))
+    """Whether a message certainly holds no chunk. Bytes or a list of numbers may be one."""
+    return message is None or is_number(message)
 
 
 def _data_in(step: Step) -> list[ast.expr]:

@@ -24,7 +24,7 @@ from .._feedback.report import Report
 from ..exercises import _feedback
 from ..exercises.asking import Raised, ask
 from ..exercises.case_checks import is_vector
-from ._magnitudes import SLACK, is_misscaled, wrong_factor
+from ._magnitudes import is_misscaled, wrong_factor
 from .finding import Finding
 from .hinting import LINE, remembered
 from .verdict import Milestones, Verdict
@@ -56,8 +56,8 @@ WORDS = {  # family -> (what is wrong with it, how to mend it)
         "Can every element be selected, whatever its sign and position? And does every index and value fit its type?",
     ),
     "pair_scale": (
-        "Error feedback can make up for a wrong factor over many steps, but each message should approximate its input.",
-        "Whatever factor compress applies to the values, decompress has to apply its inverse.",
+        "Error feedback can make up for wrong magnitudes over time, but each message should approximate its input.",
+        "decompress has to undo what compress does to the values, apart from the rounding.",
     ),
     "pair_bytes": (
         "Send fewer elements, or fewer bits per element. Indices and scales count towards the size.",
@@ -147,8 +147,8 @@ def _example(found, most, result, size, spike):
         return decoded[spike] / x[spike] <= 0 and Example(
             call, Words(f"about {x[spike]:g}"), decoded[spike], f"element {spike}"
         )
-    misscaled, peak_is_off = is_misscaled(x, np.array(decoded, float)), abs(decoded[0] / x[0] - 1) > 2 * SLACK
-    shows = {"pair_grows": useless, "pair_never": misscaled, "pair_scale": misscaled or peak_is_off}
+    shows = {"pair_grows": useless, "pair_never": is_misscaled(x, np.array(decoded, float))}
+    shows["pair_scale"] = not np.allclose(decoded, x, rtol=0.02)
     return shows.get(found.family) and Example(call, near, decoded)
 
 

@@ -285,7 +285,7 @@ FAMILIES = {
     ),
     "returned": (
         "The return value is used as the result, and the function returns {returned}.",
-        "End with: return chunks",
+        "Return all the chunks, in order.",
     ),
     "generator": (
         "A function that contains yield, or is declared async, does not run when it is called.",
