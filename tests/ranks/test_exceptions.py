@@ -1,5 +1,7 @@
 """An exception on a rank is told as what it is, whatever its class does; and so is what else ends a program."""
 
+import os
+import subprocess
 import sys
 
 import numpy as np
@@ -233,3 +235,16 @@ def test_a_text_of_several_lines_keeps_its_numbers():
     assert first == "rank 0 raised AssertionError: Not equal to tolerance rtol=1e-07, atol=0"
     assert more.startswith("Mismatched elements: 1 / 3 (33.3%); ")
     assert "array([1., 2., 7.])" in caught.value.full()
+
+
+@pytest.mark.slow
+def test_a_package_of_another_site_is_not_taken_for_the_learners_code(tmp_path):
+    (site := tmp_path / "site-packages").mkdir()
+    (site / "installed.py").write_text("def inverse(inner):\n    return 1 / inner\n")
+    (tmp_path / "main.py").write_text(
+        "import installed, ringlab\n"
+        "if __name__ == '__main__':\n    ringlab.launch(lambda comm: installed.inverse(comm.rank), 1)\n"
+    )
+    environment = os.environ | {"PYTHONPATH": str(site)}
+    done = subprocess.run([sys.executable, tmp_path / "main.py"], env=environment, capture_output=True, check=False)
+    assert b"where comm.rank = 0" in done.stderr and b"inner = 0" not in done.stderr

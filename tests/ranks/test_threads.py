@@ -160,10 +160,11 @@ def test_a_view_outlasts_what_another_thread_receives(wire, chunk):
                     comm.send(np.full(10, -1.0 * number), 0, tag=1)
             x[:] = -1
             return None
+        earlier = wire == "shm" and comm._endpoint._wire.lanes[1].told  # a reused rank counts on
         with comm.lending([], reads=True):
             view = comm.recv(1)
             together(lambda: got.extend(comm.recv(1, tag=1)[0] for _ in range(20)))
-            told = wire == "shm" and comm._endpoint._wire.lanes[1].told - comm._endpoint._wire.lanes[1].first
+            told = wire == "shm" and comm._endpoint._wire.lanes[1].told - earlier
             return np.sum(view), got, told
 
     assert rl.launch(program, 2, wire)[0] == (chunk, [-number for number in range(20)], 0)

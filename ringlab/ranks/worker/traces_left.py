@@ -15,12 +15,15 @@ import types
 from ...trace.source import PACKAGE
 
 OURS = "ringlab"  # names of our own threads begin so
-LIBRARIES = tuple(  # as they are called, and where they really are
-    os.path.normcase(os.path.join(where(sysconfig.get_path(name)), ""))
-    for where in (os.path.abspath, os.path.realpath)
-    for name in ("stdlib", "platstdlib", "purelib", "platlib")
-)
 INSTALLED = {"site-packages", "dist-packages"}  # folders of other Pythons whose libraries this one may use too
+LIBRARIES = tuple(  # as they are called, and where they really are
+    os.path.normcase(os.path.join(where(folder), ""))
+    for where in (os.path.abspath, os.path.realpath)
+    for folder in (
+        *map(sysconfig.get_path, ("stdlib", "platstdlib", "purelib", "platlib")),
+        *(one for one in sys.path if isinstance(one, str) and os.path.basename(one) in INSTALLED),  # as with --user
+    )
+)
 
 
 @functools.lru_cache(4096)
