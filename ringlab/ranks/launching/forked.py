@@ -19,11 +19,14 @@ from .process import here, identity, pair
 PACKAGE = os.path.abspath(os.path.join(__file__, *[os.pardir] * 4))  # where ringlab itself is found
 
 # The server starts with Python's own paths, so that a learner's file called random.py takes no module's place; what
-# else this process can import comes after those.
+# else this process can import comes after those. ringlab itself is this process's copy, even if another is installed.
 START = """
-import gc, sys
+import gc, importlib.machinery, importlib.util, sys
 gc.disable()  # until everything is imported: there is little to collect yet
 sys.path += [path for path in sys.argv[4:] if path not in sys.path]
+spec = importlib.machinery.PathFinder.find_spec("ringlab", sys.argv[-1:])
+if spec and "ringlab" not in sys.modules:
+    spec.loader.exec_module(sys.modules.setdefault("ringlab", importlib.util.module_from_spec(spec)))
 from ringlab.ranks.launching import forkserver
 forkserver.main()
 """
