@@ -20,8 +20,9 @@ if __name__ == "__main__":
 
 @pytest.mark.slow
 def test_ranks_ignore_another_copy_on_the_default_path(tmp_path):
-    (other := tmp_path / "other").mkdir()
-    (other / "ringlab.py").write_text("raise ImportError('the other copy')")
+    other = tmp_path / "other"
+    (other / "ringlab").mkdir(parents=True)
+    (other / "ringlab/__init__.py").write_text("raise ImportError('the other copy')")
     (tmp_path / "main.py").write_text(MAIN, encoding="utf-8")
     environment = os.environ | {"PYTHONPATH": str(other), "RINGLAB_PROGRESS": "off"}
     assert subprocess.check_output([sys.executable, tmp_path / "main.py"], env=environment).strip() == b"True"
