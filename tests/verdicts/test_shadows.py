@@ -55,5 +55,5 @@ def test_all_that_a_run_needs_is_known(tmp_path):
     done = python(tmp_path, "my_program.py")
     hidden = set(done.stdout.split()) & sys.stdlib_module_names - set(sys.builtin_module_names)
     frozen = {"runpy", "__future__", "faulthandler", "gc", "_thread"}  # found before any file
-    hidden -= {"compression"}  # shutil does without it
+    hidden -= {"compression", "grp"}  # shutil and pathlib do without them
     assert {name for name in hidden - frozen if not name.startswith("_")} <= shadows.NEEDED, done.stderr
