@@ -144,6 +144,21 @@ def test_a_rank_that_fails_still_delivers_what_it_has_begun_to_send():
     assert re.search(r"rank 2 waits on .* for rank 1, which has returned", repr(pipes.check(rank_1_leaves)))
 
 
+def test_a_sender_that_outlasts_the_run_ends_quietly(monkeypatch):
+    over, senders, errors = threading.Event(), [], []
+
+    def sends_late(x, rank, p, right, left):
+        senders.append(threading.Thread(target=lambda: (over.wait(), right.close(), right.send(x))))
+        senders[-1].start()
+        return x
+
+    monkeypatch.setattr(threading, "excepthook", errors.append)
+    pipes._run_ring(None, sends_late, (1,))
+    over.set()
+    senders[0].join()
+    assert errors == []
+
+
 def test_a_print_in_a_thread_has_the_rank_that_started_it():
     def prints(x, rank, p, right, left):
         thread = threading.Thread(target=print, args=[f"from {rank}"])

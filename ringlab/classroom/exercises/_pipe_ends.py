@@ -1,6 +1,7 @@
 """Watch the pipes and threads of an answer. The answer calls into this file, so the grader allows it."""
 
 import contextlib
+import functools
 import threading
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
@@ -37,6 +38,7 @@ def inheriting_ranks() -> Iterator[None]:
     def _start(thread: threading.Thread) -> None:
         if (rank := rank_of_thread.get(threading.current_thread())) is not None:
             rank_of_thread[thread] = rank
+            thread.run = functools.partial(_until_closed, thread.run)  # type: ignore[method-assign]
         start(thread)
 
     threading.Thread.start = _start  # type: ignore[method-assign, assignment]
@@ -45,6 +47,12 @@ def inheriting_ranks() -> Iterator[None]:
     finally:
         rank_of_thread.clear()
         threading.Thread.start = start  # type: ignore[method-assign]
+
+
+def _until_closed(run: Callable[[], None]) -> None:
+    """A closed pipe only means that a rank has ended. A thread may find that out after the whole run is over."""
+    with contextlib.suppress(OSError, EOFError):
+        run()
 
 
 def await_senders(rank: int, receiver_ended: threading.Event) -> None:

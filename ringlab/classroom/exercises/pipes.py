@@ -213,13 +213,13 @@ def _run_ring(watch: Callable[[int], None], function: Callable[..., object], len
             text = "; ".join(told["instead"]) or told["text"]
             errors.append((rank, f"{told['type']}{': ' * bool(text)}{text}, at line {told['line']}"))
         has_ended[rank].set()
-        await_senders(rank, has_ended[(rank + 1) % p])
-        writers[rank].close()  # a neighbour that is still waiting gets EOFError rather than a timeout
+        await_senders(rank, receiver_ended := has_ended[(rank + 1) % p])
+        if not receiver_ended.is_set():
+            writers[rank].close()  # a neighbour that is still waiting gets EOFError rather than a timeout
 
     def on_thread_error(ended: Any) -> None:
-        if not issubclass(ended.exc_type, OSError):  # that one only means that a rank has already failed
-            told = describe_exception(ended.exc_value)
-            in_threads.append(f"{told['type']}: {told['text']}")
+        told = describe_exception(ended.exc_value)
+        in_threads.append(f"{told['type']}: {told['text']}")
 
     in_threads: list[str] = []
     threading.excepthook, hook = on_thread_error, threading.excepthook
