@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from ..verdicts import RinglabError
 from ..verdicts.stored_files import MAX_NOTEBOOK_BYTES, read_json
 from ..views.widgets.frontend import _shell
+from ._cells import plain, statements_in
 
 
 @dataclass(frozen=True)
@@ -41,7 +42,7 @@ def name_error_advice(name: str) -> str:
     shell, notebook = _shell(), saved_notebook()
     above = notebook.sources[: min(notebook.positions, default=1)]  # a new cell is taken to follow the first
     has_run = {source.strip() for source in shell.history_manager.input_hist_raw}
-    defining = {source.strip() for source in above if name in _globals_set_by(shell.transform_cell(source))}
+    defining = {source.strip() for source in above if name in _globals_set_by(source)}
     if name in shell.user_ns or not defining or defining & has_run:
         return ""
     return (
@@ -52,7 +53,7 @@ def name_error_advice(name: str) -> str:
 
 def _globals_set_by(source: str) -> set[str]:
     try:
-        symbols = symtable.symtable(source, "<cell>", "exec").get_symbols()
+        symbols = symtable.symtable(plain(source), "<cell>", "exec").get_symbols()
     except (SyntaxError, ValueError):
         return set()
     return {symbol.get_name() for symbol in symbols if symbol.is_assigned() or symbol.is_imported()}
@@ -73,12 +74,8 @@ def question_above(variable: str, question: str) -> str | None:
 
 def _questions_given_to(variable: str, source: str) -> list[str | None]:
     """The text of each question that a cell assigns to a variable, or None for any other value that it assigns."""
-    try:
-        statements = ast.parse(source).body
-    except (SyntaxError, ValueError):
-        return []
     found: list[str | None] = []
-    for statement in statements:
+    for statement in statements_in(source):
         match statement:
             case ast.Assign([ast.Name(name)], value) if name == variable:
                 match value:

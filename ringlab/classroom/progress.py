@@ -18,6 +18,7 @@ from ..verdicts.atomic_write import save_file
 from ..verdicts.stored_files import save_rows
 from ..views.widgets.frontend import in_jupyter
 from . import ledger
+from ._cells import nodes_in
 from .answering import orders
 from .lab import copies
 from .lab.core_path import is_core
@@ -78,7 +79,7 @@ def asked_in(path):
     title = next((line[2:].strip() for text in prose for line in text.split("\n") if line[:2] == "# "), "")
     questions, choices, ids, exercises, short, lists = [], [], [], [], {}, {}
     tags = [cell.get("metadata", {}).get("tags", ()) for cell in cells if cell["cell_type"] == "code"]
-    nodes = [(node, "optional" in tagged) for text, tagged in zip(code, tags) for node in _nodes(text)]
+    nodes = [(node, "optional" in tagged) for text, tagged in zip(code, tags) for node in nodes_in(text)]
     defined = {node.name for node, _ in nodes if isinstance(node, (ast.FunctionDef, ast.ClassDef))}
     optional, functions = [], []
     for node, is_optional in nodes:
@@ -118,13 +119,6 @@ def _labels(arguments, named, lists):
         return orders(choices) if "order" in named else tuple(map(str, choices))
     except (TypeError, ValueError):
         return ()
-
-
-def _nodes(text):
-    try:
-        return list(ast.walk(ast.parse(text)))
-    except (SyntaxError, ValueError):  # a magic, say
-        return []
 
 
 def progress(*, electives=True):

@@ -40,7 +40,7 @@ def test_the_cells_are_read_and_not_run(tmp_path):
         "03_mine.ipynb",
         "cures = rl.exercises.deadlock",
         'g = rl.predict("How  many "\n               "bytes?", [1, 2])\n1/0',
-        "%time rl.predict('no Python', [1, 2])",
+        "rl.predict('no Python', [1, 2]",
         "rl.check(my_ring); rl.check('star'); rl.check(rl.ring_allreduce)",
         "rl.exercises.star.check(star_bytes)\ncures.check(mine)",
     )

@@ -9,6 +9,7 @@ import re
 import nbformat
 
 from .. import claims
+from .._cells import nodes_in, statements_in
 
 ASKED = re.compile(r"(.+?)  \[(.+)\]", re.DOTALL)  # a question as text, see `predicting.Prediction`
 ANSWER = re.compile(r"^Answer: (.*)$", re.MULTILINE)
@@ -35,7 +36,7 @@ def connect(cells):
                 output = open_.pop(name)
                 output.metadata["question"] = {"number": number, **_question(output.data["text/plain"], answer)}
                 cell.metadata.setdefault("answers", []).append(number)
-        only_asks = told and len(shown) == sum(asks for _, asks in told) == len(ast.parse(cell.source).body)
+        only_asks = told and len(shown) == sum(asks for _, asks in told) == len(statements_in(cell.source))
         answers_itself = any(asks and (name, False) in told[at:] for at, (name, asks) in enumerate(told))
         if only_asks or answers_itself or "answer" in cell.metadata.get("tags", ()):
             cell.metadata["transient"] = {"remove_source": True}
@@ -76,10 +77,7 @@ def survey(text):
 
 def _told(source):
     """(name of a variable, whether it gets a prediction or reveals its answer) in the order of the text."""
-    try:
-        nodes = [node for node in ast.walk(ast.parse(source)) if isinstance(node, (ast.Assign, ast.Call))]
-    except (SyntaxError, ValueError):  # a magic, say
-        return []
+    nodes = [node for node in nodes_in(source) if isinstance(node, (ast.Assign, ast.Call))]
     found = []
     for node in sorted(nodes, key=lambda node: (node.lineno, node.col_offset)):
         match node:
