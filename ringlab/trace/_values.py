@@ -8,7 +8,7 @@ import functools
 import itertools
 import types
 import zlib
-from collections import deque
+from collections import Counter, OrderedDict, defaultdict, deque
 from typing import Any
 
 import numpy as np
@@ -17,8 +17,8 @@ from ..algorithms.chunks import Chunks
 from ..verdicts.wording import harmless, plural, with_article
 
 MAX_ITEMS = 16  # kept of a list, so that an index into it can be evaluated later
-MAX_SHOWN = 8  # items of an array or a list in its text, if they fit in MAX_LISTED characters
-MAX_LISTED = 44
+MAX_SHOWN = 8  # items kept of a range
+MAX_LISTED = 30  # characters for the first items of an array or a list that exceeds MAX_TEXT
 MAX_TEXT = 70
 MAX_COMPARED = 2**17  # elements up to which an array is read whole
 MAX_REMEMBERED = 64  # elements of an array whose snapshot is reused, since most lines change nothing
@@ -83,16 +83,8 @@ def _snapshot(value: Any, depth: int) -> Any:
     if kind is slice:
         ends = (value.start, value.stop, value.step)[: 2 + (value.step is not None)]
         return {"kind": "slice", "text": f"slice({', '.join(shown(snapshot(one, 0)) for one in ends)})"}
-    if kind is dict:
-        keys = ", ".join(shown(snapshot(key, 0)) for key in itertools.islice(value, MAX_SHOWN))
-        text = f"a dict with the keys {keys}{', ...' * (len(value) > MAX_SHOWN)}" if value else "{}"
-        kept = itertools.islice(value.items(), MAX_ITEMS if depth > 0 else 0)
-        entries = {
-            shown(snapshot(key)): snapshot(one, depth - 1) for key, one in kept if type(key) in (int, str, tuple)
-        }
-        whole = "{" + ", ".join(f"{key}: {shown(one)}" for key, one in entries.items()) + "}"
-        text = whole if len(entries) == len(value) and len(whole) <= MAX_TEXT else text
-        return {"kind": "dict", "text": harmless(text, MAX_TEXT), "len": len(value), "entries": entries}
+    if kind in (dict, defaultdict, OrderedDict, Counter):
+        return _mapping(value, depth)
     if issubclass(kind, FUNCTIONS):
         return FUNCTION
     if issubclass(kind, types.ModuleType):
@@ -123,7 +115,7 @@ def _array(array: Any) -> Any:
     found |= {"attrs": {"size": array.size, "ndim": array.ndim}} | ({"len": len(array)} if array.ndim else {})
     if array.dtype.kind in "OSUMm" or array.dtype.names:
         return found
-    head = [snapshot(x) for x in array.flat[:MAX_SHOWN].tolist()]
+    head = [snapshot(x) for x in array.flat[:MAX_ITEMS].tolist()]
     if array.size <= MAX_COMPARED:
         found["digest"] = zlib.crc32(array.tobytes())
         found["fractions"] = any(type(x) is float and x % 1 > 0 for x in head)
@@ -132,10 +124,16 @@ def _array(array: Any) -> Any:
     if array.ndim == 0:
         found["text"] = shown(head[0])
     elif array.ndim == 1:
-        found |= {"text": _listed(head, array.size, "[]", [snapshot(x) for x in array[-1:].tolist()]), "items": head}
+        found |= {"text": _listed(list(map(shown, head)), array.size, "[]"), "items": head}
     elif 0 < array.size <= MAX_ITEMS:
         rows = [_array(row) for row in array]
         found |= {"text": f"[{', '.join(map(shown, rows))}]", "items": rows}
+    elif array.size:
+        row = _leading(list(map(shown, head[: array.shape[-1]])), array.shape[-1], MAX_LISTED)
+        text = f"[{row}]"
+        for length in reversed(array.shape[:-1]):
+            text = f"[{_leading([text], length, MAX_TEXT)}]"
+        found["text"] = f"{text} (shape {array.shape})"
     return found
 
 
@@ -146,15 +144,49 @@ def _sequence(values: Any, depth: int) -> dict[str, Any]:
         snapshot(one, depth - 1)
         for one in itertools.islice(parts, MAX_ITEMS if depth > -1 and (depth or len(parts) <= 4) else 0)
     ]
-    text = _listed(items[:MAX_SHOWN], len(parts), {"list": "[]", "tuple": "()"}.get(kind, "{}"), [])
-    if len(text) > MAX_TEXT or parts is not values:
+    texts = [_start_of(one) for one in items]
+    text = _listed(texts, len(parts), {"list": "[]", "tuple": "()"}.get(kind, "{}"))
+    if parts is not values:  # `chunks`, whose items are shown one by one where a line uses them
         text = f"a {kind} of {plural(len(parts), 'array' if {*map(kind_of, items)} == {'array'} else 'item')}"
     return {"kind": kind, "text": "set()" if text == "{}" else text, "len": len(parts), "items": items}
 
 
-def _listed(head: list[Any], length: int, brackets: str, last: list[Any]) -> str:
-    text = ", ".join(map(shown, head))
-    if length <= len(head) and (len(text) <= MAX_LISTED or length <= 4):
-        return brackets[0] + text + "," * (brackets == "()" and length == 1) + brackets[1]
-    text = ", ".join([*map(shown, head[:2]), "...", *map(shown, last)])
-    return brackets[0] + text + brackets[1] + f" ({length:,} elements)" * (length > MAX_SHOWN or not last)
+def _mapping(values: dict[Any, Any], depth: int) -> dict[str, Any]:
+    entries, texts = {}, []
+    for key, one in itertools.islice(values.items(), MAX_ITEMS if depth > 0 else 0):
+        name, held = shown(snapshot(key)), snapshot(one, depth - 1)
+        texts.append(f"{name}: {_start_of(held)}")
+        if type(key) in (int, str, tuple):
+            entries[name] = held
+    text = _listed(texts, len(values), "{}", MAX_TEXT)
+    return {"kind": "dict", "text": text, "len": len(values), "entries": entries}
+
+
+def _start_of(item: Any) -> str:
+    """The text of an item inside a container, where a long array leaves room for its neighbours."""
+    if kind_of(item) == "array" and "items" in item:
+        return f"[{_leading(list(map(_start_of, item['items'])), item['len'], MAX_TEXT // 2)}]"
+    return shown(item)
+
+
+def _listed(texts: list[str], length: int, brackets: str, room: int = MAX_LISTED) -> str:
+    """A container with all its items if they fit, and otherwise with its first ones and its length."""
+    opening, closing = brackets
+    if brackets == "()" and length == 1:
+        closing = ",)"
+    whole = ", ".join(texts)
+    if len(texts) == length and (len(whole) <= MAX_TEXT or length == 1):
+        return f"{opening}{whole}{closing}"
+    return f"{opening}{_leading(texts, length, room)}{closing} ({plural(length, 'element')})"
+
+
+def _leading(texts: list[str], length: int, room: int) -> str:
+    """The first of `length` items that fit into `room` characters. There is always at least one, if any is known."""
+    kept = texts[:1]
+    for text in texts[1:]:
+        if len(", ".join([*kept, text])) > room:
+            break
+        kept.append(text)
+    if len(kept) < length:
+        kept.append("...")
+    return ", ".join(kept)

@@ -8,6 +8,7 @@ a message or would have written a variable in the slice.
 import ast
 import itertools
 from collections.abc import Iterator, Sequence
+from typing import Any
 
 from ...trace._expressions import code_of, evaluate, is_number, resolved
 from ...trace._values import kind_of
@@ -217,7 +218,8 @@ def _catch_all(step: Step, run: Evidence) -> int:
 def _lost(run: Evidence) -> Iterator[Account]:
     """A message, an update of an array in the slice, or a needed input never reaches the result."""
     for step in {step.node: step for step in reversed(run.steps)}.values():
-        if _takes_message(step, run) or _updates_a_copy(step) or _compares_instead(step, run):
+        meant_to_update = _updates_a_copy(step) or _discards_an_array(step, run) or _compares_instead(step, run)
+        if _takes_message(step, run) or meant_to_update:
             if found := lost_value(step, run.flow):
                 yield found
     if not run.execution.is_complete:
@@ -279,6 +281,31 @@ def _updates_a_copy(step: Step) -> bool:
     """Whether a step has the form `x = x / p`, for an array that belongs to a list or to the calling function."""
     names = step.binds if isinstance(step.node, ast.Assign) and isinstance(step.node.value, ast.BinOp) else ()
     return any(name in step.reads and is_array(step.before.get(name)) and _original_of(name, step) for name in names)
+
+
+def _discards_an_array(step: Step, run: Evidence) -> bool:
+    """Whether a bare call returns a changed copy of an array, and the unchanged array then feeds the wrong value."""
+    match step.node:
+        case ast.Expr(ast.Call(_, [ast.Name(name), *_]) as node) if not _allocates(node.func):
+            readers = [one for one in run.feeding if name in one.reads]
+        case _:
+            return False
+    for one in run.flow.runs[step.node]:
+        given = one.before.get(name)
+        results = [call.get("result") for call in one.calls if one.node_at(call["span"]) is node]
+        if not any(_is_changed_copy(result, given) for result in results):
+            continue
+        later = [reader for reader in readers if reader.frame is one.frame and reader.index > one.index]
+        repeated = any(code_of(node) in code_of(reader.node) for reader in later)
+        if not repeated and any(reader.origin(name) is one.origin(name) for reader in later):
+            return True
+    return False
+
+
+def _is_changed_copy(result: Any, given: Any) -> bool:
+    if not (is_array(result) and is_array(given)):
+        return False
+    return bool(result["shape"] == given["shape"] and result.get("digest") != given.get("digest"))
 
 
 def _compares_instead(step: Step, run: Evidence) -> bool:

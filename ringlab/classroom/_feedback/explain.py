@@ -48,7 +48,7 @@ class Attempt:
     unit, style, legend
         The word for a column of the table, its other conventions, and a remark on its numbers.
     fix
-        The checker's hint.
+        The checker's reminder of what the task requires.
     lines, lead
         What the checker says, and the words before that which give the verdict.
     """
@@ -99,7 +99,7 @@ def explain(attempt: Attempt, printed: str = "") -> Report:
 
 
 def _as_judged(attempt: Attempt, printed: str) -> Report:
-    return Report(attempt.lines, printed=printed, lead=attempt.lead, fix=attempt.fix, example=attempt.example)
+    return Report(attempt.lines, printed=printed, lead=attempt.lead, reminder=attempt.fix, example=attempt.example)
 
 
 def _ends_alike(attempt: Attempt, execution: Execution, one_of_several: bool) -> bool:
@@ -147,10 +147,11 @@ def _explained(attempt: Attempt, execution: Execution, report: Report) -> Report
         guilty,
         replace(attempt.style, unit=attempt.unit),
     )
-    fix = found.fix or attempt.fix * (not cause and not rank.failing)
+    if rank.failing or (cause and not cause.is_aside):
+        report = replace(report, reminder="")
     if cause:
         lines = [*lines, *cause.sentences] if cause.is_aside else [*cause.sentences, *lines]
-    return replace(report, lines=lines, table=table, legend=attempt.legend, fix=fix, account=found)
+    return replace(report, lines=lines, table=table, legend=attempt.legend, fix=found.fix, account=found)
 
 
 def _symptom(attempt: Attempt, execution: Execution, rank: Rank) -> Account | None:

@@ -43,7 +43,7 @@ def how_often(count: int) -> str:
     return "0 times" if not count else str(times(count))
 
 
-def arithmetic(node: ast.expr, step: Step) -> str:
+def arithmetic(node: ast.expr, step: Step, with_result: bool = True) -> str:
     """Return "`(rank - k) % p` is (0 - 2) % 4 = 2", or "" if there is nothing to work out."""
     result = evaluate(node, step.before)
     if result is UNKNOWN or isinstance(getattr(node, "operand", node), ast.Constant):
@@ -64,6 +64,8 @@ def arithmetic(node: ast.expr, step: Step) -> str:
     if isinstance(result, bool):
         return f"{code(node)} is {result}" + f" ({code(numbers)})" * (numbers != str(result))
     obvious = numbers.strip("()") in (value(result), repr(result)) or numbers == code_of(node)
+    if not with_result and not isinstance(getattr(node, "op", None), ast.FloorDiv):
+        return "" if obvious else f"{code(node)} is {numbers}"
     worked = f"{code(node)} is {f'{numbers} = ' * (not obvious)}{value(result)}"
     if isinstance(node, ast.BinOp) and isinstance(node.op, ast.FloorDiv):
         rest = evaluate(ast.BinOp(node.left, ast.Mod(), node.right), step.before)

@@ -97,6 +97,8 @@ class Recorder:
         own, caller = _is_students(code.co_filename), self.open.get(frame.f_back)  # type: ignore[arg-type]
         if not own and (caller is None or code.co_name[0] in "_<"):
             return None
+        if not own and frame.f_globals.get("__name__") == "numpy._core.multiarray":
+            return None  # the dispatcher of a C function such as np.concatenate, which returns its arguments
         log = self.logs.get(self.current_rank())
         if log is None or log.end:
             if own and self.endless and not code.co_name.startswith("<"):

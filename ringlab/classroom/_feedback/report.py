@@ -29,7 +29,7 @@ class Report:
     `lines` are its paragraphs, the cause first. `legend` explains the
     numbers in the table. `printed` is the output of the ranks, labelled as `rl.run` labels it. `lead`
     names the case, and `fix` is a folded hint for checks that have no hint button. `account` is what the first
-    paragraph is about.
+    paragraph is about. `reminder` says what the task requires, in a report that names no cause.
     """
 
     lines: Sequence[str]
@@ -40,6 +40,7 @@ class Report:
     fix: str = ""
     example: Example | None = None
     account: Account | None = None
+    reminder: str = ""
 
     def paragraphs(self) -> list[str]:
         """Return `lines` for a terminal, where the first begins with `lead` in place of a status banner."""
@@ -50,17 +51,27 @@ class Report:
             *self.lines[1:],
         ]
 
+    def _facts(self) -> list[tuple[str, str]]:
+        """The labelled lines between the paragraphs and the table."""
+        rows = self.example.rows() if self.example else []
+        if self.reminder:
+            rows.append(("Reminder", self.reminder))
+        return rows
+
     def details(self) -> list[str]:
         """Return the text that follows the paragraphs."""
-        lines = [f"{label}: {text}" for label, text in self.example.rows()] if self.example else []
+        lines = [f"{label}: {text}" for label, text in self._facts()]
         lines += _table_as_text(self.table, self.legend) if self.table else []
-        printed = bounded(self.printed)
-        return [*lines, *(["Your code printed:", *(f"  {line}" for line in printed)] if printed else [])]
+        if printed := bounded(self.printed):
+            lines += ["Your code printed:", *(f"  {line}" for line in printed)]
+        if self.fix:
+            lines.append(f"Hint: {self.fix}")
+        return lines
 
     def html(self) -> str:
         parts = [f'<p style="margin:0 0 4px">{_marked_up(line)}</p>' for line in self.lines]
-        if self.example:
-            rows = "<br>".join(f"<b>{_marked_up(label)}:</b> {_marked_up(text)}" for label, text in self.example.rows())
+        if facts := self._facts():
+            rows = "<br>".join(f"<b>{_marked_up(label)}:</b> {_marked_up(text)}" for label, text in facts)
             parts.append(f'<p style="margin:4px 0;padding-left:8px;border-left:3px solid {palette.GREY}">{rows}</p>')
         if self.table:
             parts.append(_table_as_html(self.table, self.legend))
@@ -69,8 +80,7 @@ class Report:
             parts.append('<p style="margin:8px 0 2px"><b>Your code printed</b></p>')
             parts.append(f'<pre tabindex="0" style="{style}">{escape(chr(10).join(printed))}</pre>')
         if self.fix:
-            title = "Hint: how to fix it" if self.account and self.account.fix else "Reminder: what the task requires"
-            summary = f'<summary style="cursor:pointer">{title}</summary>'
+            summary = '<summary style="cursor:pointer">Hint: how to fix it</summary>'
             parts.append(f"<details>{summary}{_marked_up(self.fix)}</details>")
         return f'<div class="ringlab-feedback tex2jax_ignore mathjax_ignore" style="min-width:0">{"".join(parts)}</div>'
 

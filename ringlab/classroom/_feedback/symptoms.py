@@ -21,7 +21,7 @@ def at_return(execution: Execution, rank: Rank) -> Account | None:
     node, facts = last.node.value, []
     if chosen := phrases.condition_of(last):
         facts = [sentence(f"{phrases.condition(chosen)}, so {line_of(last)} returns {code(node)}")]
-    elif not isinstance(node, ast.Name) and (worked := phrases.arithmetic(node, last)):
+    elif not isinstance(node, ast.Name) and (worked := phrases.arithmetic(node, last, with_result=False)):
         facts = [sentence(f"on {line_of(last)}, {worked}")]
     return Account(Focus(last, wrong_step=False), facts)
 

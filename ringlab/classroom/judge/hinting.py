@@ -8,11 +8,12 @@ from html import escape
 
 from ...views.widgets import stills
 from ...views.widgets.frontend import Output, in_jupyter, library_call
+from .._feedback.report import Report
 
 NAMES = ("where to look", "what is wrong", "how to fix it")
 LINE = "call rl.hint() for a hint, and again for the next"
 
-_last: list = []  # the Verdict that was given last
+_last: list = []  # the last check: its Verdict, or the one Hint of an exercise
 _faults: dict = {}  # name of a function -> (its last fault, the Verdict that told of it)
 
 
@@ -36,11 +37,29 @@ def remembered(verdict):
     return verdict
 
 
+def remember_exercise(passed: bool, attempted: bool, report: Report | None) -> None:
+    """Make the check of an exercise the last one. Its report has at most one hint."""
+    if passed:
+        text = "The last check passed, so there is nothing to fix."
+    elif not attempted:
+        text = "The last check found no answer yet. Write the function, and run its cell again."
+    elif report and (report.fix or report.reminder):
+        text = report.fix or report.reminder
+    else:
+        text = "The last check has no hint beyond its report."
+    _last[:] = [Hint(text)]
+
+
 def hint():
-    """The next hint for the last `rl.check`: where to look, then what is wrong, then how to fix it."""
+    """The next hint for the last check.
+
+    `rl.check` has three: where to look, what is wrong, and how to fix it. Other exercises have at most one.
+    """
     if not _last:
         return Hint("Nothing has been checked yet: rl.check(my_ring)")
     (verdict,) = _last
+    if isinstance(verdict, Hint):
+        return verdict
     if verdict.passed:
         return verdict.hint
     known = len(verdict.told)

@@ -6,7 +6,7 @@ const MARGIN = 8;
 export const currentCell = (node) => node?.closest(".jp-Cell:is(.jp-mod-active,:has(+.jp-mod-active))");
 
 // Shows `start`, and as much as fits of the rest of its cell, until the student does something. The first output of a
-// cell stays in charge, unless a later one is `urgent`.
+// cell stays in charge, unless a later one is `urgent`: a failed check, whose code also stays in view as far as it fits.
 export function keepInView(start, urgent = false) {
   const cell = currentCell(start);
   const scroller = cell?.closest(".jp-WindowedPanel-outer");
@@ -15,7 +15,8 @@ export function keepInView(start, urgent = false) {
   const observer = new ResizeObserver(() => {
     const [view, first, whole] = [scroller, start, cell].map((node) => node.getBoundingClientRect());
     if (!first.height || whole.bottom < view.top - 5 * MARGIN || whole.top > view.bottom) return; // reading elsewhere
-    scroller.scrollTop += Math.min(first.top - view.top - MARGIN, Math.max(0, whole.bottom - view.bottom));
+    const toCode = urgent ? Math.min(0, whole.top - view.top) : 0;
+    scroller.scrollTop += Math.min(first.top - view.top - MARGIN, Math.max(toCode, whole.bottom - view.bottom));
   });
   observer.observe(cell);
   for (const type of ["keydown", "pointerdown", "wheel"])

@@ -107,6 +107,17 @@ class TestAFailedCheck:
         expect(laptop.locator(".jp-Cell.jp-mod-active")).to_have_attribute("data-windowed-list-index", "2")
 
 
+def test_a_failed_check_leaves_its_code_on_screen_if_both_fit(browser, server):
+    answer = "import ringlab as rl\ndef cost(p, nbytes, alpha, beta):\n    return p\nrl.exercises.cost.check(cost)"
+    filler = "pass\n" * 40
+    with notebook(browser, server, [filler, answer, "pass", filler]) as page:
+        page.set_viewport_size({"width": 1366, "height": 768})
+        cell = run(page, 1, "Shift+Enter")
+        expect(page.locator("body > [aria-live]").last).to_contain_text("Failed", timeout=60_000)
+        for part in (".ringlab-feedback", ".cm-content"):
+            expect(cell.locator(part)).to_be_in_viewport(ratio=0.95)
+
+
 class TestFigures:
     @pytest.fixture(scope="class")
     @classmethod
