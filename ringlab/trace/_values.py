@@ -177,7 +177,10 @@ def _listed(texts: list[str], length: int, brackets: str, room: int = MAX_LISTED
     whole = ", ".join(texts)
     if len(texts) == length and (len(whole) <= MAX_TEXT or length == 1):
         return f"{opening}{whole}{closing}"
-    return f"{opening}{_leading(texts, length, room)}{closing} ({plural(length, 'element')})"
+    text = f"{opening}{_leading(texts, length, room)}{closing}"
+    if length > 1:
+        text += f" ({length:,} elements)"
+    return text
 
 
 def _leading(texts: list[str], length: int, room: int) -> str:

@@ -10,7 +10,7 @@ from bs4 import BeautifulSoup
 import ringlab as rl
 from ringlab.trace._values import shown, snapshot
 
-MEAN = """
+MEAN = """\
 def weighted_mean(comm, grad, count):
     {discarded}
     sums = comm.allreduce(np.concatenate([count * {used}, [count]]))
