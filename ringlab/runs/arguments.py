@@ -2,7 +2,7 @@
 
 import functools
 import inspect
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
 import numpy as np
 
@@ -29,12 +29,38 @@ def example_inputs(ranks, size=8):
 def resolve(algorithm, name="algorithm", plain=True):
     """The function of a name or a callable, or BadInput. plain: refuse generators and async functions, too."""
     if isinstance(algorithm, str):
-        if algorithm not in ALGORITHMS:
+        known = builtin_name(algorithm)
+        if known is None:
             raise BadInput(
                 f"{name} {given.shown(algorithm)} is not known", f"use one of {', '.join(ALGORITHMS)}, or a function"
             )
-        return ALGORITHMS[algorithm]
+        return ALGORITHMS[known]
     return check_function(algorithm, name, "give f(chunks, rank, send, recv) or a name", plain)
+
+
+def builtin_name(algorithm: object) -> str | None:
+    """Return "ring" for "ring", "ring_allreduce" or `rl.ring_allreduce`, and None for what is not in `ALGORITHMS`."""
+    if isinstance(algorithm, str):
+        algorithm = ALGORITHMS.get(algorithm.removesuffix("_allreduce"))
+    return next((name for name, function in ALGORITHMS.items() if function is algorithm), None)
+
+
+def algorithm_name(algorithm: object, known: Collection[str] = ALGORITHMS.keys()) -> str:
+    """The name among `known` of an algorithm given by name or as a function, where only built-in ones will do."""
+    if isinstance(algorithm, str) and algorithm in known:
+        return algorithm
+    name = builtin_name(algorithm)
+    if name is None and inspect.isfunction(algorithm) and source.is_builtin(algorithm):
+        name = algorithm.__name__  # another collective, such as rl.reduce_scatter
+    if name is not None and name in known:
+        return name
+    advice = f"use one of {', '.join(known)}"
+    if callable(algorithm):
+        raise BadInput(
+            f"algorithm {source.name_of(algorithm)} is not among the built-in algorithms that this call supports",
+            f"{advice}; rl.run, rl.compare and rl.explore take your own function",
+        )
+    raise BadInput(f"algorithm={given.shown(algorithm)} is not known", advice)
 
 
 def check_function(function, name, advice, plain=True):

@@ -8,6 +8,7 @@ import math
 
 import numpy as np
 
+from ..runs.arguments import algorithm_name
 from ..verdicts import BadInput, given
 from ..verdicts.door import door
 from ..verdicts.units import RATES, in_bytes, in_unit
@@ -16,7 +17,7 @@ from ..views.figures.cost_panel import VIEWS, CostPanel, _PlainChart
 from ..views.figures.figures import INK, THIRD, layout, log
 from ..views.figures.slider import one_at_a_time, slider
 from ..views.palette import PHASES
-from ..wires.network import PRESETS, need
+from ..wires.network import need
 from . import cost
 from .closed_forms import WITH_SWITCH
 from .nccl import Log
@@ -43,7 +44,7 @@ def curves(
     Parameters
     ----------
     network
-        A `Network`, of which alpha, beta, gamma and ports are used. The default is the preset "400G".
+        A `Network` or its name. Its alpha, beta, gamma and ports are used. The default is "400G".
     against
         "ranks" or "bytes": the x axis of the chart and of the text table.
     ranks
@@ -54,7 +55,7 @@ def curves(
         Measurements to draw over the model: a list of ``(ranks, nbytes, seconds)``, a checked `Forecast`, or a log
         from `read_nccl`.
     algorithm
-        A name from `rl.ALGORITHMS`.
+        A name or a function from `rl.ALGORITHMS`.
     live
         Return ipywidgets instead, whose values Python can read and set. These need a running kernel.
     view
@@ -69,17 +70,15 @@ def curves(
     >>> figure.text.splitlines()[0]
     'ring, 100 MB each, 1 us per message, 50 GB/s: P* = 2,000'
     """
-    network = PRESETS["400G"] if network is None else network
-    need(network)
+    network = need("400G" if network is None else network)
     given.choice("against", against, ("ranks", "bytes"))
-    given.choice("algorithm", algorithm, cost.ALLREDUCES)
+    algorithm = algorithm_name(algorithm, cost.ALLREDUCES)
     if view is not None:
         given.choice("view", view, tuple(VIEWS))
     points, own_ranks = _points(points, algorithm), ranks is not None
     ranks = _states("ranks", ranks, [point[0] for point in points] or RANKS)
     nbytes = _states("nbytes", nbytes, [point[1] for point in points] or SIZES)
-    for p in ranks:
-        cost.seconds(algorithm, p, 0, 0, 0)  # says what is wrong with it
+    ranks = [given.whole("ranks", p, 1, given.MOST_RANKS) for p in ranks]
     for size in nbytes:
         cost.seconds(algorithm, 2, size, 0, 0)
     states = nbytes if against == "ranks" else ranks
@@ -290,7 +289,7 @@ def _points(points, algorithm):
     for i, (p, size, took, middle) in enumerate(found):
         cost.seconds("ring", p, size, 0, 0)  # says what is wrong with them
         given.number(f"points[{i}]", took, "seconds", above=0)
-        found[i] = given.as_whole(p), given.as_number(size), took, middle
+        found[i] = given.as_count(p), given.as_number(size), took, middle
     found = [point for point in found if point[1] > 0]  # the others have no place on a logarithmic axis
     if not found:
         raise BadInput("points is empty, or all are of 0 bytes", "check a forecast first: forecast.check()")

@@ -23,8 +23,8 @@ SMALL = 2**26  # bytes for which nobody needs to ask the system
 
 
 def whole(name, value, least=1, most=None, advice=None):
-    """`value` as an int from `least` to `most`, both None where there is no limit."""
-    number = as_whole(value)
+    """`value` as an int from `least` to `most`, both None where there is no limit. 25e6 is a whole number."""
+    number = as_count(value)
     low, high = -LARGEST if least is None else least, LARGEST if most is None else most
     if number is None or not low <= number <= high:
         wrong = "is not an integer" if number is None else "is out of range"
@@ -144,6 +144,17 @@ def as_whole(value):
         return operator.index(value)
     except TypeError:
         return None
+
+
+def as_count(value):
+    """Like `as_whole`, but also for a float or Fraction without a fractional part, such as 25e6."""
+    index = as_whole(value)
+    if index is not None:
+        return index
+    number = as_number(value)
+    if number is None or number % 1:
+        return None
+    return int(number)
 
 
 def as_number(value):

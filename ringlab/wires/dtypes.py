@@ -5,6 +5,7 @@ bfloat16 and the 8-bit floats come from ml_dtypes, which is imported when one of
 
 import contextlib
 import functools
+import sys
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -17,6 +18,7 @@ SHORT_NAMES = {
     "fp32": "float32",
     "fp16": "float16",
     "bf16": "bfloat16",
+    "fp8": "float8_e4m3fn",
     "e4m3": "float8_e4m3fn",
     "e5m2": "float8_e5m2",
 }
@@ -39,15 +41,17 @@ class Format(NamedTuple):
 
 
 def dtype_of(name, what="dtype"):
-    """Return the NumPy dtype for a name ("float16", "bf16", "float8_e4m3fn", ...), a type or a dtype.
+    """Return the NumPy dtype for a name ("float16", "bf16", "fp8", ...), a type, or a NumPy or PyTorch dtype.
 
-    Anything else raises `BadInput`, whose message calls the argument `what`.
+    "fp8" means E4M3. Anything else raises `BadInput`, whose message calls the argument `what`.
 
     >>> dtype_of("bf16").name, dtype_of(np.float32).name
     ('bfloat16', 'float32')
     """
+    if isinstance(name, getattr(sys.modules.get("torch"), "dtype", ())):
+        name = str(name).removeprefix("torch.")
     if isinstance(name, str):
-        name = SHORT_NAMES.get(name, name)
+        name = SHORT_NAMES.get(name.lower().removeprefix("fp8_"), name)
     try:
         if name is not None:  # which numpy takes for float64
             return np.dtype(name)
@@ -62,6 +66,12 @@ def dtype_of(name, what="dtype"):
             f"{what}={given.shown(name)} is not a numeric dtype",
             f"use a numpy dtype, or one of {', '.join(SHORT_NAMES)}",
         ) from None
+
+
+def short_name(dtype: object) -> str:
+    """The usual name of a format in any spelling, such as "fp16" for `np.float16` and "fp8" for "e4m3"."""
+    name: str = dtype_of(dtype).name
+    return next((short for short, full in SHORT_NAMES.items() if full == name), name)
 
 
 def name_of(dtype):

@@ -5,10 +5,13 @@ out-port and its receiver's in-port for `alpha + beta * n` seconds; the rest of 
 edges, some ranks or some time. Nothing here is measured, unless `source` says so.
 """
 
+import contextlib
+import warnings
 from dataclasses import dataclass, fields, replace
 from typing import Any
 
 from ..verdicts import BadInput, given
+from ..verdicts.door import door
 from ..verdicts.units import RATES, in_unit
 from .network_fields import (
     bad,
@@ -24,9 +27,16 @@ from .network_fields import (
     known,
     pairs,
 )
-from .presets import NOMINAL
+from .presets import NOMINAL, bytes_per_second
 
 MASK = 2**64 - 1
+
+
+class _Default(int):
+    """A default value that can be told from the same number given explicitly."""
+
+
+_DEFAULT_ALPHA = _Default(1)
 
 
 @dataclass(frozen=True, eq=True, repr=False)
@@ -38,7 +48,7 @@ class Network:
     Parameters
     ----------
     alpha
-        The latency, in seconds per message.
+        The latency, in seconds per message. The default of 1, with no beta, makes the clock count rounds.
     beta
         Seconds per byte: the inverse of the bandwidth in one direction.
     gamma
@@ -70,7 +80,7 @@ class Network:
     25
     """
 
-    alpha: Any = 1
+    alpha: Any = _DEFAULT_ALPHA
     beta: Any = 0
     gamma: Any = 0
     eager: int | None = None
@@ -88,17 +98,22 @@ class Network:
     source: str = ""
 
     def __post_init__(self):
+        set_field = object.__setattr__  # frozen: the fields are brought into one form here, and never change again
         for field in ("alpha", "beta", "gamma", "jitter"):
             check_number(field, getattr(self, field))
+        if self.alpha is _DEFAULT_ALPHA:
+            set_field(self, "alpha", 1)
+            if 0 < self.beta < 1e-4:  # a real bandwidth, so the clock is not meant to count rounds
+                text = "Without alpha=, this Network has a latency of 1 second per message. For 1 µs, add alpha=1e-6."
+                warnings.warn(text, stacklevel=4)
         if self.eager is not None:
-            check_whole("eager", self.eager, "a number of bytes, or None when no send waits")
-        check_whole("seed", self.seed, "any whole number from 0 up")
+            set_field(self, "eager", check_whole("eager", self.eager, "a number of bytes, or None when no send waits"))
+        set_field(self, "seed", check_whole("seed", self.seed, "any whole number from 0 up"))
         if not isinstance(self.ports, (int, str)) or self.ports not in (1, "per-neighbour"):
             raise bad("ports", self.ports, 'use 1 or "per-neighbour"')
         for field in ("name", "source"):
             if not isinstance(getattr(self, field), str):
                 raise bad(field, getattr(self, field), "use text")
-        set_field = object.__setattr__  # frozen: the fields are brought into one form here, and never change again
         for field in ("multiport", "nat"):
             set_field(self, field, tuple(items(field, getattr(self, field), check_rank)))
         set_field(self, "blocked", tuple(items("blocked", self.blocked, check_edge)))
@@ -251,6 +266,9 @@ class Network:
         return (rank, peer) if self.ports == "per-neighbour" or rank in self.multiport else rank
 
 
+Network.__init__ = door(Network.__init__)  # type: ignore[method-assign]
+
+
 def draw(seed, *numbers):
     """A whole number below 2**32 that looks random and is the same on every machine (SplitMix64's finaliser).
 
@@ -275,11 +293,18 @@ def _key(name):
 
 
 def need(network):
-    """`network`, when it is one."""
-    if not isinstance(network, Network):
-        text = f"network={given.shown(network)} is not a Network"
-        raise BadInput(text, 'use rl.Network(alpha, beta) or rl.Network.preset("400G")')
-    return network
+    """The `Network` meant by a `Network`, a preset's name, or a speed such as "25 GB/s" with a latency of 1 µs."""
+    if isinstance(network, Network):
+        return network
+    if isinstance(network, str):
+        with contextlib.suppress(BadInput):
+            return Network.preset(network)
+        if rate := bytes_per_second(network):
+            return Network(1e-6, 1 / rate, name="" if network.strip().endswith(("B/s", "Bps")) else network)
+    raise BadInput(
+        f"network={given.shown(network)} is not a Network or the name of one",
+        f'use rl.Network(alpha, beta), a speed such as "25 GB/s", or one of the presets: {", ".join(PRESETS)}',
+    )
 
 
 def must_wait(nbytes, eager):

@@ -26,7 +26,7 @@ def check_number(field, value):
 
 
 def check_whole(field, value, advice):
-    number = given.as_whole(value)
+    number = given.as_count(value)
     if number is None or number < 0:
         raise bad(field, value, advice)
     return number

@@ -6,7 +6,16 @@ texts that this lab teaches assume for a cluster, and a library on top of it tak
 starts at 14 microseconds for a large message over a network, `src/graph/tuning.cc`).
 """
 
+import re
 from typing import Any
+
+RATE = re.compile(
+    r"(\d{1,6}(?:\.\d{1,6})?) ?(?:(?P<bytes>[MGT]i?)B(?:/s|ps)"
+    r"|(?i:(?P<bits>[MGT])(?:E|bE|bps|b/s|bit|bit/s)?)|([MGT])b)"
+)
+PREFIXES = {"M": 1e6, "G": 1e9, "T": 1e12, "P": 1e15, "Mi": 2**20, "Gi": 2**30, "Ti": 2**40}
+INFINIBAND = {"FDR": "56G", "EDR": "100G", "HDR": "200G", "NDR": "400G", "XDR": "800G"}
+INFINIBAND |= {"HDR100": "100G", "HDR200": "200G", "NDR200": "200G", "NDR400": "400G"}
 
 NOMINAL: dict[str, dict[str, Any]] = {  # name -> fields of the `Network`; `network.PRESETS` has the networks themselves
     "10 GbE": {
@@ -44,3 +53,16 @@ NOMINAL: dict[str, dict[str, Any]] = {  # name -> fields of the `Network`; `netw
         ".behind_nat(rank, ...).",
     },
 }
+
+
+def bytes_per_second(text: str) -> float | None:
+    """Read a link speed. Only a capital B means bytes.
+
+    >>> [bytes_per_second(text) for text in ("200G", "25 GB/s", "HDR", "25GB")]
+    [25000000000.0, 25000000000.0, 25000000000.0, None]
+    """
+    if not (found := RATE.fullmatch(INFINIBAND.get(text.strip().upper(), text.strip()))):
+        return None
+    if found["bytes"]:
+        return float(found[1]) * PREFIXES[found["bytes"]]
+    return float(found[1]) * PREFIXES[(found["bits"] or found[4]).upper()] / 8
