@@ -1,7 +1,8 @@
 """The test command: python3 lab.py test [--full | --night | --part NAME... | --list | arguments for pytest]
 
 The quick tier is what a learner or teacher runs to check an installation: the engine's fast tests and the core lessons.
-It needs only the extra "quick". The full tier is what CI runs, and the night tier adds long sweeps.
+It needs only the extra "quick". The full tier is what CI runs, and the night tier adds long sweeps
+and repeats the lessons on other platforms.
 """
 
 import argparse
@@ -39,7 +40,7 @@ class Part(NamedTuple):
     linux_only: bool = False
 
 
-NBVAL = [*PYTEST, *TWO, "--nbval", "--nbval-cell-timeout=60"]
+NBVAL = [*PYTEST, *TWO, "--nbval", "--nbval-cell-timeout=60", "-p", "tests.lessons.derived_answers"]
 CORE = sorted(f"notebooks/{path.name}" for path in ROOT.glob("notebooks/*.ipynb") if is_core(path.name))
 ENGINE = [f"tests/{name}" for name in ("algorithms", "verdicts", "trace", "wires", "ranks", "runs", "faults")]
 QUICK = [Part("quick", [*PYTEST, *TWO, *ENGINE]), Part("core-lessons", [*NBVAL, *CORE, "notebooks/explorer.ipynb"])]
@@ -63,20 +64,23 @@ BACKGROUND = [
     Part("js-unit", ["npm", "run", "-s", "unit"]),
     Part("lecture", ["lecture/build.py", "--check"]),
     Part("wheel", WHEEL),
-    Part("colab", ["tests/platforms/colab.py", "--jobs", "1"], linux_only=True),
+    Part("colab", ["tests/platforms/colab.py", "--jobs", "1", "explorer"], linux_only=True),
     Part("macos", ["tests/platforms/macos.py", "smoke"], linux_only=True),
     Part("wine", ["tests/platforms/wine.py", "smoke"], linux_only=True),
 ]
 FULL = [
     *BACKGROUND,
     Part("unit", [*PYTEST, *TWO, "--no-loadscope-reorder", SLOWEST, "-m", "not browser and not night"]),
-    Part("browser", [*PYTEST, "-n", "2", "--dist", "worksteal", SLOWEST, "-m", "browser", *WITH_BROWSER]),
+    Part("browser", [*PYTEST, "-n", "2", "--dist", "worksteal", SLOWEST, "-m", "browser and not night", *WITH_BROWSER]),
     Part("lessons", [*NBVAL, SLOWEST, "notebooks"]),
 ]
 NIGHT = [
     *FULL,
     Part("git", GIT),
     Part("lowest", [*LOWEST, "--run", "commands", "lessons"]),
+    Part("colab-all", ["tests/platforms/colab.py", "all"], linux_only=True),
+    Part("macos-all", ["tests/platforms/macos.py", "lessons"], linux_only=True),
+    Part("wine-lessons", ["tests/platforms/wine.py", "lessons", "00", "05"], linux_only=True),
     Part("night", [*PYTEST, "-m", "night"]),
 ]
 PARTS = {part.name: part for part in [*QUICK, *NIGHT]}

@@ -17,6 +17,7 @@ jobs:
       matrix:
         include:
           - {name: full, arguments: ""}
+          - {name: platforms, arguments: "--part colab-all macos-all wine-lessons"}
           - {name: mutations, arguments: "-m night tests/house/test_seeded_bugs.py --junitxml=build/test-reports/mutations.xml"}
           - {name: sweeps, arguments: "-m night --ignore=tests/house/test_seeded_bugs.py --junitxml=build/test-reports/sweeps.xml"}
     runs-on: ubuntu-latest

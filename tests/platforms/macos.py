@@ -1,6 +1,6 @@
 """Run this checkout on Linux with the limits of macOS: spawn, no /proc, 256 open files, refused memory limits.
 
-.venv/bin/python tests/platforms/macos.py smoke            doctor, grade and the core lessons
+.venv/bin/python tests/platforms/macos.py smoke            doctor, grade and lesson 00
 .venv/bin/python tests/platforms/macos.py lessons [NN...]  lessons under nbval; all by default
 .venv/bin/python tests/platforms/macos.py tests [ARGS...]  `lab.py test`: the quick tier by default
 .venv/bin/python tests/platforms/macos.py commands         doctor, run, check, export, grade and the lab server
@@ -19,7 +19,6 @@ from pathlib import Path
 
 from common import COMMANDS, ROOT, lessons
 
-CORE_LESSONS = ("00", "01", "03", "03b", "06", "09")
 IS_SIMULATED = """
 import os, ringlab.ranks.pool
 assert ringlab.ranks.pool.START == "spawn" and not os.path.exists("/proc"), "the simulation is not active"
@@ -40,7 +39,7 @@ def simulated_python(folder):
 def main(action="--help", *arguments):
     match action:
         case "smoke":
-            runs = [[COMMANDS, "doctor", "grade"], lessons(*CORE_LESSONS, *arguments)]
+            runs = [[COMMANDS, "doctor", "grade"], lessons("00", *arguments)]
         case "lessons":
             runs = [lessons(*arguments)]
         case "tests":

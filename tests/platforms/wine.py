@@ -1,6 +1,6 @@
 """Run this checkout with Windows CPython under Wine, on x86-64 Linux.
 
-    .venv/bin/python tests/platforms/wine.py smoke            the README example and lessons 00 and 05
+    .venv/bin/python tests/platforms/wine.py smoke            the README example
     .venv/bin/python tests/platforms/wine.py lessons [NN...]  lessons under nbval; all by default
     .venv/bin/python tests/platforms/wine.py tests [ARGS...]  pytest; the quick tests by default
     .venv/bin/python tests/platforms/wine.py commands         doctor, run, check, export, grade and the lab server
@@ -139,7 +139,7 @@ def set_up():
 def main(action="--help", *arguments):
     match action:
         case "smoke":
-            runs = [["-c", readme_example()], lessons("00", "05")]
+            runs = [["-c", readme_example()]]
         case "lessons":
             runs = [lessons(*arguments)]
         case "tests":

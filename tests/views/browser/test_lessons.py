@@ -3,7 +3,10 @@
 import harness
 import pytest
 
+from ringlab.classroom.lab.core_path import is_core
+
 MASTERS = sorted(path.stem for path in (harness.ROOT / "notebooks").glob("[0-9]*.ipynb"))
+LESSONS = [name if is_core(name) else pytest.param(name, marks=pytest.mark.night) for name in MASTERS]
 FIRST = "00_start_here"
 
 pytestmark = pytest.mark.browser
@@ -29,7 +32,7 @@ def opened(lab, server, name):
 
 
 class TestInOneLab:
-    @pytest.mark.parametrize("name", MASTERS)
+    @pytest.mark.parametrize("name", LESSONS)
     def test_a_lesson_runs_in_the_browser(self, opened, name):
         assert opened.page.locator("body").get_attribute("data-jp-theme-light") == "true"
         assert opened.page.locator(".jp-OutputArea-output").count() == 0, "the copy gives the answers away"
