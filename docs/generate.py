@@ -41,7 +41,7 @@ COURSE_INTRODUCTION = """| To | Use |
 | Inject faults and recover | [`rl.faults`](#rlfaults) |
 | Train a model | [`rl.training`](#rltraining), [`rl.buckets`](#rlbuckets), [`rl.sharding`](#rlsharding) |"""
 OLDER_INTRODUCTION = """The lessons of earlier releases use these names, and the current ones do not.
-They keep working, so that your copies still run."""
+They keep working, so that your copies still run, and `help()` describes each."""
 BACKENDS_INTRODUCTION = """What a transport of your own is made of. "Add a wire" in `CONTRIBUTING.md` has an example."""
 LIST_SECTIONS = ("Parameters", "Other Parameters", "Attributes", "Returns", "Raises", "Yields", "Warns")
 
@@ -132,15 +132,21 @@ def api() -> Iterator[str]:
     library, course, older = list[str](), list[str](), list[str]()
     for name, value in top.items():
         if name not in (*FRONT_DOOR, *modules, *inside):
-            section = older if is_older(rl, name) else library if value is rl.close else course
+            if is_older(rl, name):
+                older.append(name)
+                continue
+            section = library if value is rl.close else course
             section += entry(f"rl.{name}", value)
     for prefix, module in modules.items():
-        section = older if is_older(rl, prefix) else library if prefix in LIBRARY_MODULES else course
+        if is_older(rl, prefix):
+            older.append(prefix)
+            continue
+        section = library if prefix in LIBRARY_MODULES else course
         section += (f"### `rl.{prefix}`", next(docstring(module)))
         for name, value in public(module).items():
             path = name if top.get(name) is value else f"{prefix}.{name}"
-            if section is not older and is_older(module, name):
-                older += entry(f"rl.{path}", value)
+            if is_older(module, name):
+                older.append(path)
             elif path not in (*FRONT_DOOR, *modules):
                 section += entry(f"rl.{path}", value, level=4)
     library += ("### `ringlab.backends`", BACKENDS_INTRODUCTION)
@@ -153,7 +159,8 @@ def api() -> Iterator[str]:
     for name in FRONT_DOOR:
         yield from entry(f"rl.{name}", top[name])
     yield from ("## Library", *library, "## Course", COURSE_INTRODUCTION, *course)
-    yield from ("## Older lessons", OLDER_INTRODUCTION, *older)
+    listed = ", ".join(f"`rl.{name}`" for name in sorted(older))
+    yield from ("## Older lessons", OLDER_INTRODUCTION, textwrap.fill(listed, 120))
 
 
 def command(name: str, summary: str, parser: argparse.ArgumentParser) -> Iterator[str]:

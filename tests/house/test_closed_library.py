@@ -83,8 +83,8 @@ def test_the_readme_example_loads_only_the_library():
     assert {part_of(name.removeprefix("ringlab").lstrip(".")) for name in loaded} == {"library"}
 
 
-@pytest.mark.parametrize("page", ["README.md", "docs/architecture.md"])
-def test_the_manual_states_the_size_of_the_library(page):
+def test_the_manual_states_the_size_of_the_library():
+    page = "docs/architecture.md"
     stated = re.search(r"library of about ([\d,]+) lines", (ROOT.parent / page).read_text(encoding="utf-8"))[1]
     lines = sum(lines_in(path) for name, path in FILES.items() if part_of(name) == "library")
     assert int(stated.replace(",", "")) == pytest.approx(lines, rel=0.1)

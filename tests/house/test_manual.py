@@ -61,7 +61,8 @@ def test_the_readme_links_every_lesson_and_page():
 
 def test_every_public_name_and_exception_is_documented():
     api, errors = read(DOCS / "api.md"), read(DOCS / "errors.md")
-    assert [name for name in rl.__all__ if f"# `rl.{name}`" not in api] == []
+    older = api.partition("\n## Older lessons")[2]
+    assert [name for name in rl.__all__ if f"# `rl.{name}`" not in api and f"`rl.{name}`" not in older] == []
     assert [name for name in rl.verdicts.__all__ if f"`{name}`" not in errors] == []
 
 
