@@ -42,7 +42,7 @@ def sites(count=4, ranks=2, inside="10 GbE", across="hospital site"):
     `inside` and `across` are the links within and between sites, each a `Network` or the name of a preset.
     """
     count, ranks = given.whole("count", count, 1, 64), given.whole("ranks", ranks, 1, 64)
-    near, far = (Network.preset(one) if isinstance(one, str) else need(one) for one in (inside, across))
+    near, far = need(inside), need(across)
     near, far = alike("inside", near), alike("across", far)
     return Sites(near.alpha, near.beta, groups=(ranks, far.alpha, far.beta), nat=tuple(range(ranks, count * ranks)))
 

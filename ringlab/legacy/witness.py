@@ -10,6 +10,7 @@ import numpy as np
 from ..algorithms import ALGORITHMS
 from ..programs.launch import launch
 from ..programs.team import Team
+from ..runs.arguments import algorithm_name
 from ..runs.probe import probe_of
 from ..runs.wraps import check_rounds, check_wraps
 from ..verdicts import BadInput, RinglabError, given
@@ -72,7 +73,7 @@ def witness(*faults, ranks=4, algorithm="ring", timeout=1.0):
     The faults come from `rl.faults`. `timeout` is the number of seconds after which a silent rank counts as failed.
     """
     ranks, timeout = given.ranks(ranks), given.timeout(timeout)
-    given.choice("algorithm", algorithm, ALGORITHMS)
+    algorithm = algorithm_name(algorithm)
     probe = probe_of(ALGORITHMS[algorithm], ranks)
     for fault in given.several("faults", faults, "faults"):
         if not hasattr(fault, "telling"):

@@ -33,7 +33,7 @@ def orders(run, rank=None):
 def chunk_of(run, element):
     """Return the chunk that holds flat index `element` of a run's buffer. Raises `BadInput` if there is none."""
     trace, n = run_of(run).trace, run.outputs[0].size
-    found = given.as_whole(element)
+    found = given.as_count(element)
     if found is None or not 0 <= found < n:
         raise BadInput(f"element {given.shown(element)} is not in this run", f"elements are 0 to {n - 1}")
     return bisect.bisect(bounds(n, trace.ranks, trace.nchunks // trace.ranks), element) - 1

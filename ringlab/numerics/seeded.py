@@ -45,7 +45,7 @@ def normals(seed, shape):
 
 def _shape(shape):
     """A shape as a tuple; NoResource when nobody has memory for it."""
-    sizes = [shape] if given.as_whole(shape) is not None else given.several("shape", shape, "sizes", 0)
+    sizes = [shape] if given.as_count(shape) is not None else given.several("shape", shape, "sizes", 0)
     sizes = tuple(given.whole("shape", size, 0) for size in sizes)
     given.room(8 * math.prod(sizes), f"{math.prod(sizes)} random numbers")
     return sizes

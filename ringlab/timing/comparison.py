@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from ..runs.arguments import check_count, check_options, resolve
+from ..runs.arguments import algorithm_name, builtin_name, check_count, check_options, resolve
 from ..runs.run import run
 from ..runs.sandbox import run_virtual
 from ..trace import source
@@ -59,6 +59,11 @@ class Comparison:
     def __getitem__(self, algorithm):
         """The row of one algorithm."""
         names = [row.algorithm for row in self.rows]
+        if callable(algorithm):
+            algorithm = source.name_of(algorithm)
+        if isinstance(algorithm, str) and algorithm not in names:
+            spellings = {builtin_name(name): name for name in names}
+            algorithm = spellings.get(builtin_name(algorithm) or algorithm, algorithm)
         return self.rows[names.index(given.choice("algorithm", algorithm, names))]
 
     def __repr__(self):
@@ -97,7 +102,7 @@ def compare(names=None, nbytes=10**6, network=None, ranks=8, wire=None):
     nbytes
         The buffer size per rank.
     network
-        A `Network`. The default has a latency of 1 µs, 50 GB/s and one interface per rank.
+        A `Network` or its name. The default has a latency of 1 µs, 50 GB/s and one interface per rank.
     ranks
         The number of ranks. "switch" and "nvls" get an additional one as the switch, with an interface per worker.
     wire
@@ -149,7 +154,7 @@ def with_switch(name, ranks, network):
 
     It has a port per worker.
     """
-    if name in WITH_SWITCH:
+    if builtin_name(name) in WITH_SWITCH:
         return ranks + 1, network.but(multiport=(*network.multiport, ranks))
     return ranks, network
 
@@ -197,7 +202,7 @@ def winners(
     Parameters
     ----------
     network
-        A `Network`, of which alpha, beta and gamma are used. The default is 1 µs and 12.5 GB/s.
+        A `Network` or its name. Its alpha, beta and gamma are used. The default is 1 µs and 12.5 GB/s.
     names
         The algorithms to compare. The default is all that are designed for equal links and one port per rank.
     ranks
@@ -207,7 +212,7 @@ def winners(
     tolerance
         A cell is drawn as a tie if the runner-up is slower by less than this fraction. 0 always names a winner.
     title
-        What to see in the figure. What follows a newline replaces the subtitle.
+        The title of the figure. What follows a newline replaces the subtitle.
 
     Raises
     ------
@@ -223,6 +228,7 @@ def winners(
     if smallest >= largest:
         raise BadInput("a map needs sizes from `smallest` up to a larger `largest`")
     network = need(network)
+    names = [algorithm_name(name, cost.ALLREDUCES | cost.OTHERS) for name in names]
     steps = round(8 * math.log10(largest / smallest))
     tolerance = given.number("tolerance", tolerance, most=1)
     if len(names) * len(ranks) * (steps + 1) > MAX_EVALUATIONS:
@@ -230,6 +236,7 @@ def winners(
             f"This map needs more than {MAX_EVALUATIONS:,} evaluations of the cost model.",
             "Use fewer rank counts, such as powers of two, or a narrower range of sizes.",
         )
+    ranks = [given.whole("ranks", p, 1, given.MOST_RANKS) for p in ranks]
     sizes = [smallest * 10 ** (step / 8) for step in range(steps + 1)]
 
     def fastest(p, size):

@@ -1,6 +1,7 @@
 """Closed-form costs of collectives: time, rounds, bytes, lower bounds and crossover points.
 
     rl.cost.seconds("ring", 8, 640_000, alpha=1e-6, beta=1e-10)     # 0.000126
+    rl.cost.seconds(rl.ring_allreduce, 8, 25e6, network="400G")     # 0.000889
 
 alpha: seconds per message.  beta: seconds per byte (1 / bandwidth, one direction).  gamma: seconds per byte added.
 nbytes: S, the size of one rank's buffer. With whole numbers and Fractions all results are exact. The formulas stand in
@@ -8,13 +9,18 @@ nbytes: S, the size of one rank's buffer. With whole numbers and Fractions all r
 raises BadInput, which names the argument.
 """
 
+import inspect
+import math
 from fractions import Fraction
 from numbers import Rational
 from typing import Any, NamedTuple
 
+from ..runs.arguments import algorithm_name
 from ..verdicts import BadInput, given
+from ..verdicts.door import door, unknown_argument
 from ..verdicts.given import whole
-from .closed_forms import ALLREDUCES, OWN_PORTS, Cost, Question
+from ..wires.network import Network, need
+from .closed_forms import ALLREDUCES, OWN_PORTS, WITH_SWITCH, Cost, Question
 from .collectives import OTHERS, POWERS_ONLY
 
 __all__ = ["Bounds", "Cost", "busiest_port", "bytes_per_rank", "cost", "critical_bytes", "lower_bounds", "rounds"]
@@ -23,6 +29,7 @@ __all__ += ["algbw", "busbw", "crossover", "fastest", "half_peak", "in_network_g
 LONGEST = 3600  # seconds per message, per byte or per byte added: nobody waits longer
 # for one port per rank and equal links; of two that take equally long the first one wins
 RIVALS = ("doubling", "halving", "ring", "torus", "pass_around", "direct", "tree", "star", "pipelined_star")
+_FORMS = ALLREDUCES | OTHERS
 OPTIONS = {
     "torus": ("columns",),
     "hierarchical": ("group", "across"),
@@ -44,13 +51,14 @@ BUS_FACTORS: dict = {  # nccl-tests: doc/PERFORMANCE.md, and for the last four t
 }
 
 
-def cost(algorithm, p, nbytes, alpha=0, beta=0, gamma=0, ports=None, **options):
+@door
+def cost(algorithm, p, nbytes, alpha=0, beta=0, gamma=0, ports=None, *, network=None, **options):
     """Evaluate an algorithm's closed form, and return its time, traffic and accuracy as a `Cost`.
 
     Parameters
     ----------
     algorithm
-        A name from `rl.ALGORITHMS`, or another collective such as "reduce_scatter" or "broadcast".
+        A name or a function from `rl.ALGORITHMS`, or another collective such as "reduce_scatter" or "broadcast".
     p
         The number of ranks. For "switch" and "nvls", the last one is the switch.
     nbytes
@@ -60,11 +68,16 @@ def cost(algorithm, p, nbytes, alpha=0, beta=0, gamma=0, ports=None, **options):
     ports
         1, or "per-neighbour" for one interface per peer (for "switch" and "nvls", one per worker at the switch). The
         default is what the algorithm is designed for.
+    network
+        A `Network` with identical links, or its name, in place of `alpha`, `beta`, `gamma` and `ports`.
     **options
         `columns` for "torus"; `group` and `across=(alpha, beta)` between nodes for "hierarchical" and "leader";
         `servers` for "parameter_server"; `pieces` per chunk for "switch".
     """
-    form = _form(algorithm, options)
+    algorithm = _name(algorithm, cost, options)
+    alpha, beta, gamma = _link(network, alpha, beta, gamma)
+    if ports is None:
+        ports = _ports(algorithm, network)
     ranks = whole("p", p, 1, given.MOST_RANKS)
     if algorithm in POWERS_ONLY and ranks & (ranks - 1):
         raise BadInput(f"p={p}: {algorithm} needs a power of two")
@@ -72,7 +85,7 @@ def cost(algorithm, p, nbytes, alpha=0, beta=0, gamma=0, ports=None, **options):
         given.choice("ports", ports, (1, "per-neighbour"))
     for name in ("columns", "group", "servers", "pieces"):
         if options.get(name) is not None:
-            whole(name, options[name], least=1)
+            options[name] = whole(name, options[name], least=1)
             if name in ("columns", "group") and ranks % options[name]:
                 raise BadInput(f"{name}={options[name]} does not divide p={ranks}")
     if options.get("across") is not None:
@@ -80,37 +93,40 @@ def cost(algorithm, p, nbytes, alpha=0, beta=0, gamma=0, ports=None, **options):
         if not isinstance(across, (tuple, list)) or len(across) != 2:
             raise BadInput(f"across={across!r} is not a pair", "give (alpha, beta) of the links between nodes")
         options["across"] = tuple(_time("across", number) for number in across)
-    size, times = _size(nbytes), (_time("alpha", alpha), _time("beta", beta), _time("gamma", gamma))
+    size = _size(nbytes)
     if ranks == 1:
         return Cost(0, 0, 0)
-    if ports is None:
-        ports = "per-neighbour" if algorithm in OWN_PORTS else 1
-    return form(Question(ranks, size, *times, ports, options))
+    return _FORMS[algorithm](Question(ranks, size, alpha, beta, gamma, ports, options))
 
 
-def seconds(algorithm, p, nbytes, alpha, beta, gamma=0, ports=None, **options):
+@door
+def seconds(algorithm, p, nbytes, alpha=None, beta=None, gamma=0, ports=None, *, network=None, **options):
     """The time of `algorithm` on `p` ranks with `nbytes` each and identical links. See `cost` for the arguments.
 
     >>> seconds("ring", 8, 640_000, Fraction(1, 10**6), Fraction(1, 10**10))
     Fraction(63, 500000)
     """
-    return cost(algorithm, p, nbytes, alpha, beta, gamma, ports, **options).seconds
+    algorithm = _name(algorithm, seconds, options)
+    return cost(algorithm, p, nbytes, alpha, beta, gamma, ports, network=network, **options).seconds
 
 
+@door
 def rounds(algorithm, p, ports=None, **options):
     """The number of messages on the critical path: the time with alpha = 1 and beta = 0.
 
     >>> [int(rounds(name, 8)) for name in ("star", "tree", "doubling", "halving", "ring", "direct")]
     [14, 6, 3, 6, 14, 14]
     """
-    return int(seconds(algorithm, p, 0, 1, 0, 0, ports, **options))
+    return int(seconds(_name(algorithm, rounds, options), p, 0, 1, 0, 0, ports, **options))
 
 
+@door
 def critical_bytes(algorithm, p, nbytes, ports=None, **options):
     """The bytes on the critical path: the time with alpha = 0 and beta = 1."""
-    return seconds(algorithm, p, nbytes, 0, 1, 0, ports, **options)
+    return seconds(_name(algorithm, critical_bytes, options), p, nbytes, 0, 1, 0, ports, **options)
 
 
+@door
 def bytes_per_rank(algorithm, p, nbytes, **options):
     """The bytes that the busiest rank sends, not counting a switch. Exact if p divides the number of elements.
 
@@ -120,6 +136,7 @@ def bytes_per_rank(algorithm, p, nbytes, **options):
     return cost(algorithm, p, nbytes, **options).sent
 
 
+@door
 def busiest_port(algorithm, p, nbytes, ports=None, **options):
     """The bytes in plus out of the busiest network interface.
 
@@ -137,7 +154,8 @@ class Bounds(NamedTuple):
     compute: Any
 
 
-def lower_bounds(p, nbytes, alpha, beta, gamma=0):
+@door
+def lower_bounds(p, nbytes, alpha=None, beta=None, gamma=0, *, network=None):
     """Return the `Bounds` ceil(log2 p) alpha, 2(p-1)/p S beta and (p-1)/p S gamma.
 
     The number of ranks that a value has reached can at most double in a round. Each of the S bytes must be sent p - 1
@@ -145,46 +163,60 @@ def lower_bounds(p, nbytes, alpha, beta, gamma=0):
     two ranks, recursive doubling meets the first two bounds at once; with more, no built-in algorithm does.
     """
     p, nbytes = whole("p", p, least=1), _size(nbytes)
-    alpha, beta, gamma = _time("alpha", alpha), _time("beta", beta), _time("gamma", gamma)
+    alpha, beta, gamma = _link(network, alpha, beta, gamma)
     share = nbytes / p
     return Bounds((p - 1).bit_length() * alpha, 2 * (p - 1) * share * beta, (p - 1) * share * gamma)
 
 
-def crossover(nbytes, alpha, beta):
+@door
+def crossover(nbytes, alpha=None, beta=None, *, network=None):
     """P*: the number of ranks at which a ring's latency term equals its bandwidth term.
+
+    For the size at which one algorithm overtakes another, see `switch_point`.
 
     >>> crossover(100_000_000, Fraction(1, 10**6), Fraction(1, 50 * 10**9))     # 100 MB at 400 Gbit/s and 1 us
     Fraction(2000, 1)
     """
-    return _size(nbytes) * _time("beta", beta) / _positive("alpha", alpha)
+    alpha, beta, gamma = _link(network, alpha, beta)
+    return _size(nbytes) * (beta + gamma / 2) / _positive("alpha", alpha)
 
 
-def half_peak(alpha, beta, p=1):
+@door
+def half_peak(alpha=None, beta=None, p=1, *, network=None):
     """The size at which the latency and bandwidth terms are equal: alpha / beta for a message, p times that for a ring.
 
     >>> half_peak(Fraction(1, 10**6), Fraction(1, 16_384_000_000))     # 16 KiB take 1 us at 16.4 GB/s
     Fraction(16384, 1)
     """
-    return whole("p", p, least=1) * _time("alpha", alpha) / _positive("beta", beta)
+    p = whole("p", p, least=1)
+    alpha, beta, gamma = _link(network, alpha, beta)
+    if p > 1:
+        beta += gamma / 2  # a ring adds half of the bytes that it receives
+    return p * alpha / _positive("beta", beta)
 
 
-def switch_point(few, many, p, alpha, beta, **options):
-    """The size in bytes above which algorithm `many` beats `few`, which has fewer rounds. None if it never does.
+@door
+def switch_point(few, many, p, alpha=None, beta=None, *, network=None, **options):
+    """The size in bytes at which two algorithms, in either order, take equally long. Additions are not counted.
+
+    Below it, the one with fewer rounds is faster. If their times never cross, the result is 0 where `many` takes less
+    time per byte, and otherwise None.
 
     `options` are `ports` and those of `cost`; each applies to whichever of the two algorithms takes it.
 
     >>> round(switch_point("doubling", "halving", 64, 1e-6, 1 / 12.5e9))
     18605
     """
+    alpha, beta, _ = _link(network, alpha, beta)
     _positive("beta", beta)
-    for name in (few, many):
-        _form(name, {})
+    few, many = algorithm_name(few, _FORMS), algorithm_name(many, _FORMS)
     for option in options.keys() - {"ports", *OPTIONS.get(few, ()), *OPTIONS.get(many, ())}:
-        raise BadInput(f"neither {few} nor {many} takes {option}=")
+        raise _unknown(option, switch_point, ["ports", *OPTIONS.get(few, ()), *OPTIONS.get(many, ())])
 
     def line(name):
         """(seconds for no bytes, seconds per byte)"""
         own = {key: value for key, value in options.items() if key in ("ports", *OPTIONS.get(name, ()))}
+        own.setdefault("ports", _ports(name, network))
         latency = seconds(name, p, 0, alpha, 0, **own)
         if own.get("across") is not None:
             own["across"] = 0, own["across"][1]
@@ -192,19 +224,25 @@ def switch_point(few, many, p, alpha, beta, **options):
 
     first, second = line(few), line(many)
     more_latency, less_per_byte = second[0] - first[0], first[1] - second[1]
+    if math.isclose(first[1], second[1], rel_tol=1e-12):  # parallel lines, but for rounding
+        return None
+    if less_per_byte < 0 and more_latency < 0:
+        return more_latency / less_per_byte
     if less_per_byte <= 0:
         return None
     return max(0, more_latency / less_per_byte)
 
 
-def fastest(p, nbytes, alpha, beta, gamma=0, names=RIVALS):
+@door
+def fastest(p, nbytes, alpha=None, beta=None, gamma=0, names=RIVALS, *, network=None):
     """Return the name of the fastest algorithm among `names`. A tie goes to the first."""
-    names = given.several("names", names, "algorithms")
-    times = [seconds(name, p, nbytes, alpha, beta, gamma) for name in names]
+    names = [algorithm_name(name, _FORMS) for name in given.several("names", names, "algorithms")]
+    times = [seconds(name, p, nbytes, alpha, beta, gamma, network=network) for name in names]
     least = (1 + 1e-12) * min(times)  # equals may differ in their last digits
     return next(name for name, time in zip(names, times) if time <= least)
 
 
+@door
 def algbw(nbytes, seconds):
     """The algorithm bandwidth of nccl-tests, in bytes per second: nbytes / seconds.
 
@@ -214,6 +252,7 @@ def algbw(nbytes, seconds):
     return _size(nbytes) / _positive("seconds", seconds)
 
 
+@door
 def busbw(collective, p, nbytes, seconds):
     """The bus bandwidth of nccl-tests, in bytes per second and rank: `algbw` times a factor for the collective.
 
@@ -229,6 +268,7 @@ def busbw(collective, p, nbytes, seconds):
     return rate * factor if isinstance(rate, Rational) else rate * float(factor)
 
 
+@door
 def in_network_gain(p, nvls=False):
     """A ring's bytes per worker over those of in-network reduction: 2(p-1)/p, or 2(p-1)/(p+1) with `nvls`.
 
@@ -239,16 +279,43 @@ def in_network_gain(p, nvls=False):
     return Fraction(2 * (p - 1), p + 1 if given.truth("nvls", nvls) else p)
 
 
-def _form(algorithm, options):
-    form = ALLREDUCES.get(algorithm) or OTHERS.get(algorithm) if isinstance(algorithm, str) else None
-    if form is None:
+def _name(algorithm, caller, options):
+    """The name of an algorithm that has a closed form and takes the `options` that `caller` was given."""
+    name = algorithm_name(algorithm, _FORMS)
+    for option in options:
+        if option not in OPTIONS.get(name, ()):
+            raise _unknown(option, caller, OPTIONS.get(name, ()))
+    return name
+
+
+def _unknown(option, caller, options):
+    if owners := [name for name, own in OPTIONS.items() if option in own]:
+        return BadInput(f"{option}= applies only to {' and '.join(owners)}")
+    names = [name for name in inspect.signature(caller).parameters if name != "options"]
+    return unknown_argument(caller.__name__, option, [*names, *options])
+
+
+def _link(network, alpha, beta, gamma=0):
+    """(alpha, beta, gamma), from a network or from the numbers themselves."""
+    if network is not None:
+        if any(value is not None and given.as_number(value) != 0 for value in (alpha, beta, gamma)):
+            raise BadInput("network= already sets alpha, beta and gamma", "give either the network or the numbers")
+        network = need(network)
+        if not network.plain:
+            raise BadInput("the closed forms need a network with identical links", "rl.compare simulates any network")
+        alpha, beta, gamma = network.alpha, network.beta, network.gamma
+    elif alpha is None or beta is None or isinstance(alpha, Network):
         raise BadInput(
-            f"algorithm {given.shown(algorithm)} has no closed form", f"use one of {', '.join([*ALLREDUCES, *OTHERS])}"
+            "the cost model needs both alpha (seconds per message) and beta (seconds per byte)",
+            'give the two numbers, or a network by keyword, as in network="400G"',
         )
-    for name in options:
-        if name not in OPTIONS.get(algorithm, ()):
-            raise BadInput(f"{algorithm} takes no {name}=")
-    return form
+    return _time("alpha", alpha), _time("beta", beta), _time("gamma", gamma)
+
+
+def _ports(algorithm, network):
+    if network is not None and algorithm not in WITH_SWITCH:
+        return need(network).ports
+    return "per-neighbour" if algorithm in OWN_PORTS else 1
 
 
 def _number(name, value, unit):
@@ -262,9 +329,15 @@ def _size(nbytes):
 
 def _time(name, value):
     value = _number(name, value, "seconds")
-    if value >= LONGEST:
-        raise BadInput(f"{name}={value} is an hour or more", f"{name} is in seconds: a microsecond is 1e-6")
-    return value
+    if value < LONGEST:
+        return value
+    shown = f"{float(value):g}"
+    if name in ("beta", "gamma"):
+        raise BadInput(
+            f"{name}={shown} looks like a rate, but {name} is in seconds per byte",
+            f"for {shown} bytes per second, use {name}=1 / {shown}",
+        )
+    raise BadInput(f"{name}={shown} is too large", f"{name} is in seconds: a microsecond is 1e-6")
 
 
 def _positive(name, value):

@@ -20,6 +20,7 @@ from ..algorithms import (
     rabenseifner_allreduce,
     ring_allreduce,
 )
+from ..runs.arguments import algorithm_name
 from ..runs.simulate import simulate
 from ..verdicts import BadInput, given
 from ..wires.network import need
@@ -83,8 +84,9 @@ def seconds(algorithm, ranks, nbytes, network):
     algorithm: a name in `FORMS`.  network: alpha and beta inside a host, `groups` between hosts, and nothing more.
     BadInput for hosts that are not all full, and for halving and doubling where a number is no power of two.
     """
-    given.choice("algorithm", algorithm, FORMS)
-    p, group = given.whole("ranks", ranks, 1, given.MOST_RANKS), (need(network).groups or (ranks,))[0]
+    algorithm, network = algorithm_name(algorithm, FORMS), need(network)
+    p = given.whole("ranks", ranks, 1, given.MOST_RANKS)
+    group = (network.groups or (p,))[0]
     if not network.but(groups=None).plain or network.gamma or network.ports != 1 or network.multiport:
         raise BadInput("hosts are known by two kinds of links only", "use Network(alpha, beta, groups=(per host, ...))")
     if p % group:
@@ -100,6 +102,7 @@ def seconds(algorithm, ranks, nbytes, network):
 def played(algorithm, ranks, nbytes, network):
     """The same out of a run on the virtual wire; a small buffer travels, whose bytes stand for many."""
     seconds(algorithm, ranks, 0, network)  # says what is wrong
+    algorithm, ranks, network = algorithm_name(algorithm, FORMS), int(ranks), need(network)
     function: Callable = FORMS[algorithm][1]
     if algorithm in ("hierarchical", "leader"):
         function = partial(function, group=network.groups[0] if network.groups else ranks)

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import NamedTuple
 
+from ..runs.arguments import builtin_name
 from ..verdicts import BadInput, given
 from ..verdicts.atomic_write import StrPath
 from ..verdicts.stored_files import read_text
@@ -117,6 +118,7 @@ class Log:
     def network(self, algorithm: str = "ring") -> Network:
         """A Network with the alpha and beta of `fit`; adding is in beta."""
         alpha, beta = self.fit(algorithm).values
+        algorithm = builtin_name(algorithm) or algorithm
         return Network(alpha, beta, source=f"fitted to {self.name}, {self.ranks} ranks, as if by {algorithm}")
 
 

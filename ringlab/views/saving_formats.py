@@ -66,6 +66,7 @@ def save(
     """Do the work of `Saveable.save`. Everything that can be refused is refused before a frame is drawn."""
     suffix, name = checked_format(path, frame, width), Path(os.path.expanduser(path))
     frame = None if frame is None else given.whole("frame", frame, least=None)
+    width = None if width is None else given.as_count(width)
     animation = animation._for_slide() if given.truth("slide", slide) else animation
     series = _SERIES.search(name.name)
     steps = {name: frame}

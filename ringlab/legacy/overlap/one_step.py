@@ -267,7 +267,8 @@ def step(
         raise BadInput("a numpy backward needs the plan of its own shapes", "plan(device.shapes), no shrink, no order")
     if not callable(by):
         given.choice("by", by, REDUCERS, f"use one of {', '.join(REDUCERS)}, or a class")
-    slower = None if network is None else _slower(need(network), shrink)
+    network = None if network is None else need(network)
+    slower = None if network is None else _slower(network, shrink)
     job = (sizes, orders, device, by, given.truth("names", names))
     return _quietest(lambda: _taken(plan, ranks, job, wire, network, slower, shrink, timeout))
 

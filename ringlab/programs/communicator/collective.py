@@ -83,7 +83,9 @@ class Plan(NamedTuple):
             choice = endpoint.can_lend and in_segments(ranks, nbytes)
             choice = choice or choose(ranks, nbytes, endpoint.costs, members)
             algorithm = choice.function
-        function = algorithms.ALGORITHMS.get(algorithm) if isinstance(algorithm, str) else algorithm
+        function = algorithm
+        if isinstance(algorithm, str):
+            function = algorithms.ALGORITHMS.get(algorithm.removesuffix("_allreduce"))
         if not callable(function):
             names = ", ".join(algorithms.ALGORITHMS)
             raise BadInput(f"algorithm {given.shown(algorithm)} is not known", f"use a function, or one of {names}")

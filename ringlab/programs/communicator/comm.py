@@ -143,7 +143,7 @@ class Comm(DataMovement):
 
     def empty(self, shape, dtype=float):
         """Return an uninitialized array. On wire="shm" it is in shared memory, so it can be sent without a copy."""
-        sizes = [shape] if given.as_whole(shape) is not None else given.several("shape", shape, "sizes", 0)
+        sizes = [shape] if given.as_count(shape) is not None else given.several("shape", shape, "sizes", 0)
         shape, dtype = tuple(given.whole("shape", size, 0) for size in sizes), dtype_of(dtype)
         if dtype.hasobject:
             raise BadInput(f"dtype={dtype} cannot be sent", "use a number type, for example float64")
