@@ -14,6 +14,8 @@ from typing import Any
 
 import numpy as np
 
+from ._messages import leaves, map_leaves
+
 
 def bounds(n, p, pieces=1):
     """Where the chunks of an n-element buffer begin and end: p + 1 offsets; more where each is cut in `pieces`.
@@ -274,18 +276,41 @@ ADDERS = {"sum": np.ndarray, "mean": np.ndarray, "max": Maximum, "min": Minimum}
 REDUCE = {"sum": np.add, "mean": np.add, "max": np.maximum, "min": np.minimum}  # the same on plain arrays
 
 
-def viewed(message, adder):
-    """A message whose arrays, and numbers, are of the class `adder`, so that `+` means its operation."""
+def viewed(message, adder, integers=True):
+    """A message whose data is of the class `adder`, so that `+` means its operation. Labels stay ordinary numbers.
+
+    integers: whether the buffer may hold integers. docs/algorithms.md says which numbers count as labels.
+    """
     if isinstance(message, np.ndarray):
         return message.view(adder)
-    if type(message) in (list, tuple):
-        labelled = any(isinstance(part, np.ndarray) for part in message)  # an int beside an array is its index
-        return type(message)([part if labelled and type(part) is int else viewed(part, adder) for part in message])
-    if type(message) is dict:
-        return {key: part if np.isscalar(part) else viewed(part, adder) for key, part in message.items()}
-    if isinstance(message, (int, float, complex, np.number)) and not isinstance(message, bool):
-        return np.asarray(message).view(adder)
-    return message
+    has_array = any(isinstance(leaf, np.ndarray) for leaf in leaves(message))
+
+    def as_data(leaf):
+        if isinstance(leaf, (np.ndarray, int, float, complex, np.number)) and not isinstance(leaf, bool):
+            return np.asarray(leaf).view(adder)
+        return leaf
+
+    def is_dict(part):
+        return isinstance(part, dict)
+
+    def in_dict(part):
+        if is_dict(part):
+            return {key: x if np.isscalar(x) else map_leaves(in_dict, x, is_dict) for key, x in part.items()}
+        if isinstance(part, (int, np.integer)) and (has_array or not integers):
+            return part
+        return as_data(part)
+
+    def is_chunk(part):  # as `chunk.tolist()` gives it
+        return integers and isinstance(part, list) and all(type(x) is int for x in part)
+
+    def outside_dict(part):
+        if is_dict(part):
+            return in_dict(part)
+        if type(part) is int and has_array:
+            return part
+        return map_leaves(as_data, part)
+
+    return map_leaves(outside_dict, message, lambda part: is_dict(part) or is_chunk(part))
 
 
 def has_mask(x):

@@ -10,9 +10,11 @@ from typing import Any
 
 import numpy as np
 
+from ..algorithms._messages import map_leaves
 from ..runs.compressed import chunk_of
 from ..verdicts import BadInput
 from ..wires.codec import base
+from ..wires.tensors import like, to_numpy
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -105,10 +107,16 @@ class _Seam:
 
     def out(self, x):
         """A message of the algorithm, as it travels."""
-        if isinstance(x, (list, tuple)):
-            return [self.out(part) for part in x]
-        if not isinstance(x, np.ndarray) or x.dtype.kind != "f":
-            return x
+        return map_leaves(self._compress, x)
+
+    def back(self, message):
+        """What came, as the algorithm sent it."""
+        return map_leaves(self._decompress, message, is_leaf=_is_compressed)
+
+    def _compress(self, leaf):
+        x = to_numpy(leaf)
+        if not _is_floats(x):
+            return leaf
         mark = _fingerprint(x)
         message = self.known.get(mark)
         if message is None:
@@ -118,18 +126,24 @@ class _Seam:
                 self.known[_fingerprint(seen)] = message
                 if x.flags.writeable:
                     x[...] = seen
-        return message
+        return [like(message[0], leaf), *message[1:]]  # the header of a tensor is a tensor
 
-    def back(self, message):
-        """What came, as the algorithm sent it."""
-        if type(message) is not list or not message:
-            return message
-        header = message[0]
-        if not isinstance(header, np.ndarray) or header.dtype.kind != "f":  # no float travels but with its header
-            return [self.back(part) for part in message]
+    def _decompress(self, leaf):
+        if not _is_compressed(leaf):
+            return leaf
+        message = [to_numpy(leaf[0]), *leaf[1:]]
         x = self.method.decompress([base(part) if isinstance(part, np.ndarray) else part for part in message])
         self.known[_fingerprint(x)] = message
-        return x.view(type(message[0]))  # whose `+` may be another
+        return like(x.view(type(message[0])), leaf[0])  # whose `+` may be another
+
+
+def _is_floats(x):
+    return isinstance(x, np.ndarray) and x.dtype.kind == "f"
+
+
+def _is_compressed(part):
+    """Whether a part of a message is one compressed array. Floats travel only behind their header."""
+    return type(part) is list and bool(part) and _is_floats(to_numpy(part[0]))
 
 
 def _fingerprint(x):

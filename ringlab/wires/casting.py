@@ -1,17 +1,15 @@
 """Messages in a narrower dtype than the sum: cast on the way out, widened on the way in, on any wire."""
 
-from collections.abc import Callable
-from typing import Any
-
 import numpy as np
 
-from ..algorithms.chunks import Chunks
+from ..algorithms._messages import map_leaves
 from .codec import base
 from .dtypes import dtype_of
+from .tensors import like, to_numpy
 
 
 class Casting:
-    """Arrays of `dtype` travel in `wire_dtype`; whatever else is in a message is left as it is.
+    """Arrays and tensors of `dtype` travel in `wire_dtype`; whatever else is in a message is left as it is.
 
     adopt: the sender keeps what its receivers will see. Otherwise the owner of a complete chunk stays with its exact
     copy while all the others hold the rounded one, and replicas differ.
@@ -28,28 +26,26 @@ class Casting:
         return cls(dtype, wire_dtype, adopt)
 
     def out(self, x):
-        """A message (an array, or a list of arrays) as it travels; with `adopt` the arrays themselves change."""
-        if not isinstance(x, np.ndarray):
-            return _map_parts(self.out, list(x) if isinstance(x, Chunks) else x)
-        if x.dtype != self.dtype:
-            return x
+        """A message as it travels; with `adopt` its arrays themselves change."""
+        return map_leaves(self._narrow, x)
+
+    def back(self, x):
+        """What came, in the dtype of the sum."""
+        return map_leaves(self._widen, x)
+
+    def _narrow(self, leaf):
+        x = to_numpy(leaf)
+        if not isinstance(x, np.ndarray) or x.dtype != self.dtype:
+            return leaf
         with np.errstate(all="ignore"):  # an overflow is found in the result, and told there
             narrow = base(x).astype(self.wire_dtype)
         if self.adopt and x.flags.writeable:
             x[...] = narrow
-        return narrow
+        return like(narrow, leaf)
 
-    def back(self, x):
-        """What came, in the dtype of the sum."""
-        if not isinstance(x, np.ndarray):
-            return _map_parts(self.back, x)
-        if x.dtype != self.wire_dtype:
-            return x
+    def _widen(self, leaf):
+        x = to_numpy(leaf)
+        if not isinstance(x, np.ndarray) or x.dtype != self.wire_dtype:
+            return leaf
         with np.errstate(all="ignore"):
-            return x.astype(self.dtype)
-
-
-def _map_parts(cast: Callable[[Any], Any], message: Any) -> Any:
-    if type(message) is dict:
-        return {key: cast(part) for key, part in message.items()}
-    return type(message)(map(cast, message)) if type(message) in (list, tuple) else message
+            return like(x.astype(self.dtype), leaf)

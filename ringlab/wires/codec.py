@@ -2,11 +2,11 @@
 
 None, bool, int, float, Fraction, complex, str, bytes, numpy's numbers and dates, arrays of these, and lists, tuples
 and dicts of all this. Learners' objects never travel this way, so nothing that a rank sends can run code where
-it arrives. What would lose something on the way (a mask, a unit, the names of fields) is refused.
+it arrives. What would lose something on the way (a mask, a unit, the fields of an array) is refused.
 
 What arrives is the same on every wire: numbers that Python has itself (numpy's float64, int64, bool and complex128)
-are Python's, all others keep their dtype; what is made of a list, a dict or a number comes as that, a named tuple as a
-tuple.
+are Python's, all others keep their dtype; what is made of a list, a dict or a number comes as that. A named tuple
+keeps its name and its fields, but not its class.
 
 A PyTorch tensor travels as its values and arrives as a tensor without gradient history.
 
@@ -20,6 +20,7 @@ from fractions import Fraction
 
 import numpy as np
 
+from ..algorithms._messages import DEEPEST, field_names, named_tuple
 from ..algorithms.chunks import Row, has_mask
 from ..verdicts.wording import with_article
 from .dtypes import dtype_of, name_of
@@ -27,7 +28,6 @@ from .tensors import is_tensor, to_numpy, to_tensor
 
 WHAT_IS = "None, numbers, text, bytes, arrays, and lists, tuples, dicts of these"
 ARRAYS = {np.ndarray}
-DEEPEST = 100  # levels of lists in lists; what contains itself has no end
 JSON_INTS = 2**63  # from here on hexadecimal: Python refuses to read thousands of decimal digits
 JSONS_OWN = frozenset((bool, float, type(None)))
 USUAL = frozenset(map(np.dtype, "?" + np.typecodes["AllInteger"] + np.typecodes["AllFloat"]))  # quickly seen
@@ -265,7 +265,11 @@ def _parts_to_json(value, buffers, depth):
         elif kind is not int or not -JSON_INTS < x < JSON_INTS:
             x = _to_json(x, buffers, depth)
         parts.append(x)
-    return parts if isinstance(value, list) else {"t": parts}
+    if isinstance(value, list):
+        return parts
+    if type(value) is not tuple and (fields := field_names(value)):
+        return {"N": [type(value).__name__, fields, parts]}
+    return {"t": parts}
 
 
 def _text_to_json(text, buffers):
@@ -304,6 +308,8 @@ def _from_json(reader, node):
         return dict(body)
     if kind == "a":
         return reader.array(body[0], tuple(body[1]))
+    if kind == "N":
+        return named_tuple(*body)
     if kind == "T":
         return to_tensor(body)
     if kind == "n":

@@ -9,6 +9,7 @@ import numpy as np
 
 from ... import algorithms
 from ...algorithms import movement
+from ...algorithms._messages import leaves
 from ...algorithms.chunks import Chunks, RowChunks, bounds, returned_buffer, viewed
 from ...ranks import number_warnings, wrapping
 from ...ranks.reduction import check_array, check_fit, check_out, result_of
@@ -536,8 +537,8 @@ def _cast(send, recv, casting):
     """The pair whose messages travel in the wire's dtype; it warns of values that do not fit that."""
 
     def finite(message):
-        parts = message if isinstance(message, (list, tuple)) else [message]
-        return all(np.isfinite(part).all() for part in parts if isinstance(part, np.ndarray))
+        arrays = [part for part in map(to_numpy, leaves(message)) if isinstance(part, np.ndarray)]
+        return all(np.isfinite(x).all() for x in arrays if x.dtype in (casting.dtype, casting.wire_dtype))
 
     def cast_send(x, dst):
         before = finite(x)
