@@ -36,6 +36,6 @@
 
 #text(18pt)[*$title$$if(solutions)$: solutions$endif$*]
 
-#($if(subtitle)$[$subtitle$],$endif$$for(by-author)$[$it.name.literal$],$endfor$$for(institute)$[$institute$],$endfor$$if(date)$[$date$],$endif$).join[ · ]
+#($if(subtitle)$[$subtitle$],$endif$$for(by-author)$[$it.name.literal$],$endfor$$for(institute)$[$institute$],$endfor$$if(date)$[$date$],$endif$$if(written-date)$[$written-date$],$endif$).join[ · ]
 
 $body$

@@ -10,6 +10,7 @@ import hashlib
 import importlib.util
 import json
 import os
+import re
 import secrets
 import shlex
 import shutil
@@ -18,7 +19,7 @@ import sys
 import tempfile
 from collections.abc import Sequence
 from pathlib import Path
-from string import ascii_lowercase, ascii_uppercase
+from string import ascii_lowercase, ascii_uppercase, punctuation
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
@@ -28,6 +29,7 @@ HERE = Path(__file__).resolve().parent
 PRIVATE = HERE.parent / "exams"  # not an option, and outside build/, parts of which are published
 PRACTICE = HERE / "exam-practice.pdf", HERE / "exam-practice-solutions.pdf"
 PRACTICE_SEED = ""  # which a lecturer cannot choose
+EXAMPLE_SEED = "yourownsecretphrase"  # the letters of the one in docs/exam.md
 SHORT_SEED = 12  # characters
 NEW_PAGE = (2, 3, 5, 6)  # the questions that start a page of the paper
 TOOL_MISSING = 77  # as in tests/run.py
@@ -37,9 +39,29 @@ def typst(code: str) -> str:
     return f"```{{=typst}}\n{code}\n```"
 
 
+def with_date_as_written(source: str) -> str:
+    """Move the date to a field that Quarto does not parse, because it reads "Spring 2027" as 1 January."""
+    import yaml
+
+    front_matter = source.partition("\n---")[0]
+    field = re.search(r"^date *:(.*(?:\n .*)*)", front_matter, re.MULTILINE)
+    if not field or "\ndate-format:" in front_matter:
+        return source
+    try:
+        date = yaml.load(field[0], yaml.BaseLoader)["date"]
+    except yaml.YAMLError:
+        date = None
+    if not isinstance(date, str):  # it has a colon or brackets, and no quotes
+        date = field[1]
+    if date in ("today", "now", "last-modified"):
+        return source
+    escaped = re.sub(f"[{re.escape(punctuation)}]", r"\\\g<0>", " ".join(date.split()))
+    return f"{source[: field.start()]}written-date: {json.dumps(escaped, ensure_ascii=False)}{source[field.end() :]}"
+
+
 def document(questions: Sequence[Question], solutions: bool) -> str:
     """Return the Quarto source of a paper or of its solutions. A paper's source holds no answer."""
-    blocks = [(HERE / "exam.qmd").read_text(encoding="utf-8")]
+    blocks = [with_date_as_written((HERE / "exam.qmd").read_text(encoding="utf-8-sig"))]
     for number, question in enumerate(questions, 1):
         if solutions:
             blocks.append(typst("#block(breakable: false, above: 2em)["))
@@ -98,6 +120,9 @@ def write_private(quarto: Sequence[str], questions: Sequence[Question], variant:
     (PRIVATE / ".gitignore").write_text("*\n", encoding="utf-8")  # also holds if it is moved to another repository
     paths = PRIVATE / f"papers/paper-{label}.private.pdf", PRIVATE / f"solutions/solutions-{label}.private.pdf"
     write(quarto, questions, f"Variant {label}", paths)
+    for other in sorted(paths[0].parent.glob(f"paper-{label[0]}-*.pdf")):
+        if other != paths[0]:
+            print(f"The folder also holds {other.name}, from an earlier run. Do not mix the two.", file=sys.stderr)
 
 
 def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
@@ -117,7 +142,13 @@ def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
         )
     if not 1 <= options.variants <= len(ascii_uppercase):
         parser.error(f"--variants must be from 1 to {len(ascii_uppercase)}")
-    if len(options.seed) < SHORT_SEED:
+    if EXAMPLE_SEED in re.sub("[^a-z]", "", options.seed.lower()):
+        print(
+            "Warning: this seed is the manual's example, so students could guess it and print the solutions. "
+            f"For a real exam, use a secret one, such as --seed {secrets.token_hex(8)}",
+            file=sys.stderr,
+        )
+    elif len(options.seed) < SHORT_SEED:
         print(f"Students could guess this seed. For a real exam, use {SHORT_SEED} or more characters.", file=sys.stderr)
     return options
 

@@ -111,15 +111,15 @@ FAULTS = {
 }
 
 
-def diagnose(rng: Random, line: int, index_line: int, direction: int) -> Question:
+def diagnose(rng: Random, line: int, direction: int) -> Question:
     """Every variant has one fault of `FAULTS` and one wrong index, since an index is much harder to find."""
     ahead, behind = ("+", "-")[::direction]
     while True:
         start, wrong = rng.choices((1, 2, 3), k=2)
         owned = (start + direction) % 4
-        if owned and wrong not in (start, owned):  # with equal offsets, both loops would take the same route
+        other_start = (wrong - direction) % 4  # either loop's index can be changed to fit the other's
+        if wrong not in (start, owned):  # with equal offsets, both loops would take the same route
             break
-    offsets = {4: start, 8: owned, index_line: wrong}
     right = ["def ring(chunks, rank, send, recv):", "    p = len(chunks)"]
     right += [f"    dst, src = (rank {ahead} 1) % p, (rank {behind} 1) % p"]
     for offset, operator in ((start, "+="), (owned, "=")):
@@ -132,7 +132,7 @@ def diagnose(rng: Random, line: int, index_line: int, direction: int) -> Questio
     right += ["    return chunks"]
     good, bad, reason = FAULTS[line]
     faulty = right.copy()
-    faulty[line - 1], faulty[index_line - 1] = right[line - 1].replace(good, bad), f"    first = rank + {wrong}"
+    faulty[line - 1], faulty[7] = right[line - 1].replace(good, bad), f"    first = rank + {wrong}"
     chunk = rng.choice(RANKS)
     early, halfway = runs.run_listing([*faulty[:7], faulty[-1]], 4, chunk)
     senders, final = runs.run_listing(faulty, 4, chunk)
@@ -152,8 +152,8 @@ def diagnose(rng: Random, line: int, index_line: int, direction: int) -> Questio
     listing = "\n".join(f"{number:2}  {text}" for number, text in enumerate(faulty, 1))
     return Question(
         "Diagnose a faulty ring",
-        "This function should be a ring all-reduce, with $P - 1$ rounds in each phase. Two of the lines "
-        f"{listed(sorted([index_line, 5, 7, 9]))} and 11 are wrong. All other lines are right."
+        "This function should be a ring all-reduce, with $P - 1$ rounds in each phase. It has two faults, and can be "
+        "repaired by changing two of the lines 4, 5, 8, 9 and 11."
         f"\n\n```python\n{listing}\n```\n\n"
         "In (a) and (b), four ranks run this code with both faults in it. "
         "Each chunk is one number. At the start, every chunk is 1 on rank 0, "
@@ -163,26 +163,27 @@ def diagnose(rng: Random, line: int, index_line: int, direction: int) -> Questio
             follow(
                 f"Give the route of c{chunk} in the first loop, and its value on each rank after that loop.",
                 early,
-                offsets[4],
+                start,
                 faulty[6],
                 halfway,
             ),
             follow(
                 f"Give the route of c{chunk} in the second loop, and its value on each rank when the function returns.",
                 senders[len(early) :],
-                offsets[8],
+                wrong,
                 faulty[10],
                 final,
             ),
             Part(
-                "Name the two wrong lines, and rewrite them so that the function is right on four ranks.",
+                "Name two lines to change, and rewrite them so that the function is right on four ranks.",
                 [
-                    f"The wrong lines are **{listed(sorted([line, index_line]), ' and ')}**. Any other repair that "
+                    f"Change line **{line}**, and either line 4 or line 8. Any other repair that "
                     "makes the function right on four ranks also earns all three marks, whichever lines it changes.",
                     f"In line {line}, {reason}. Write **`{right[line - 1].strip()}`**",
                     "The second loop must start with the chunk that the first completes. That is chunk "
                     f"`first {behind} 3`, modulo 4, with the `first` of line 4. "
-                    f"So line {index_line} must be **`{right[index_line - 1].strip()}`** or equal to it modulo 4.",
+                    f"So write **`first = rank + {other_start}`** in line 4, or **`{right[7].strip()}`** in line 8, "
+                    "or anything equal modulo 4.",
                 ],
             ),
         ],
@@ -200,7 +201,8 @@ JOBS = {
 def traffic(rng: Random, phase: str, grows: bool) -> Question:
     few = rng.choice([3, 4, 5, 6])
     p, later = (few, 2 * few) if grows else (2 * few, few)
-    size, other = (20 * few * factor for factor in rng.sample(range(2, 7), 2))
+    factors = [(a, b) for a, b in itertools.permutations(range(2, 7), 2) if b != 2 * a]  # or (a) and (b) would agree
+    size, other = (20 * few * factor for factor in rng.choice(factors))
     width = rng.choice([2, 4])
     ring, second = runs.count(runs.RING, p, size), runs.count(runs.PHASES[phase], p, other)
     resized, star = runs.count(runs.RING, later, size), runs.count(runs.STAR, later, size)
@@ -292,49 +294,93 @@ def timing(rng: Random, degraded: str, buckets: int) -> Question:
     )
 
 
-def regime(rng: Random, bound: str, winner: str) -> Question:
-    """The upgrade of the larger term has the smaller factor, so neither the term nor the factor tells the winner."""
+def unequal_shards(rng: Random) -> Part:
     while True:
-        latency, bandwidth, chunk = rng.randrange(40, 301, 20), rng.choice([10, 25, 50]), rng.choice([2, 3, 4])
-        sooner, wider = sorted(rng.sample([2, 4, 5, 10], 2), reverse=bound == "bandwidth")
-        rate = per_megabyte(bandwidth)
-        terms = {"latency": latency, "bandwidth": chunk * rate}
-        upgraded = {"X": latency / sooner + chunk * rate, "Y": latency + chunk * rate / wider}
-        distinct = len({*terms.values(), *upgraded.values()}) == 4
-        if distinct and terms[bound] == max(terms.values()) and MARGIN * upgraded[winner] <= max(upgraded.values()):
+        counts, gradients = rng.sample([10, 20, 30, 40], 4), rng.sample(range(1, 10), 4)
+        weighted = [count * gradient for count, gradient in zip(counts, gradients)]
+        if sum(weighted) % 100 == 0 and sum(gradients) % 4 == 0 and sum(weighted) / 100 != sum(gradients) / 4:
             break
-    p = rng.choice([4, 5, 7])
-    size = p * chunk
-
-    def time(latency: int, bandwidth: int | None) -> int:
-        return runs.time([runs.RING], p, size, runs.network(latency, bandwidth))
-
-    waiting, moving = time(latency, None), time(0, bandwidth)
-    x, y = time(latency // sooner, bandwidth), time(latency, bandwidth * wider)
-    rounds = waiting // latency
-    return Question(
-        "Latency or bandwidth?",
-        f"A ring of {p} ranks runs an all-reduce. Each rank has an array of {size} MB. {links(latency, bandwidth)}",
+    total, mean = runs.ring_sums(weighted)[0], runs.ring_sums(gradients)[0] / 4
+    products = listed((f"{count} × {gradient}" for count, gradient in zip(counts, gradients)), " + ")
+    return Part(
+        f"Ranks 0 to 3 have {listed(counts)} samples. Each differentiates the mean loss of its own samples, and for "
+        f"one weight they get {listed(gradients)}. They all-reduce these gradients and divide by 4, which gives "
+        f"{mean:.0f}. What gradient would one process get from the mean loss of all the samples? "
+        "Why do the two differ?",
         [
+            f"The sum over all samples is {products} = {total:.0f}, so the gradient is **{total / 100:.0f}**.",
+            "Dividing by 4 gives every rank the same weight, so a sample on a rank with few samples counts for more. "
+            "One process gives every sample the same weight. Saying only that the shards differ earns no mark.",
+        ],
+    )
+
+
+# A proposed repair -> its text, its arguments for `ring_sums` and the reason why it works or fails.
+REPAIRS: dict[str, tuple[str, dict[str, Any], str]] = {
+    "add in fp32": (
+        "The ranks add in fp32, but all messages are still fp16.",
+        {"adds": "float32"},
+        "Each partial sum is rounded to fp16 when it is sent, so the same error arises at every hop.",
+    ),
+    "reduce in fp32": (
+        "The reduce-scatter adds and sends in fp32, but the all-gather's messages are still fp16.",
+        {"adds": "float32", "sends": "float32"},
+        "No partial sum is rounded. Only the complete sum is converted, and it is a multiple of 16, which fp16 holds.",
+    ),
+    "divide": (
+        "Each rank divides its input by 4, and multiplies the result by 4, all in fp16.",
+        {"scale": 4},
+        "The spacing shrinks by the same factor as the inputs, from 16 to 4, so every addition rounds as before.",
+    ),
+    "subtract": (
+        "The rank with the large input subtracts 16000 from it, and each rank adds 16000 to the result, all in fp16.",
+        {"offset": 16000},
+        "The partial sums stay below 2048, where fp16 holds every integer, and the result is a multiple of 16.",
+    ),
+}
+GAP = 16  # between fp16 numbers from 16384 to 32768
+
+
+def explain(rng: Random, rounds: str, *repairs: str) -> Question:
+    """Each small input is rounded the same way when it meets the large one, but their sum needs no rounding."""
+    candidates = {"down": range(1, GAP // 2), "up": range(GAP // 2 + 1, GAP)}[rounds]
+    small = rng.choice([three for three in itertools.permutations(candidates, 3) if sum(three) % GAP == 0])
+    large, first = rng.randrange(16400, 18000, 400), rng.choice(RANKS)
+    last = (first + 1) % 4  # the chunk that meets the large input last
+    inputs = [[large, *small][(rank - first) % 4] for rank in RANKS]
+    fp16 = {"adds": "float16", "sends": "float16", "gathers": "float16"}
+    sums = runs.ring_sums(inputs, **fp16)
+    one, other = sorted([first, last])
+    proposals, verdicts = [], []
+    for numeral, repair in zip(("i", "ii"), repairs):
+        text, options, reason = REPAIRS[repair]
+        works = runs.ring_sums(inputs, **(fp16 | options)) == [sum(inputs)] * 4
+        proposals.append(f"({numeral}) {text}")
+        verdicts.append(f"Change ({numeral}): **{'yes' if works else 'no'}**. {reason}")
+    return Question(
+        "Explain a wrong result",
+        "Four ranks run a correct ring all-reduce in the order 0 → 1 → 2 → 3 → 0. Chunk c0 starts at rank 0, c1 at "
+        "rank 1, and so on. Give each reason in one or two sentences.",
+        [
+            unequal_shards(rng),
             Part(
-                "Compute the latency term and the bandwidth term of the whole all-reduce. "
-                "Is it latency-bound or bandwidth-bound?",
+                "Another job adds and sends in fp16, which rounds every result to the nearest number that it can hold. "
+                "It holds every integer up to 2048, the multiples of 2 from there to 4096, of 4 up to 8192, "
+                "of 8 up to 16384, and of 16 up to 32768. Each chunk is one number. "
+                f"Ranks 0 to 3 start with {listed(inputs)}, respectively, in every chunk. "
+                f"What are the complete c{one} and c{other}? Why do they differ?",
                 [
-                    f"There are {rounds} rounds, so the latency term is {rounds} × {latency} = **{waiting} µs**.",
-                    f"A message has {chunk} MB at {rate} µs per MB, so the bandwidth term is "
-                    f"{rounds} × {chunk} × {rate} = **{moving} µs**.",
-                    f"The larger term makes it **{'latency' if waiting > moving else 'bandwidth'}-bound**.",
+                    f"c{one} is **{sums[one]:.0f}** and c{other} is **{sums[other]:.0f}**.",
+                    f"The order differs. c{first} starts at {large}, where fp16 numbers are {GAP} apart, so each "
+                    f"addition rounds {rounds}. c{last} first adds the small inputs exactly, "
+                    f"{listed(small, ' + ')} = {sum(small)}, and needs no rounding. "
+                    "The mark needs both the order and the rounding of a large partial sum.",
                 ],
             ),
             Part(
-                f"You can buy one upgrade for all links. X cuts the latency to {latency // sooner} µs, and Y raises "
-                f"the bandwidth to {bandwidth * wider} GB/s. How long does the all-reduce take with each, and which is "
-                "faster?",
-                [
-                    f"X shrinks only the latency term: {waiting} / {sooner} + {moving} = **{x} µs**.",
-                    f"Y shrinks only the bandwidth term: {waiting} + {moving} / {wider} = **{y} µs**.",
-                    f"**{'X' if x < y else 'Y'}** is faster.",
-                ],
+                "Would each of these changes, on its own, give the exact sum in both chunks of (b)? "
+                "Say why or why not.\n\n" + "\n".join(proposals),
+                verdicts,
             ),
         ],
     )
@@ -345,7 +391,7 @@ INSIDE = {
     "ring": (
         "Each group runs a ring reduce-scatter, which leaves each member with one chunk of the group's sum. Call that "
         "chunk the member's *block*.",
-        "The ranks whose blocks cover the same part of the array, one from each group, form a ring. All these rings "
+        "The ranks whose blocks cover the same part of the array, one from each group, form a team. All teams "
         "work at the same time, and each does the following.",
         "Each group runs a ring all-gather of its members' blocks, one block per message.",
         "Stage 1 is one phase of a ring of {members}",
@@ -359,6 +405,14 @@ INSIDE = {
         "Stage 1 passes along a chain of {members}, one hop after another",
         "A message is a whole array of",
     ),
+    "star": (
+        "In each group, the other members take turns to send their whole array to the last member, one message at a "
+        "time. It adds them to its own, which gives the group's sum, called its *block*.",
+        "The last members of all groups form one ring, while the other ranks wait.",
+        "In each group, the last member sends its result to each of the other members, one message at a time.",
+        "In stage 1, all but one of the {members} members send, one after another",
+        "A message is a whole array of",
+    ),
 }
 ACROSS = {
     "ring": (
@@ -367,16 +421,24 @@ ACROSS = {
         "The all-reduce cuts a block into {groups} pieces",
         "the ring has two phases of {groups} − 1 rounds",
     ),
-    "pass_around": (
-        "Each rank of the ring sends its whole block to the next, and in later rounds forwards the block that it has "
-        "just received. Sending stops once each rank has every block of the ring. Each rank then sums these blocks.",
+    "chain": (
+        "The first rank sends its whole block to the second, which adds its own and sends the result on, and so on, "
+        "until the last rank has the sum. The sum then travels back from rank to rank, in one message per hop.",
         "Blocks travel whole",
-        "a rank needs the other groups' blocks, and gets one per round",
+        "the sum takes {groups} − 1 hops in each direction",
+    ),
+    "star": (
+        "The other ranks take turns to send their whole block straight to the last rank, one message at a time. "
+        "It adds them to its own, and then sends the sum to each of them, one message at a time.",
+        "Blocks travel whole",
+        "the last rank receives {groups} − 1 messages and sends as many",
     ),
 }
 
 
-def unfamiliar(rng: Random, inside: str, across: str) -> Question:
+def unfamiliar(rng: Random, ring_level: str, other: str) -> Question:
+    """One level is a ring and the other sends whole arrays, so every variant takes one division and one doubling."""
+    inside, across = {"inside": ("ring", other), "across": (other, "ring")}[ring_level]
     ring_wins = rng.choice([True, False])
     while True:
         groups, members = rng.sample([3, 4, 5], 2)
@@ -444,11 +506,11 @@ def unfamiliar(rng: Random, inside: str, across: str) -> Question:
 # Each question, and the choices that make up its structure. The lecture's own ring would be easier, and never occurs.
 QUESTIONS: dict[Callable[..., Question], tuple[Iterable[Any], ...]] = {
     trace: ([(0, 1, 3, 2), (0, 2, 1, 3), (0, 2, 3, 1), (0, 3, 1, 2)], [1, 2, 3]),
-    diagnose: (FAULTS, [4, 8], [1, -1]),
+    diagnose: (FAULTS, [1, -1]),
     traffic: (JOBS, [True, False]),
     timing: (["latency", "bandwidth"], [2, 3, 4]),
-    regime: (["latency", "bandwidth"], ["X", "Y"]),
-    unfamiliar: (INSIDE, ACROSS),
+    explain: (["down", "up"], ["add in fp32", "reduce in fp32"], ["divide", "subtract"]),
+    unfamiliar: (["inside", "across"], ["chain", "star"]),
 }
 
 

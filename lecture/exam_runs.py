@@ -3,6 +3,7 @@
 Sizes are in MB and times in microseconds. One array element stands for 1 MB, and the clock counts exactly.
 """
 
+import itertools
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
@@ -93,36 +94,86 @@ PHASES = {"reduce-scatter": collective(rl.reduce_scatter), "all-gather": collect
 
 
 def two_level(groups: int, members: int, inside: str, across: str) -> list[Stage]:
-    """Return an all-reduce's stages: inside each group ("ring" or "chain"), across groups, and inside again."""
+    """Return an all-reduce's stages: inside each group, across groups, and inside again.
+
+    One level is a "ring", and the other a "chain" or a "star".
+    """
 
     def own_group(rank: int) -> range:
         return range(rank - rank % members, rank - rank % members + members)
 
-    def chain_up(comm: Any, data: np.ndarray) -> np.ndarray:
-        if comm.rank % members > 0:
-            data = data + comm.recv(comm.rank - 1)
-        if comm.rank % members < members - 1:
-            comm.send(data, comm.rank + 1)
-        return data
+    def team(rank: int) -> range:
+        return range(rank % members, groups * members, members)
 
-    def chain_down(comm: Any, data: np.ndarray) -> np.ndarray:
+    def ring_of_last_members(comm: Any, data: np.ndarray) -> np.ndarray:
         if comm.rank % members < members - 1:
-            data = comm.recv(comm.rank + 1)
-        if comm.rank % members > 0:
-            comm.send(data, comm.rank - 1)
-        return data
+            return data
+        return collective(rl.ring_allreduce, team)(comm, data)
 
-    def middle(comm: Any, data: np.ndarray) -> np.ndarray:
-        summed = collective(rl.ALGORITHMS[across], lambda rank: range(rank % members, groups * members, members))
-        if inside == "chain":
-            return summed(comm, data) if comm.rank % members == members - 1 else data
+    def sum_owned_chunk(comm: Any, data: np.ndarray) -> np.ndarray:
         chunks, owned = np.split(data, members), (comm.rank + 1) % members
-        chunks[owned] = summed(comm, chunks[owned])
+        for stage in reduce_and_broadcast(across, team):
+            chunks[owned] = stage(comm, chunks[owned])
         return np.concatenate(chunks)
 
-    if inside == "chain":
-        return [chain_up, middle, chain_down]
-    return [collective(rl.reduce_scatter, own_group), middle, collective(rl.all_gather, own_group)]
+    if inside == "ring":
+        return [collective(rl.reduce_scatter, own_group), sum_owned_chunk, collective(rl.all_gather, own_group)]
+    reduce, broadcast = reduce_and_broadcast(inside, own_group)
+    return [reduce, ring_of_last_members, broadcast]
+
+
+def reduce_and_broadcast(shape: str, peers: Callable[[int], range]) -> tuple[Stage, Stage]:
+    """Return a stage that sums whole arrays on the last of the `peers`, and one that sends the sum back."""
+
+    def hops(rank: int) -> list[tuple[int, int]]:
+        group = peers(rank)
+        if shape == "chain":
+            return list(itertools.pairwise(group))
+        return [(member, group[-1]) for member in group[:-1]]
+
+    def reduce(comm: Any, data: np.ndarray) -> np.ndarray:
+        for src, dst in hops(comm.rank):
+            if comm.rank == src:
+                comm.send(data, dst)
+            elif comm.rank == dst:
+                data = data + comm.recv(src)
+        return data
+
+    def broadcast(comm: Any, data: np.ndarray) -> np.ndarray:
+        for dst, src in reversed(hops(comm.rank)):
+            if comm.rank == src:
+                comm.send(data, dst)
+            elif comm.rank == dst:
+                data = comm.recv(src)
+        return data
+
+    return reduce, broadcast
+
+
+def ring_sums(
+    inputs: Sequence[int],
+    adds: str = "float64",
+    sends: str = "float64",
+    gathers: str = "float64",
+    scale: int = 1,
+    offset: int = 0,
+) -> list[float]:
+    """Return the complete chunks of a ring in which rank r starts with `inputs[r]` in every chunk.
+
+    The reduce-scatter `adds` and `sends` in these formats, and the all-gather uses `gathers`. The largest input is
+    reduced by `offset` and all are divided by `scale`; both are undone in the result.
+    """
+
+    def program(comm: Any) -> list[float]:
+        data = np.full(comm.size, inputs[comm.rank], adds)
+        if inputs[comm.rank] == max(inputs):
+            data -= offset
+        chunks = np.split(data / scale, comm.size)
+        chunks = rl.reduce_scatter(chunks, comm.rank, lambda chunk, dst: comm.send(chunk.astype(sends), dst), comm.recv)
+        data = PHASES["all-gather"](comm, np.concatenate(chunks).astype(gathers))
+        return [float(value) for value in data * scale + offset]
+
+    return list(rl.launch(program, len(inputs), "virtual", progress=False).outputs[0])
 
 
 def trace_ring(inputs: Sequence[Sequence[int]], successor: Sequence[int], first: Sequence[int]) -> list[Any]:

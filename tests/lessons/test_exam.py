@@ -5,6 +5,7 @@ import itertools
 import os
 import re
 import shutil
+import struct
 import subprocess
 import sys
 from fractions import Fraction
@@ -64,19 +65,21 @@ def solve_diagnose(text, a, b, c):
     yield from follow(lines)
     edits = [(line, f"for k in range(p - {less}):") for line in (5, 9) for less in (1, 2, 3)]
     edits += [(line, re.sub(r"\+?=", sign, lines[line])) for line in (7, 11) for sign in ("=", "+=")]
-    suspects = numbers(re.search(r"Two of the lines (.*) are wrong", text)[1])
+    suspects = numbers(re.search(r"two of the lines (.*)", text)[1])
+    assert suspects == [4, 5, 8, 9, 11], "the list must not depend on the faults"
     edits += [(line, f"first = rank + {offset}") for line in (4, 8) for offset in range(4)]
     edits = [edit for edit in edits if edit[0] in suspects]
-    (only_repair,) = (
+    (fault, line_4), (same_fault, line_8) = (
         pair for pair in itertools.combinations(edits, 2) if list(follow(lines | dict(pair)))[-4:] == [1111] * 4
     )
-    yield from sorted(line for line, _ in only_repair)
-    yield from (code for _, code in only_repair)
+    assert fault == same_fault and (line_4[0], line_8[0]) == (4, 8)
+    yield from (*fault, line_4[1], line_8[1])
 
 
 def solve_traffic(text, a, b, c):
     (p, millions, width), (other, *_), (later,) = map(numbers, (text, b, c))
     size = Fraction(millions * width)
+    assert other != 2 * size, "(a) and (b) have the same answer"
     yield from (size / p, 2 * (p - 1), 2 * (p - 1) * size / p)
     yield from ("reduce-scatter" if "the sum" in b else "all-gather", Fraction((p - 1) * other, p))
     yield from (2 * (later - 1) * size / later, (later - 1) * size)
@@ -89,19 +92,41 @@ def solve_timing(text, a, b, c):
     yield from (message(chunk / buckets, *link), buckets * ring(p, Fraction(size, buckets), *link))
 
 
-def solve_regime(text, a, b):
-    (p, size, latency, bandwidth), (sooner, wider) = numbers(text), numbers(b)
-    waiting, moving = ring(p, 0, latency, bandwidth), ring(p, size, 0, bandwidth)
-    x, y = ring(p, size, sooner, bandwidth), ring(p, size, latency, wider)
-    assert len({waiting, moving, x, y}) == 4
-    yield from (waiting, moving, "latency-bound" if waiting > moving else "bandwidth-bound", x, y, "XY"[y < x])
+def fp16(value):
+    return struct.unpack("e", struct.pack("e", value))[0]
+
+
+def solve_explain(text, a, b, c):
+    counts, gradients, mean = numbers(a)[2:6], numbers(a)[6:10], numbers(a)[-1]
+    samples = [gradient for count, gradient in zip(counts, gradients) for _ in range(count)]
+    assert mean == sum(gradients) / 4 != sum(samples) / len(samples)
+    yield sum(samples) / len(samples)
+    inputs, chunks = numbers(b)[-6:-2], numbers(b)[-2:]
+
+    def sums(values, sent=fp16):
+        for chunk in chunks:
+            total = 0
+            for value in values[chunk:] + values[:chunk]:
+                total = sent(total) + value
+            yield fp16(total)
+
+    assert len(set(sums(inputs))) == 2
+    yield from sums(inputs)
+    repaired = {
+        "ranks add in fp32": sums(inputs),
+        "adds and sends in fp32": sums(inputs, sent=float),
+        "divides its input by 4": (4 * total for total in sums([value / 4 for value in inputs])),
+        "subtracts 16000": (fp16(total + 16000) for total in sums([value % 16000 for value in inputs])),
+    }
+    yield from ("yes" if set(totals) == {sum(inputs)} else "no" for words, totals in repaired.items() if words in c)
 
 
 def solve_unfamiliar(text, a, b, c):
     groups, members, size, latency, within, between = numbers(text)[:6]
     fast, link = (latency, within), (latency, between)
     block = Fraction(size, members if "reduce-scatter" in text else 1)
-    rounds, piece = (groups - 1, block) if "whole block" in text else (2 * (groups - 1), block / groups)
+    rounds, piece = 2 * (groups - 1), block if "whole block" in text else block / groups
+    assert len({size, block, piece}) == 2, "every variant takes one division"
     total = 2 * (members - 1) * message(block, *fast) + rounds * message(piece, *link)
     single = ring(groups * members, size, *numbers(c)[1:])
     assert total != single and rounds != members - 1 and not {rounds, members - 1} & {block, piece}
@@ -109,7 +134,7 @@ def solve_unfamiliar(text, a, b, c):
     yield "single ring" if single < total else "three-stage algorithm"
 
 
-SOLVERS = solve_trace, solve_diagnose, solve_traffic, solve_timing, solve_regime, solve_unfamiliar
+SOLVERS = solve_trace, solve_diagnose, solve_traffic, solve_timing, solve_explain, solve_unfamiliar
 
 
 @pytest.fixture(scope="module")
@@ -147,13 +172,11 @@ def test_papers_differ_but_have_the_same_steps_and_hold_no_solution(papers):
 @pytest.mark.slow
 def test_no_rule_of_thumb_gives_the_verdicts(papers):
     guesses, winners = [], set()
-    for *_, regime, unfamiliar in papers:
-        (*_, latency, bandwidth), (sooner, wider) = numbers(regime.text), numbers(regime.parts[1].text)
-        waiting, moving, _, x, y, _ = results(regime)
-        larger_term, larger_factor = waiting > moving, latency / sooner > wider / bandwidth
+    for *_, explain, unfamiliar in papers:
+        *_, first, second = results(explain)
         ring_wins = results(unfamiliar)[-1] == "single ring"
-        guesses.append((larger_term, x < y, larger_term == (x < y), larger_factor == (x < y), ring_wins))
-        winners.add(("reduce-scatter" in unfamiliar.text, "whole block" in unfamiliar.text, ring_wins))
+        guesses.append((first == "yes", second == "yes", first == second, ring_wins))
+        winners.add(("reduce-scatter" in unfamiliar.text, "take turns" in unfamiliar.text, ring_wins))
     assert all(0.25 <= sum(right) / len(papers) <= 0.75 for right in zip(*guesses))
     assert len(winners) == 8, "each of the four algorithms both wins and loses"
 
@@ -168,8 +191,9 @@ def test_the_first_three_variants_share_no_structure_with_the_practice_paper():
         assert questions.structure(question, seed, variant) != questions.structure(question, exam.PRACTICE_SEED, 0)
 
 
-@pytest.mark.parametrize("inside", questions.INSIDE)
-@pytest.mark.parametrize("across", questions.ACROSS)
+@pytest.mark.parametrize(
+    ("inside", "across"), [("ring", "chain"), ("ring", "star"), ("chain", "ring"), ("star", "ring")]
+)
 def test_the_algorithms_of_question_6_are_allreduces(inside, across):
     runs = questions.runs
     run = runs.launch(runs.two_level(3, 4, inside, across), 12, 24, runs.network(1, 1))
@@ -197,6 +221,26 @@ def test_bad_arguments_are_explained(arguments, said, capsys):
     assert said in capsys.readouterr().err
 
 
+def test_the_manuals_example_seed_gets_a_warning(capsys):
+    example = re.search(r'--seed "(.*?)"', (ROOT / "docs" / "exam.md").read_text(encoding="utf-8"))[1]
+    for seed in (example, example.lower().replace(" ", "-"), f"{example} 2027", SEED):
+        exam.parse(["--seed", seed])
+        assert ("manual's example" in capsys.readouterr().err) == (seed != SEED)
+
+
+@pytest.mark.parametrize(
+    ("field", "kept"),
+    [
+        ("date: Spring 2027  # a comment", 'written-date: "Spring 2027"'),
+        ("date: '5 May\n  2027'", 'written-date: "5 May 2027"'),
+        ("date: today", "date: today"),
+        ("date: 2027-05-01\ndate-format: long", "date: 2027-05-01\ndate-format: long"),
+    ],
+)
+def test_quarto_formats_the_date_only_on_request(field, kept):
+    assert exam.with_date_as_written(f"---\n{field}\n---\n") == f"---\n{kept}\n---\n"
+
+
 def test_a_weak_seed_and_a_missing_quarto_are_explained(tmp_path, monkeypatch, capsys):
     monkeypatch.setenv("QUARTO", str(tmp_path / "quarto"))
     assert exam.main(["--seed", "2027"]) == exam.TOOL_MISSING
@@ -205,8 +249,9 @@ def test_a_weak_seed_and_a_missing_quarto_are_explained(tmp_path, monkeypatch, c
 
 
 @pytest.mark.slow
+@pytest.mark.skipif(not (os.environ.get("CI") or shutil.which("pdftotext")), reason="needs Poppler")
 @pytest.mark.skipif(not (os.environ.get("QUARTO") or shutil.which("quarto")), reason="needs Quarto, as in .ci/run")
-def test_a_real_paper_leaves_nothing_that_git_would_add(tmp_path):
+def test_a_real_paper_has_its_date_and_leaves_nothing_that_git_would_add(tmp_path, monkeypatch):
     def run(*command):
         return subprocess.run(command, cwd=tmp_path, check=True, stdout=subprocess.PIPE).stdout
 
@@ -216,6 +261,9 @@ def test_a_real_paper_leaves_nothing_that_git_would_add(tmp_path):
 
     shutil.copytree(ROOT / "lecture", tmp_path / "lecture")
     shutil.copy(ROOT / ".gitignore", tmp_path)
+    source, date = tmp_path / "lecture" / "exam.qmd", "1. May 2027: 9:30 @hall_B [03/04]"
+    source.write_text(source.read_text("utf-8").replace("---\n", f"---\ndate: {date}\n", 1), "utf-8")
+    monkeypatch.setattr(exam, "HERE", source.parent)
     run("git", "init", "--quiet")
     before = committable()
     printed = run(sys.executable, "lecture/exam.py", "--seed", SEED)
@@ -224,5 +272,6 @@ def test_a_real_paper_leaves_nothing_that_git_would_add(tmp_path):
     label = f"Variant A-{exam.fingerprint(questions.paper(SEED))[:6]}"
     for path in (paper, solutions):
         assert label.encode() in path.read_bytes() and SEED.encode() not in path.read_bytes() + printed
+        assert date.encode() in run("pdftotext", path, "-")
         shutil.copy(path, tmp_path / "lecture")
     assert committable() == before
