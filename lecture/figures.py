@@ -63,7 +63,7 @@ def animations() -> dict[str, tuple[Any, list[int]]]:
         "start": (rl.show(ring), [0]),
         "all-gather": (gather, steps(gather, "round", "turn")[ring.trace.rounds // 2 :]),
         "rounds": (rounds, list(rounds._numbered(by_round=False))[-2:]),
-        "drift": (drift, list(drift._numbered(by_round=False))[-1:]),
+        "drift": (drift, list(drift._numbered(by_round=False))),
     }
 
 

@@ -33,7 +33,9 @@ local function typst(blocks)
   blocks = pandoc.Blocks(blocks):walk({ Str = function(word) -- Typst would read **torch**.nn as a field of the bold text
     if word.text:match("^%.%a") then return { pandoc.RawInline("typst", "\\."), pandoc.Str(word.text:sub(2)) } end
   end })
-  return "[" .. pandoc.write(pandoc.Pandoc(blocks), "typst", { wrap_text = "none", highlight_method = "idiomatic" }):gsub("%s+$", "") .. "]"
+  local markup = pandoc.write(pandoc.Pandoc(blocks), "typst", { wrap_text = "none", highlight_method = "idiomatic" }):gsub("%s+$", "")
+  if markup:find("\n") then markup = "\n" .. markup end -- Typst nests lists by column, so the first item must start a line
+  return "[" .. markup .. "]"
 end
 
 -- Text, with the parts of it that cannot be broken over lines.

@@ -85,6 +85,10 @@ def test_ordinary_slides_reach_all_three_forms(build, tmp_path):
     for text in (pdf, page.select_one(".slides").get_text(), "".join(texts)):
         assert [phrase for phrase in phrases.split("|") if phrase not in text] == []
     assert len(page.select(".slides img")) == sum(len(slide.findall(".//{*}pic")) for slide in slides) == 4
+    boxes = subprocess.check_output(["pdftotext", "-bbox", tmp_path / "ring-allreduce.pdf", "-"], encoding="utf-8")
+    left = {word: float(x) for x, word in re.findall(r'xMin="(.*?)".*>(\w+)</word>', boxes)}
+    assert left["Outer"] == left["Outermost"] < left["Middle"] == left["Sibling"] < left["Inner"]
+    assert left["Clicked"] < left["Indented"] and re.search(r"2\.\s+Outermost", pdf)
     assert "T = 2((P − 1)/P)Sβ + a/(2b)" in "".join(texts)
     for pages in (pdf.split("\f"), texts):
         assert ["Revealed" in text for text in pages if "Question" in text] == [False, True, True, True]
