@@ -111,8 +111,8 @@ def test_on_gloo_the_ring_is_right_and_sending_first_hangs(torch):
 @pytest.mark.slow
 @pytest.mark.parametrize("mistake", WRONG)
 def test_a_wrong_ring_gets_the_feedback_of_lesson_03_and_trains_nothing(mistake):
-    names = kernel(WRONG[mistake], CELLS["l17-train"])  # `launch` is not defined, so training would raise
-    assert names["own_run"] is None
+    names = kernel(WRONG[mistake], CELLS["l17-train"].partition("runs =")[0])
+    assert (names["algorithm"], names["whose"]) == ("ring", "the built-in ring")
     here, there = own_ring.check(names["my_ring"]), rl.check(names["my_ring"], at_most="ring")
     assert not here and here.to_dict() == there.to_dict()
 
@@ -129,13 +129,16 @@ def test_only_ones_own_ring_finishes_the_lesson_and_it_finishes_no_other(tmp_pat
 @pytest.mark.slow
 def test_the_students_ring_sums_the_buckets_and_trains_gloos_model(torch):
     backwards = RING.translate(str.maketrans("+-", "-+")).replace("-=", "+=").replace("p + 1", "p - 1")
-    cells = [CELLS[f"l17-{name}"] for name in ("01", "12", "14", "15", "17", "train", "21")]
-    names = kernel(backwards, *cells)
+    names = vars(definitions("17"))
+    for cell in (backwards, *(CELLS[f"l17-{name}"] for name in ("drift", "train", "21"))):
+        exec(cell, names)
     sends = [event for event in names["bucket"].events if event.kind == "send"]
     assert {(event.rank - event.peer) % 4 for event in sends} == {1}  # the built-in ring turns the other way
-    outputs = torch.stack(names["own_run"].outputs)
-    gloo, alone, untrained = ((outputs - other).abs().max() for other in names["references"].values())
-    assert 2000 * max(gloo, alone) < untrained
+    gloo, own, fp16 = map(np.array, names["losses"].values())
+    ((alone, accuracy),) = names["launch_digits"](lambda model: model, ranks=1).outputs
+    np.testing.assert_allclose([own, own], [gloo, alone], rtol=1e-5)
+    assert abs(own - gloo).max() < abs(fp16 - gloo).max() < 1e-3
+    assert own[-1] < own[0] / 5 and accuracy > 0.9
 
 
 @pytest.mark.slow
