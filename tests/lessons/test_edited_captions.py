@@ -34,7 +34,7 @@ CASES = [
         "05",
         {"2**21": "100", "alpha=1,": "alpha=5e-6,", "(2, 4, 8)": "(3, 5)"},
         "## In practice",
-        ["800 bytes: finished", "On 5 ranks, one round takes 5 sub-rounds", "Answer: 8", "sub-rounds: 1\n"],
+        ["800 bytes: finished", "first: 5 sub-rounds", "Answer: 8", "sub-rounds: 1\n"],
         ["8 sub-rounds"],
     ),
     (

@@ -72,21 +72,21 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     "Power iteration approaches": lambda x, y: all(
         y[name][3] < 1.05 * y[f"{name}, line"][3] < y[name][0] for name in ("2 columns", "8 columns")
     ),
-    "40 steps of progress take 50": lambda x, y: (
+    "A crash loses the work": lambda x, y: (
         y["progress"][1:][np.diff(y["progress"]) < 0].tolist() == y["checkpoints"][[0, 2]].tolist() == [10, 30]
     ),
-    "The formula is lowest": lambda x, y: y["total"].argmin() == abs(y["saving"] - y["repeated work"]).argmin(),
+    "The best checkpoint": lambda x, y: y["total"].argmin() == abs(y["saving"] - y["repeated work"]).argmin(),
     "The ring shrinks only when": lambda x, y: (
         y["spares = 1"][[0, 6, -1]].tolist() == [4, 4, 3] and y["spares = 0"][[0, 6, -1]].tolist() == [4, 3, 2]
     ),
     "The exponential graph agrees fastest": lambda x, y: (
         y["ring"][-1] > 100 * y["grid"][-1] > 1e4 * y["exponential"][-1]
     ),
-    "Random pairs cut the error by 30%": lambda x, y: y["ring"][-1] > 100 * y["random pairs"][20::21].max(),
-    "On non-IID data, K = 20 leaves 4.": lambda x, y: (
+    "On average, random pairs": lambda x, y: y["ring"][-1] > 100 * y["random pairs"][20::21].max(),
+    "Many local steps can slow": lambda x, y: (
         y["IID, K = 20"][-1] < 1.1 * y["IID, K = 1"][-1] and y["non-IID, K = 20"][-1] // y["non-IID, K = 1"][-1] == 4
     ),
-    "With K = 200, FedAvg is off by 0.30": lambda x, y: (
+    "With many local steps, FedAvg": lambda x, y: (
         (np.diff(abs(y["FedAvg"] - y["true minimum"])) >= 0).all() and y["FedAvg"][[0, -1]] == pytest.approx([0.8, 0.5])
     ),
     "An absent client can stall": lambda x, y: (
@@ -97,22 +97,23 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
         and set(bars(x["receiving"])[:, 0])
         == {bars(x["sending"])[-1, 1]}  # all replies start when the slowest has sent
     ),
-    "For 1,000 bytes, a tree is up to 52": lambda x, y: max(y["ring"] // y["tree"]) == 52,
-    "Polaris takes up to 9.2×": lambda x, y: all(
+    "For small messages, the tree": lambda x, y: rises(y["ring"] / y["tree"]) and all(y["ring"] > y["tree"]),
+    "The model is most optimistic for medium": lambda x, y: all(
         max(y[job][[0, 1, 4, 5]]) < 2 < 3 < min(y[job][2:4]) and round(max(y[job])) == worst
         for job, worst in (("8 hosts", 9), ("256 hosts", 5))
     ),
     "DDP queues a bucket": lambda x, y: during(x["all-reduce"], x["backward"]),
+    "With the built-in ring, the loss": lambda x, y: y["the built-in ring"] == pytest.approx(y["Gloo"][::4], rel=1e-4),
     "FSDP communicates in both passes": lambda x, y: all(
         during(x["all-gather"], x[name]) for name in ("forward", "backward")
     ),
     "Tensor parallelism sends less": lambda x, y: (
         np.sign(y["tensor parallel"] - y["data parallel"]).tolist() == [-1, -1, 0, 1]
     ),
-    "GPipe leaves a stage 27% idle": lambda x, y: (
+    "Stages wait while": lambda x, y: (
         seconds_by_lane(x["waiting"], y["waiting"]).tolist() == [90] * 4 and most_held(x) == 8
     ),
-    "1F1B holds at most 4 of 8": lambda x, y: most_held(x) == 4,
+    "1F1B holds no more": lambda x, y: most_held(x) == 4,
     "More microbatches leave": lambda x, y: rises(-y["formula"]) and y["measured"][-1] < y["measured"][0],
 }
 
@@ -163,13 +164,12 @@ EDITS = [  # the lesson, its cells, the edits, and words of the figure, worked o
         f"reach {2 * (1 - 0.8**2):.0%}",
     ),
     ("13", ["uptimes", "young"], {"60, 24 * 3600": "50, 3600"}, f"at {(2 * 50 * 3600) ** 0.5 / 60:g} minutes"),
-    ("14b", ["def fedavg_limit", "levels"], {"[1.0, 4.0]": "[1.0, 9.0]"}, f"off by {0.9 - 0.5:.2f}"),
-    ("15", ["def hierarchical", "rl.cables"], {"4, 4, 2**18": "1, 3, 6"}, "is 1.0× as fast"),
+    ("14b", ["def fedavg_limit", "levels"], {"[1.0, 4.0]": "[1.0, 9.0]"}, f"from {9 / (1 + 9):.2f} to 0.50"),
     (
         "15",
         ["def model_times", "size, hosts ="],
         {"= 1000, 2 ** np.arange(1, 9)": "= 0, np.array([2, 4])"},
-        f"For 0 bytes, a tree is up to {(56 * 0.6 + 6 * 5) / (14 * 0.6 + 4 * 5):.3g}×",
+        f"tree is up to {(56 * 0.6 + 6 * 5) / (14 * 0.6 + 4 * 5):.3g}×",
     ),
     ("18b", ["def run_stage", "def simulate", "busy"], {"= 4, 8": "= 3, 2"}, f"{2 / (2 + 2):.0%} idle"),
     (
@@ -190,7 +190,7 @@ EDITS = [  # the lesson, its cells, the edits, and words of the figure, worked o
 @pytest.mark.parametrize(("lesson", "cells", "edits", "words"), EDITS)
 def test_the_words_of_a_figure_follow_an_edit(lesson, cells, edits, words):
     figure, _ = edited(lesson, cells, edits)
-    assert words in (figure.still() if hasattr(figure, "still") else figure._repr_html_())
+    assert words in (figure.still() + str(figure.layout) if hasattr(figure, "still") else figure._repr_html_())
 
 
 def test_the_split_matrices_have_the_shapes_of_the_shards():

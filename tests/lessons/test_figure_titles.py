@@ -42,7 +42,7 @@ def marks(lesson, words):
 
 
 @pytest.mark.parametrize(
-    ("lesson", "words"), [("00", "less than two arrays"), ("02", "the star takes"), ("04", "A second interface")]
+    ("lesson", "words"), [("00", "less than two arrays"), ("02", "a star takes"), ("04", "a second interface")]
 )
 def test_the_runs_lie_on_the_formulas(lesson, words):
     points = curves(lesson, words, "markers")
@@ -72,9 +72,9 @@ def test_02_the_stars_root_is_the_bottleneck():
     assert numbers("02", "star piles the traffic on its root", r"busiest rank (\S+)") == [2 * 3, 2 * 7, 4 * 7 / 8]
     star, sharded, ring = numbers("02", "spreads the load like a ring", r"busiest rank (\S+)")
     assert sharded == ring < star
-    times = curves("02", "On 10 ranks, the star takes 10 times as long", "markers")
+    times = curves("02", "a star takes P times as long", "markers")
     assert np.diff(times["star"][1]) / np.diff(times["star"][0]) == pytest.approx(2e-3)
-    assert times["ring"][1].max() < 2e-3
+    assert times["star"][1] / times["ring"][1] == pytest.approx(times["ring"][0])
 
 
 def test_04_bytes_and_messages():
@@ -85,14 +85,14 @@ def test_04_bytes_and_messages():
     assert max(map(int, re.findall(r"sends (\d+)", text))) == 16
     assert numbers("04", "sends its buffer only once", r"busiest rank (\S+)") == [3, 3, 2]
     assert numbers("04", "sends its buffer only once", r"busiest link (\S+)") == [1.5, 0.75, 1]
-    one, two, switch = (y[-1] for _, y in curves("04", "saves 50% of the time", "markers").values())
+    one, two, switch = (y[-1] for _, y in curves("04", "only with a second interface", "markers").values())
     assert two == pytest.approx(one / 2) and 0.5 < switch / one < 0.6
 
 
 def test_05_who_waits():
     text = saved("05", "a cycle of 4")[1]
     assert all(f"rank {r} --> rank {(r + 1) % 4}   until it receives" in text for r in range(4))
-    bars, waits = saved("05", "one round takes 8 sub-rounds")[0]["data"]
+    bars, waits = saved("05", "send one at a time")[0]["data"]
     assert bars["base"] == [*range(8), 0] and bars["x"] == [1] * 9 and bars["y"][-1] == "ideal"
     assert waits["y"] == bars["y"][1:8] and waits["x"] == bars["base"][1:8]
     assert saved("05", "hang without a cycle")[1].startswith("rank 2 waits for 1, which has finished")
@@ -149,7 +149,7 @@ def test_11_scaling():
 def test_11b_memory():
     memory = curves("11b", "Only ZeRO-3's memory tends to zero")
     assert [name for name, (_, y) in memory.items() if y[-1] < 0.99 * y[-2]] == ["ZeRO-3"]
-    (_, held), (_, full) = curves("11b", "25% to 73% of a gradient").values()
+    (_, held), (_, full) = curves("11b", "its shard, plus one layer").values()
     assert held[1::4] == pytest.approx(full[0] / 4, rel=0.01)
     assert sum(held[2::4] - held[0]) == full[0]
     parts = np.array([trace["x"] for trace in saved("11b", "Temporary buffers add")[0]["data"][:4]])
@@ -161,9 +161,9 @@ def test_20_ring_attention():
         return np.array([json.loads(row) for row in re.findall(r"score (\[.*\])", saved("20", words)[1])])
 
     assert work("In 4 rounds, every query meets every key").sum() == 24**2
-    assert (work("1.72× the mean work") > 0).sum(axis=0).tolist() == [1, 2, 3, 4]
-    assert not np.ptp(work("1.00× the mean work"), axis=1).any()
-    (n, total), (_, alone) = curves("20", "hidden above 32 tokens").values()
+    assert (work("later tokens take more work") > 0).sum(axis=0).tolist() == [1, 2, 3, 4]
+    assert not np.ptp(work("balances the work"), axis=1).any()
+    (n, total), (_, alone) = curves("20", "the transfers are hidden").values()
     assert total[n > 33] == pytest.approx(alone[n > 33]) and all(total[n < 31] > alone[n < 31])
 
 
@@ -171,13 +171,13 @@ def test_21_experts():
     loads = re.findall(r"experts: (\[.*\])", saved("21", "its expert's rank")[1])
     totals = [sum(json.loads(load)) for load in loads]
     assert (totals[0], max(totals), totals[-1]) == (0, 32, 0)
-    imbalance = curves("21", "takes the imbalance from")
+    imbalance = curves("21", "evens out the load")
     assert imbalance["busiest expert"][1][0] > 4 and imbalance["busiest expert"][1][-20:].max() < 1.5
 
 
 @pytest.mark.parametrize(
     ("lesson", "words"),
-    [("20", "every query meets every key"), ("20", "1.72× the mean work"), ("21", "its expert's rank")],
+    [("20", "every query meets every key"), ("20", "later tokens take more work"), ("21", "its expert's rank")],
 )
 def test_no_label_of_an_animation_is_empty(lesson, words):
     """Plotly removes an empty label, and a transition does not bring it back in the frame that needs it."""
