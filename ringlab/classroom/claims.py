@@ -202,7 +202,7 @@ class Comparison:
 
 
 def _number(number):
-    found = given.as_whole(number)
+    found = given.as_count(number)
     if found is None or not 1 <= found <= len(CLAIMS):
         raise BadInput(f"claims have numbers 1 to {len(CLAIMS)}, not {given.shown(number)}")
     return found

@@ -6,6 +6,7 @@ from typing import NamedTuple
 import numpy as np
 
 from ..algorithms import ALGORITHMS
+from ..runs.arguments import builtin_name
 from ..runs.sandbox import run_virtual
 from ..timing import cost
 from ..timing.closed_forms import OWN_PORTS, WITH_SWITCH
@@ -206,4 +207,4 @@ def card(name):
 
     `name` is a name from `rl.ALGORITHMS`. Any other raises `BadInput`.
     """
-    return Card(given.choice("name", name, CARDS, f"cards: {', '.join(CARDS)}"))
+    return Card(given.choice("name", builtin_name(name) or name, CARDS, f"cards: {', '.join(CARDS)}"))

@@ -41,6 +41,18 @@ class Reduction:
     additions: tuple[Addition, ...]
     arrivals: tuple[Arrival, ...]
 
+    def __call__(self, inputs: Array) -> Array:
+        """The complete sum of `inputs`, a row per rank, in their dtype."""
+        return self.nodes(inputs)[-1]
+
+    def nodes(self, inputs: Array) -> list[Array]:
+        """The inputs and then the partial sums."""
+        nodes = list(inputs)
+        with np.errstate(all="ignore"):
+            for left, right, _ in self.additions:
+                nodes.append(nodes[left] + nodes[right])
+        return nodes
+
 
 def _receives(trace: Trace) -> list[tuple[int, Any, Any]]:
     """(round, event, changes) by round. A message that arrives early counts only after those requested before it."""
@@ -125,11 +137,7 @@ class Replay:
 
 def replay(reduction: Reduction, inputs: Array) -> Replay:
     """Carry out the additions on `inputs`, a row per rank, rounding each result to their dtype."""
-    nodes, exact = list(inputs), list(inputs.astype(np.float64))
-    with np.errstate(all="ignore"):
-        for left, right, _ in reduction.additions:
-            nodes.append(nodes[left] + nodes[right])
-            exact.append(exact[left] + exact[right])
+    nodes, exact = reduction.nodes(inputs), reduction.nodes(inputs.astype(np.float64))
     held = {reduction.additions[-1].rank: nodes[-1]}
     for rank, source, order in reduction.arrivals:
         held[rank] = evaluate(order, list(inputs), inputs.dtype) if source is None else held[source]

@@ -4,6 +4,7 @@ One run carries every dtype at once: a chunk is a parcel of arrays, one per dtyp
 a thousand virtual ranks adds up in all of them, in its own order.
 """
 
+import functools
 import json
 import math
 from itertools import pairwise
@@ -14,9 +15,13 @@ import numpy as np
 
 from ..algorithms import ALGORITHMS
 from ..algorithms.chunks import bounds
+from ..runs.arguments import algorithm_name, builtin_name
 from ..verdicts import BadInput, given
+from ..verdicts.door import door
 from ..wires.dtypes import dtype_of, format_of
 from ..wires.virtual.wire import VirtualWire
+from ._gradients import Gradients
+from ._layers import read_layers
 from .seeded import normals, uniforms
 from .sums import fsum
 
@@ -39,7 +44,10 @@ class Row(NamedTuple):
 
 
 class Drift(NamedTuple):
-    """Rounding errors of all-reduces, as `rows` over `n` elements of "uniform" or "normal" data. Prints the RMS."""
+    """Rounding errors of all-reduces, as `rows` over `n` elements. Prints the RMS.
+
+    `data` is "uniform", "normal" or "your". The last is followed by lines on the sample, overflow and underflow.
+    """
 
     rows: tuple
     n: int
@@ -48,6 +56,7 @@ class Drift(NamedTuple):
 
     def curve(self, algorithm, dtype):
         """Return the rows of one algorithm and dtype, by number of ranks. Raises `BadInput` if there are none."""
+        algorithm = builtin_name(algorithm) or algorithm
         name, algorithm = dtype_of(dtype).name, algorithm if isinstance(algorithm, str) else given.shown(algorithm)
         found = [row for row in self.rows if (row.algorithm, row.dtype) == (algorithm, name)]
         if not found:
@@ -73,7 +82,7 @@ class Drift(NamedTuple):
         lines = ["P".rjust(5) + "".join(name.rjust(width) for name in names)]
         for p in sorted({row.p for row in self.rows}):
             lines.append(f"{p:>5}" + "".join(cells.get((name, p), "").rjust(width) for name in names))
-        return "\n".join(lines)
+        return "\n".join(lines + self.data.splitlines()[1:])
 
     def __repr__(self):
         return str(self)
@@ -98,48 +107,90 @@ def saved_drift():
     return Drift(**{**data, "rows": tuple(rows)})
 
 
+@door
 def measure_drift(
     algorithms=("ring", "tree"), dtypes=("float16", "float32"), ranks=RANKS, n=1024, data="uniform", seed=0
 ):
     """Simulate all-reduces that accumulate in low precision, and return their errors as a `Drift`.
 
     Each element is compared with the exact sum of the inputs as `dtype` represents them, and its error is divided by
-    the sum of their magnitudes.
+    the sum of their magnitudes. For your own data, the error includes what inputs lose by underflow, and a row is
+    infinite if any sum overflows, even outside the sample.
 
     Parameters
     ----------
     algorithms
-        Names from `rl.ALGORITHMS`.
+        Names or functions from `rl.ALGORITHMS`.
     dtypes
         The formats of the additions.
     ranks
-        The numbers of simulated ranks, up to 1,024.
+        The numbers of simulated ranks, up to 1,024. P ranks use the first P of your own data, and the default then
+        ends with all of them.
     n
-        Elements per rank.
+        Elements per rank. Larger data of your own are sampled.
     data
-        "uniform" on [0, 1), or "normal", which resembles gradients.
+        "uniform" on [0, 1), "normal" with zero mean, or your own gradients in any form that `rl.show_drift` takes.
+        Their layers are taken together.
     seed
-        The seed for the data.
+        The seed for the data or the sample.
     """
-    algorithms = [
-        given.choice("algorithm", name, ALGORITHMS) for name in given.several("algorithms", algorithms, "names")
-    ]
-    given.choice("data", data, DATA)
-    n, rows = given.whole("n", n), {}
+    algorithms = [algorithm_name(name) for name in given.several("algorithms", algorithms, "names")]
     dtypes = [dtype_of(format_of(dtype).name) for dtype in given.several("dtypes", dtypes, "dtypes")]
-    ranks = [given.whole("ranks", p, 1, given.VIRTUAL_RANKS) for p in given.several("ranks", ranks, "numbers of ranks")]
-    for p in ranks:
+    n, seed = given.whole("n", n), given.whole("seed", seed, 0)
+    if not isinstance(data, str):
+        gradients = Gradients(list(read_layers(data, given.VIRTUAL_RANKS).values()))
+        return _measure_own(gradients, algorithms, dtypes, ranks, n, seed)
+    given.choice("data", data, DATA)
+    rows = []
+    for p in _rank_counts(ranks, given.VIRTUAL_RANKS):
         inputs = DATA[data](seed, (p, n))
-        short = [[x.astype(dtype) for x in inputs] for dtype in dtypes]
-        exact = [fsum(xs) for xs in short]
-        weights = [fsum([np.abs(x.astype(np.float64)) for x in xs]) for xs in short]
-        for name in algorithms:
-            for dtype, total, right, weight in zip(dtypes, _totals(ALGORITHMS[name], short), exact, weights):
-                errors = np.abs(total.astype(np.float64) - right) / weight
-                errors[np.isnan(errors)] = math.inf  # some formats have no infinity
-                rms = math.sqrt(math.fsum((errors * errors).tolist()) / n)
-                rows.setdefault((name, dtype.name), []).append(Row(name, dtype.name, p, rms, float(errors.max())))
-    return Drift(tuple(row for curve in rows.values() for row in curve), n, data, seed)
+        short = [inputs.astype(dtype) for dtype in dtypes]
+        rows += _rows(algorithms, short, short)
+    return Drift(_by_curve(rows), n, data, seed)
+
+
+def _measure_own(gradients, algorithms, dtypes, ranks, n, seed):
+    if ranks is RANKS:
+        ranks = [p for p in RANKS if p < gradients.ranks] + [gradients.ranks]
+    ranks = _rank_counts(ranks, gradients.ranks, f"the data have {gradients.ranks} ranks")
+    sample = gradients.sample(n, seed)
+    rows, notes = [], []
+    if sample.shape[1] < gradients.size:
+        notes.append(f"Errors are from a sample of {sample.shape[1]:,} of {gradients.size:,} elements.")
+    notes.append(f"Over all elements, on {max(ranks)} ranks:")
+    for p in ranks:
+        inputs = sample[:p]
+        with np.errstate(all="ignore"):
+            short = [inputs.astype(dtype) for dtype in dtypes]
+        references = [np.where(np.abs(inputs) < format_of(x.dtype).smallest_normal, inputs, x) for x in short]
+        for row in _rows(algorithms, short, references):
+            counts = gradients.count(row.dtype, p, functools.partial(_total, ALGORITHMS[row.algorithm]))
+            rows.append(row._replace(rms=math.inf, largest=math.inf) if counts.overflows else row)
+            if p == max(ranks):
+                notes.append(f"  {row.algorithm} {row.dtype}: {counts}")
+    return Drift(_by_curve(rows), sample.shape[1], "\n".join(["your", *notes]), seed)
+
+
+def _rank_counts(ranks, most, advice=None):
+    return [given.whole("ranks", p, 1, most, advice) for p in given.several("ranks", ranks, "numbers of ranks")]
+
+
+def _rows(algorithms, short, references):
+    """A row for each algorithm and each array of inputs in `short`, against the exact sum of its reference."""
+    exact = [fsum(inputs) for inputs in references]
+    weights = [fsum(np.abs(inputs.astype(np.float64))) for inputs in references]
+    for name in algorithms:
+        for total, right, weight in zip(_totals(ALGORITHMS[name], short), exact, weights):
+            with np.errstate(all="ignore"):
+                errors = (np.abs(total.astype(np.float64) - right) / weight)[weight != 0]
+            errors[np.isnan(errors)] = math.inf  # some formats have no infinity
+            rms = math.sqrt(math.fsum((errors * errors).tolist()) / max(1, len(errors)))
+            yield Row(name, total.dtype.name, len(short[0]), rms, float(errors.max(initial=0)))
+
+
+def _by_curve(rows):
+    curves = list(dict.fromkeys(row[:2] for row in rows))
+    return tuple(sorted(rows, key=lambda row: curves.index(row[:2])))
 
 
 class Parcel:
@@ -162,10 +213,15 @@ class Parcel:
         return Parcel([array.copy() for array in self.arrays])
 
 
-def _totals(function, short):
+def _total(function, inputs):
+    """The sums of `inputs`, all added in the order of the first chunk, as in `rl.show_drift`."""
+    return _totals(function, [inputs], [0] + [inputs.shape[1]] * len(inputs))[0]
+
+
+def _totals(function, short, edges=None):
     """Per dtype rank 0's sum; short[d][rank] are the inputs in dtype d. One virtual run for all dtypes."""
     ranks, n = len(short[0]), len(short[0][0])
-    edges = bounds(n, ranks)
+    edges = edges or bounds(n, ranks)
 
     def program(rank):
         parcels = [Parcel([xs[rank][low:high].copy() for xs in short]) for low, high in pairwise(edges)]

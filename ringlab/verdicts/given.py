@@ -99,6 +99,8 @@ def truth(name, value):
 
 def choice(name, value, options, advice=None):
     """`value`, which must be one of `options`."""
+    if as_count(value) is not None:
+        value = as_count(value)
     if not isinstance(value, (str, int)) or value not in options:
         listed = ", ".join(map(str, options))
         raise BadInput(f"{name}={shown(value)} is not known", advice or f"use one of {listed}")

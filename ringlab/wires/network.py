@@ -109,7 +109,7 @@ class Network:
         if self.eager is not None:
             set_field(self, "eager", check_whole("eager", self.eager, "a number of bytes, or None when no send waits"))
         set_field(self, "seed", check_whole("seed", self.seed, "any whole number from 0 up"))
-        if not isinstance(self.ports, (int, str)) or self.ports not in (1, "per-neighbour"):
+        if not isinstance(self.ports, (int, float, str)) or self.ports not in (1, "per-neighbour"):
             raise bad("ports", self.ports, 'use 1 or "per-neighbour"')
         for field in ("name", "source"):
             if not isinstance(getattr(self, field), str):

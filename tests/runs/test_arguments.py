@@ -89,12 +89,14 @@ def test_a_run_needs_several_times_the_memory_of_its_inputs(monkeypatch):
 
 @pytest.mark.parametrize("door", [rl.run, rl.launch, rl.check])
 def test_a_misspelt_argument_hears_which_was_meant(door):
-    with pytest.raises(BadInput, match=r"has no argument 'rank'\ndo you mean ranks=\?$"):
+    with pytest.raises(BadInput, match=r"has no argument 'rank'\ndo you mean ranks=\?\nits arguments are"):
         door(rl.ring_allreduce, rank=2)
 
 
 def test_an_argument_like_no_other_hears_what_there_is():
-    with pytest.raises(BadInput, match=r"^show has no argument 'xyz'\nit has run_or_trace, ask, times, beside"):
+    with pytest.raises(
+        BadInput, match=r"^show has no argument 'xyz'\nits arguments are run_or_trace, ask, times, beside"
+    ):
         rl.show(None, xyz=1)
 
 

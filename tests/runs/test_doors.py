@@ -190,7 +190,7 @@ GOOD = {
     rl.filling: call(run=RUN),
     rl.hop_curves: call(errors=rl.numerics.hop_errors((2,), 8)),
     rl.numerics.hop_errors: call(ranks=(2,), size=8, method=None),
-    rl.show_drift: call(data=[[1.0], [2.0]], ranks=2, algorithm="tree"),
+    rl.show_drift: call(data=[[1.0], [2.0]], ranks=2, algorithm="tree", dtype="fp16"),
     rl.running_sum: call(terms=[1, 2, 3], dtypes=("float16",)),
     rl.ruler: call(dtypes=("float16",), places=(1, 8)),
     rl.still_image: call(figure=go.Figure(go.Scatter(x=[0, 1], y=[0, 1])), text="a line"),
@@ -206,7 +206,7 @@ GOOD = {
     rl.cost.bytes_per_rank: call(algorithm="switch", p=4, nbytes=64, pieces=2),
     rl.cost.busiest_port: call(algorithm="star", p=4, nbytes=64, ports=1),
     rl.cost.lower_bounds: call(p=4, nbytes=64, alpha=1, beta=1, gamma=0),
-    rl.cost.crossover: call(nbytes=64, alpha=1, beta=1),
+    rl.cost.crossover: call(nbytes=64, alpha=1, beta=1, network=None),
     rl.cost.half_peak: call(alpha=1, beta=1, p=1),
     rl.cost.switch_point: call(few="doubling", many="halving", p=8, alpha=1, beta=1),
     rl.cost.fastest: call(p=4, nbytes=64, alpha=1, beta=1, gamma=0, names=("ring", "star")),
@@ -462,6 +462,28 @@ def test_a_wrong_argument_is_refused_before_a_rank_starts(name, monkeypatch):
     for module in (containment, policy, witness):
         monkeypatch.setattr(module, "Team", nothing_starts)
     assert not bare_errors(STARTS[name], STARTING[STARTS[name]])
+
+
+def other_spellings(parameter, value):
+    if type(value) is int and parameter not in ("alpha", "beta", "gamma"):
+        yield float(value)
+    elif value is NETWORK:
+        yield "1 GB/s"
+    elif isinstance(value, str) and value in rl.ALGORITHMS:
+        yield rl.ALGORITHMS[value]
+    elif type(value) is tuple and value:
+        yield from zip(*(other_spellings(parameter, part) for part in value))
+
+
+@pytest.mark.slow
+@pytest.mark.filterwarnings("ignore")
+@pytest.mark.parametrize("name", NAMES)
+def test_whole_floats_names_and_objects_work_in_every_call(name, monkeypatch, tmp_path):
+    monkeypatch.chdir(tmp_path)
+    door, good = NAMES[name], GOOD[NAMES[name]]
+    for parameter, value in good.items():
+        for other in other_spellings(parameter, value):
+            repr(door(**{**good, parameter: other}))
 
 
 def test_exact_and_numpy_numbers_are_numbers_everywhere():

@@ -119,7 +119,7 @@ def test_real_times_are_measured_when_asked_for():
         lambda: rl.compare(["rnig"], 8),
         lambda: rl.compare(["ring"], -8),
         lambda: rl.compare(["ring"], 8, ranks=0),
-        lambda: rl.compare(["ring"], 8, network="400G"),
+        lambda: rl.compare(["ring"], 8, network="fast"),
         lambda: rl.winners(names=[]),
         lambda: rl.winners(smallest=0),
         lambda: rl.card("gossip"),

@@ -462,7 +462,7 @@ def test_many_small_pieces_bring_the_gain_in_time():
         (lambda: cost.seconds("ring", 8, 8, 1, float("inf")), "beta=inf"),
         (lambda: cost.seconds("ring", 8, 8, 1, 1, gamma=-1), "gamma=-1"),
         (lambda: cost.seconds("rnig", 8, 8, 1, 1), "'rnig'"),
-        (lambda: cost.seconds(["ring"], 8, 8, 1, 1), "no closed form"),
+        (lambda: cost.seconds(["ring"], 8, 8, 1, 1), "is not known"),
         (lambda: cost.seconds("ring", 8, 8, 1, 1, ports=2), "ports=2"),
         (lambda: cost.seconds("ring", 8, 8, 1, 1, group=2), "group"),
         (lambda: cost.seconds("hierarchical", 8, 8, 1, 1, group=3), "group=3"),

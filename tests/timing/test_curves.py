@@ -131,10 +131,10 @@ def test_points_of_something_else_are_refused(tmp_path):
 @pytest.mark.parametrize(
     ("call", "said"),
     [
-        (lambda: rl.curves("400G"), "network='400G' is not a Network"),
+        (lambda: rl.curves("fast"), "network='fast' is not a Network"),
         (lambda: rl.curves(NETWORK, "time"), "against='time'"),
         (lambda: rl.curves(NETWORK, algorithm="rnig"), "algorithm='rnig'"),
-        (lambda: rl.curves(NETWORK, "bytes", ranks=0), "p=0"),
+        (lambda: rl.curves(NETWORK, "bytes", ranks=0), "ranks=0"),
         (lambda: rl.curves(NETWORK, "bytes", ranks=[]), "ranks is empty"),
         (lambda: rl.curves(NETWORK, nbytes=-1), "nbytes=-1"),
         (lambda: rl.curves(NETWORK, points=[]), "points is empty"),

@@ -406,7 +406,7 @@ def test_the_gantt_of_a_fake_overlap_hides_nothing():
         ({"order": {9: [0, 1, 2, 3]}}, "name ranks below 4"),
         ({"device": SMALL}, "the plan of its own shapes"),
         ({"ranks": 0}, "ranks=0"),
-        ({"network": "400G", "shrink": 4}, "network='400G' is not a Network"),
+        ({"network": "fast", "shrink": 4}, "network='fast' is not a Network"),
     ],
 )
 def test_steps_that_cannot_be_are_refused(arguments, says):

@@ -129,6 +129,28 @@ def test_extreme_data_get_a_picture_that_names_the_right_cause(values, cause, vi
     assert not re.search(r"\b(nan|inf)\b", shown._svg_at(shown._duration()) + shown._svg_at(2))
 
 
+@pytest.mark.parametrize("tiny", [1e-8, -1e-15])
+def test_a_sum_that_underflowed_is_drawn_away_from_the_exact_sum(tiny):
+    values = tiny * (0.5 + numerics.uniforms(0, (8, 20)))
+    last = marks(figure(values, "rounding"), kind="dot", colour=COLOURS["fp16"])[-1]
+    assert (CENTRES[0] - last["x"]) * np.sign(tiny) > 100
+    (paths,) = marks(figure(values, "spread"), colour=COLOURS["fp16"], stroke=1.3)
+    ends = np.array([sum(row) for row in paths["xs"]]) - CENTRES[0]
+    assert ends / np.abs(ends).max() == pytest.approx(-values.sum(0) / np.abs(values.sum(0)).max(), abs=0.01)
+    for histogram in marks(figure(values, "order"), fill=True):
+        assert histogram["ys"][len(histogram["ys"]) // 2] == BASE, "the bin of zero error is empty"
+
+
+@pytest.mark.parametrize("form", ["bf16", "fp8", "e5m2"])
+def test_other_formats_are_drawn_and_named(form):
+    values = default_data()["positive"][:9, :64]
+    error = percent(rms(errors_of_run("ring", values, form)) / rms(values.sum(axis=0)))
+    assert f"{form}: {error}" in repr(rl.show_drift(values, dtype=form, view="spread"))
+    for scale in (1, 1e6):
+        said = json.dumps(rl.show_drift(scale * values, dtype=form, view="rounding").script_data(), allow_nan=False)
+        assert form in said and "fp16" not in said and "65,504" not in said
+
+
 def test_stagnation_is_named():
     assert "stagnates" in repr(figure(default_data()["uneven"][:16], "spread"))
     assert "stagnates" not in repr(figure(default_data()["signed"][:16], "spread"))
@@ -160,7 +182,6 @@ def test_another_algorithm_opens_on_its_comparison():
         ({"data": {}}, "0 data sets"),
         ({"data": [[1.0]]}, "give at least 2"),
         ({"data": np.ones((4, 0))}, "0 elements per rank"),
-        ({"data": np.ones((2, 20_000))}, "20,000 elements per rank"),
         ({"data": [[1, 2], [3, np.nan]]}, "element 1 of rank 1 is nan"),
         ({"data": [1e300, 1]}, "fit in fp32"),
         ({"data": [1, -1]}, "sum to zero"),
@@ -186,6 +207,6 @@ def test_a_learners_function_is_followed_and_checked_on_real_processes():
     values = numerics.normals(0, (3, 16))
     head, _, ring, own = repr(rl.show_drift(values, algorithm=mine)).split("\n")
     assert "real processes" in head
-    assert own.split()[1:] == ["mine", *ring.split()[2:]]
+    assert own.split()[2:] == ["mine", *ring.split()[3:]]
     with pytest.raises(BadInput, match="rescaled"):
         rl.show_drift(values, algorithm=rescaled)

@@ -67,7 +67,9 @@ def assert_spread_is_true(scene, values, form):
         f"Every {form} sum ends too low": low == 1,
         f"Most {form} sums end too high": high > 0.5,
         f"Most {form} sums end too low": low > 0.5,
-        "The rounding errors of": not ring.spoilt,
+        f"Here the additions in {form} leave most": high + low < 0.5 and not ring.spoilt,
+        f"Rounding errors in {form} push more sums up": high > low,
+        f"Rounding errors in {form} push more sums down": high < low,
     }
     assert [true for claim, true in claims.items() if scene["title"].startswith(claim)] == [True], scene["title"]
     for caption in {step["caption"] for step in scene["steps"]}:
@@ -92,6 +94,10 @@ def assert_order_is_true(scene, values, algorithm):
     title, words = scene["title"], f"{scene['title']} {scene['steps'][-1]['caption']}"
     if "drifts less" in title:
         assert errors[0] != errors[1] and title.startswith("Here the ring") == (errors[0] < errors[1])
+    elif "overflows" in title:
+        assert not np.isfinite(errors).any()
+    elif "rounding the inputs" in title:
+        assert rms(Ring(values).lost) > max(errors)
     else:
         assert title.startswith("The same") or errors[0] == pytest.approx(errors[1], rel=0.15)
     if ratio := re.search(r"([\d.]+) times", words):

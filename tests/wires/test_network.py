@@ -79,7 +79,7 @@ def test_a_lone_rank_needs_nobody():
 
 def test_what_is_no_network_is_refused():
     with pytest.raises(verdicts.BadInput, match="is not a Network"):
-        rl.run("ring", wire="virtual", network="400G")
+        rl.run("ring", wire="virtual", network="fast")
     with pytest.raises(verdicts.BadInput, match=r"network\.speed is not a field"):
         ROUNDS.but(speed=1)
     with pytest.raises(verdicts.BadInput, match=r"network\.eager is -1"):

@@ -1,5 +1,6 @@
 """Figures of rounding: error against the number of ranks, where two runs differ, and the tree of one element's sum."""
 
+import itertools
 import math
 import re
 
@@ -9,8 +10,10 @@ from ...numerics import Drift, bounds, chunk_of, evaluate, exact_sum, parse, sav
 from ...numerics.sums import rounded
 from ...trace.trace import run_of
 from ...verdicts import BadInput, given
-from ...wires.dtypes import SHORT_NAMES, dtype_of
+from ...verdicts.door import door
+from ...wires.dtypes import SHORT_NAMES, dtype_of, short_name
 from ..palette import FAILED, colour_of
+from ..scenes.units import noun
 from ._titles import titled
 from .figures import INK, Figure, layout, log, title
 from .slider import one_at_a_time, slider
@@ -23,6 +26,7 @@ MOST_ELEMENTS = 64  # of a map with a tree for each: more would be too much to l
 LETTERS, RANK = 88, 7  # of the texts side by side below a tree, and of "rank 10"
 
 
+@door
 def drift_curves(drift=None, algorithms=("ring", "tree"), dtypes=("float16", "float32"), limits=False):
     """Plot rounding error against the number of ranks on log-log axes: a colour per dtype, a dash per algorithm.
 
@@ -46,7 +50,7 @@ def drift_curves(drift=None, algorithms=("ring", "tree"), dtypes=("float16", "fl
     data, names, ranks = [], [dtype_of(dtype).name for dtype in dtypes], sorted({row.p for row in drift.rows})
     for name in names if limits else ():
         data += _bounds(name, ranks, first=name == names[0])
-    looks = {**LOOKS, **dict(zip([a for a in algorithms if a not in LOOKS], OTHER_LOOKS))}
+    looks = {**LOOKS, **dict(zip([a for a in algorithms if a not in LOOKS], itertools.cycle(OTHER_LOOKS)))}
     for name in names:
         for algorithm in algorithms:
             rows = drift.curve(algorithm, name)
@@ -65,9 +69,28 @@ def drift_curves(drift=None, algorithms=("ring", "tree"), dtypes=("float16", "fl
             )
     x, y = {**log("ranks (P)"), "tickvals": ranks}, log("RMS error / Σ|x|")
     origin = "stored simulation" if set(drift.rows) <= set(saved_drift().rows) else "simulated"
-    look = layout(f"Rounding error of a sum of {drift.data} inputs ({origin})", x, y, height=480 if limits else 420)
+    kind, _, notes = drift.data.partition("\n")
+    if notes:
+        origin += f" on {drift.n:,} of their elements"
+    heading = titled(_finding(drift), f"Rounding error of a sum of {kind} inputs ({origin})")
+    look = layout(heading, x, y, height=480 if limits else 420)
     text = f"error of a sum of P terms as a share of sum|x|, root mean square of {drift.n} elements\n{drift}"
     return Figure(text, data, look)
+
+
+def _finding(drift):
+    """What the curves of the first dtype show on the most ranks, or None if they show nothing definite."""
+    rows = [row for row in drift.rows if row.dtype == drift.rows[0].dtype]
+    form, ranks = short_name(rows[0].dtype), max(row.p for row in rows)
+    if overflows := [row.p for row in rows if not math.isfinite(row.rms)]:
+        return f"Sums of these inputs overflow {form} on {min(overflows):,} ranks"
+    last = sorted((row for row in rows if row.p == ranks), key=lambda row: row.rms)
+    if len(last) < 2 or not last[-1].rms:
+        return None
+    if last[-1].rms < 1.15 * last[0].rms:
+        return f"On {ranks:,} ranks in {form}, the order of additions hardly matters here"
+    best, worst = (noun(row.algorithm.replace("_", " ")) for row in (last[0], last[-1]))
+    return f"On {ranks:,} ranks in {form}, the {best} drifts less than the {worst}"
 
 
 def _bounds(name, ranks, first):
@@ -206,7 +229,7 @@ def sum_tree(run, *elements, rank=None, inputs=None, title=None):
     inputs
         The run's inputs. With them, every partial sum shows its value, and a rounded one what it lost.
     title
-        What to see in the figure. What follows a newline replaces the subtitle.
+        The title of the figure. What follows a newline replaces the subtitle.
     """
     size, ranks = run_of(run, "a tree of sums").outputs[0].size, run.ranks
     inputs = None if inputs is None else rounded(inputs, None, real=True)

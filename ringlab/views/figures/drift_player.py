@@ -2,21 +2,21 @@
 
 from __future__ import annotations
 
-import contextlib
 import functools
-import itertools
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 import numpy as np
 
 from ...numerics import normals, uniforms
+from ...numerics._gradients import Gradients, Layer
+from ...numerics._layers import read_layers
 from ...numerics.additions import Array
-from ...numerics.sums import rounded
 from ...runs.arguments import resolve
 from ...runs.probe import MAX_RANKS, pieces_of
 from ...verdicts import BadInput, given
 from ...verdicts.door import door
+from ...wires.dtypes import short_name
 from ..scenes.animation import Animation, Data, Menu, scene_figure
 from ..scenes.drift_orders import orders_scene
 from ..scenes.drift_spread import PAIRS, spread_scenes
@@ -27,11 +27,12 @@ from ..scenes.scene import Scene
 VIEWS = {"rounding": "Why it drifts", "spread": "How far", "order": "Order of additions"}
 RANKS, ALGORITHMS = (4, 8, 16, 32, 64), ("tree", "hierarchical", "star")  # what the menus offer
 MAX_DATA_SETS, MAX_ELEMENTS, MAX_LABEL = 6, 16_384, 24
+DTYPES = (*FORMATS, "fp8", "e5m2")
 
 
 @door
 def show_drift(
-    data: Any = None, ranks: int | None = None, algorithm: Any = "tree", *, view: str | None = None
+    data: Any = None, ranks: int | None = None, algorithm: Any = "tree", *, view: str | None = None, dtype: Any = "fp16"
 ) -> DriftPlayer:
     """Animate how rounding makes the sum of an all-reduce drift.
 
@@ -43,22 +44,27 @@ def show_drift(
     Parameters
     ----------
     data
-        The contents of the chunk: an array with a row per rank and up to 16,384 columns, or a dict of up to six such
-        arrays by name. P ranks use the first P rows. By default, random numbers.
+        A list with one array, tensor or ``{layer: gradient}`` dict per rank; an array of shape (ranks, elements); or a
+        dict of such arrays or lists by name. P ranks use the first P entries, and None counts as zeros. Above 16,384
+        elements, errors come from a sample, but overflow and underflow are counted over all elements. By default,
+        random numbers.
     ranks
-        The number of ranks to start with, from 2 to 64. By default 16, and 32 in the "order" view, or all rows if
-        there are fewer.
+        The number of ranks to start with, from 2 to 64. By default 16, and 32 in the "order" view; or all ranks, if
+        there are fewer or the data are a model's layers or are sampled.
     algorithm
         The algorithm beside the ring in the "order" view: a name from `rl.ALGORITHMS`, or your own function.
     view
-        "rounding" follows one element with a typical error in fp16 and fp32. "spread" shows all elements, with menus
-        for the ranks, the data and bf16. "order" compares the ring with `algorithm`. By default all three are offered
-        as tabs, starting with the first or, for an algorithm other than the tree, with the last.
+        "rounding" follows one element with a typical error in `dtype` and fp32. "spread" shows all elements, with
+        menus for the ranks, the data and the format. "order" compares the ring with `algorithm`. By default all three
+        are offered as tabs, starting with the first or, for an algorithm other than the tree, with the last.
+    dtype
+        The format of the sums: "fp16", "bf16", "fp8" (E4M3) or "e5m2"; or "fp32", which is shown beside fp16.
 
     Raises
     ------
     BadInput
-        If the data are empty, not finite or sum to zero, or the trace does not determine the order of the additions.
+        If the data are empty, not finite, sum to zero or look like a single rank's gradients, or if the trace does
+        not determine the order of the additions.
 
     Examples
     --------
@@ -66,14 +72,23 @@ def show_drift(
 
         rl.show_drift(np.full((64, 1), 0.1), algorithm="halving")
     """
-    sets = None if data is None else _data_sets(data)
-    function = resolve(algorithm)
-    most = min([MAX_RANKS // pieces_of(function), *map(len, (sets or {}).values())])
+    function, form = resolve(algorithm), given.choice("dtype", short_name(dtype), DTYPES)
+    views = list(VIEWS) if view is None else [given.choice("view", view, tuple(VIEWS))]
+    wholes = {}
+    if data is not None:
+        wholes = _data_sets(read_layers(data, MAX_RANKS), isinstance(data, Mapping), form)
+    most = min([MAX_RANKS // pieces_of(function), *(whole.ranks for whole in wholes.values())])
+    if ranks is None and any(whole.size > MAX_ELEMENTS or len(whole.layers) > 1 for whole in wholes.values()):
+        ranks = most
     advice = f"use 2 to {most}: each rank needs a row of data, and traces follow at most {MAX_RANKS} chunks"
     ranks = None if ranks is None else given.whole("ranks", ranks, 2, most, advice)
-    views = list(VIEWS) if view is None else [given.choice("view", view, tuple(VIEWS))]
     counts = [ranks or min(16, most), *(p for p in RANKS if p <= most)]
-    return DriftPlayer(sets, counts, [function, *map(resolve, ALGORITHMS)], True, views, ranks or min(32, most))
+    sets = {name: whole.sample(MAX_ELEMENTS) for name, whole in wholes.items()}
+    for name in list(sets)[1:]:
+        if len(next(iter(wholes.values())).layers) > 1 and not size_of_sum(sets[name][:ranks]):
+            del sets[name]  # a layer that these ranks did not use has no relative error
+    algorithms = [function, *map(resolve, ALGORITHMS)]
+    return DriftPlayer(sets, counts, algorithms, True, views, ranks or min(32, most), form, wholes)
 
 
 def default_data() -> dict[str, Array]:
@@ -83,27 +98,20 @@ def default_data() -> dict[str, Array]:
     return {"positive": positive, "signed": normals(0, positive.shape), "large": 8000 * positive, "uneven": uneven}
 
 
-def _data_sets(data: Any) -> dict[str, Array]:
-    named = data if isinstance(data, Mapping) else {"your": data}
-    if not 1 <= len(named) <= MAX_DATA_SETS:
-        raise BadInput(f"data has {len(named)} data sets", f"give 1 to {MAX_DATA_SETS}")
-    sets = []
-    for rows in named.values():
-        if not isinstance(rows, str | bytes | dict):
-            with contextlib.suppress(TypeError):  # `several` says what is wrong with it
-                rows = list(itertools.islice(given.by_values(rows), MAX_RANKS))
-        rows = rounded(given.several("data", rows, "rows, one per rank", 2), None, real=True)
-        if not 1 <= rows[0].size <= MAX_ELEMENTS:
-            raise BadInput(f"data has {rows[0].size:,} elements per rank", f"give 1 to {MAX_ELEMENTS:,}")
-        values = np.array([row.ravel() for row in rows], np.float64)
-        if (unfit := np.argwhere(~(np.abs(values) <= np.finfo(np.float32).max))).size:
-            rank, element = unfit[0]
-            raise BadInput(
-                f"element {element} of rank {rank} is {values[rank, element]:g}, so its rounding error is undefined",
-                "give finite numbers that fit in fp32",
-            )
-        sets.append(values)
-    return dict(zip(_labels(list(named)), sets, strict=True))
+def _data_sets(layers: dict[Any, Layer], separate: bool, form: str) -> dict[str, Gradients]:
+    """What the menu offers: a few `separate` data sets, or all layers together and then those most at risk."""
+    if list(layers) == [None]:
+        return {"your data": Gradients([layers[None]])}
+    names = [name for name, layer in layers.items() if layer.used] or list(layers)[:1]
+    sets = {}
+    if len(layers) > (MAX_DATA_SETS if separate else 1):
+        sets[f"all {len(layers):,} layers"] = Gradients(list(layers.values()))
+    if len(sets) + len(names) > MAX_DATA_SETS:
+        largest = max(names, key=lambda name: layers[name].peaks.sum())
+        names.remove(largest)
+        names.sort(key=lambda name: layers[name].underflows(form, MAX_RANKS) / layers[name].nonzero.sum(), reverse=True)
+        names = [largest, *names[: MAX_DATA_SETS - 2]]
+    return sets | {label: Gradients([layers[name]]) for label, name in zip(_labels(names), names, strict=True)}
 
 
 def _labels(names: list[Any]) -> list[str]:
@@ -121,7 +129,7 @@ class DriftPlayer(Animation):
     """What `show_drift` returns: figures for a notebook or for `save`, and a table of the final errors as text.
 
     The figures open with the first of `data`, `ranks` and `algorithms`, except that the "order" view may have its own
-    number of ranks. With `real`, small runs use real processes.
+    number of ranks. With `real`, small runs use real processes. `wholes` has the gradients that `data` were taken from.
     """
 
     _CLASS, _MOUNT = "ringlab-drift", "scene.mountScene"
@@ -134,7 +142,13 @@ class DriftPlayer(Animation):
         real: bool,
         views: Sequence[str] = tuple(VIEWS),
         order_ranks: int | None = None,
+        form: str = "fp16",
+        wholes: Mapping[str, Gradients] | None = None,
     ) -> None:
+        self._form, self._wholes = form, wholes or {}
+        self._forms = list(dict.fromkeys([*FORMATS, form]))
+        beside = {form: "fp16" if form == "fp32" else "fp32"} | dict(PAIRS)
+        self._pairs = list(beside.items())
         self._data, self._real = data or default_data(), real
         self._own = list(self._data) if data else ["positive"]  # the first and last view have no menu by default
         self._ranks, self._order_ranks = ranks[0], order_ranks or ranks[0]
@@ -155,13 +169,15 @@ class DriftPlayer(Animation):
 
     def _trace(self, function: Any, ranks: int) -> Traced:
         check = np.hstack([values[:ranks] for values in self._data.values()]) if self._real else None
-        return traced(function, ranks, check)
+        return traced(function, ranks, check, self._forms)
 
     def _sums(self, function: Any, ranks: int, name: str, form: str) -> Sums:
-        return Sums(self._traced(function, ranks), self._data[name][:ranks], form)
+        return Sums(self._traced(function, ranks), self._data[name][:ranks], form, self._wholes.get(name))
 
     def _rounding(self, data: int = 0) -> Scene:
-        return ticks_scene(self._traced(self._ring, self._ranks), self._data[self._own[data]][: self._ranks])
+        name, ring = self._own[data], self._traced(self._ring, self._ranks)
+        form = "fp16" if self._form == "fp32" else self._form
+        return ticks_scene(ring, self._data[name][: self._ranks], form, self._wholes.get(name))
 
     def _spreads(self, name: str, pair: tuple[str, str]) -> list[Scene]:
         first, second = ([self._sums(self._ring, p, name, form) for p in self._counts] for form in pair)
@@ -169,13 +185,13 @@ class DriftPlayer(Animation):
 
     def _order(self, data: int = 0, algorithm: int = 0) -> Scene:
         ring, other = (
-            self._sums(f, self._order_ranks, self._own[data], "fp16") for f in (self._ring, self._others[algorithm])
+            self._sums(f, self._order_ranks, self._own[data], self._form) for f in (self._ring, self._others[algorithm])
         )
         return orders_scene((ring, other))
 
     def _opening(self, view: str) -> Scene:
         if view == "spread":
-            return self._spreads(next(iter(self._data)), PAIRS[0])[self._counts.index(self._ranks)]
+            return self._spreads(next(iter(self._data)), self._pairs[0])[self._counts.index(self._ranks)]
         return self._rounding() if view == "rounding" else self._order()
 
     def _figure(self, view: str) -> Data:
@@ -184,13 +200,13 @@ class DriftPlayer(Animation):
         if view == "order":
             names = [self._traced(function, self._order_ranks).name for function in self._others]
             return scene_figure(VIEWS[view], self._order, Menu("data", self._own), Menu("beside", names))
-        spreads = [[self._spreads(name, pair) for pair in PAIRS] for name in self._data]
+        spreads = [[self._spreads(name, pair) for pair in self._pairs] for name in self._data]
         return scene_figure(
             VIEWS[view],
             lambda ranks, data, pair: spreads[data][pair][ranks],
             Menu("ranks", list(map(str, self._counts)), self._counts.index(self._ranks)),
             Menu("data", list(self._data)),
-            Menu("format", [pair[0] for pair in PAIRS]),
+            Menu("format", [pair[0] for pair in self._pairs]),
         )
 
     def script_data(self) -> Data:
@@ -201,11 +217,15 @@ class DriftPlayer(Animation):
         if len(self._views) == 1:
             return self._scene.description
         functions, ranks = dict.fromkeys([self._ring, self._others[0]]), self._order_ranks
-        table = [["data", "algorithm", *FORMATS]] + [
-            [name, self._traced(f, ranks).name, *(self._sums(f, ranks, name, form).typical() for form in FORMATS)]
+        table = [["data", "algorithm", *self._forms]] + [
+            [name, self._traced(f, ranks).name, *(self._sums(f, ranks, name, form).typical() for form in self._forms)]
             for name in self._data
             for f in functions
         ]
         widths = [max(map(len, column)) for column in zip(*table, strict=True)]
         head = f"drift on {ranks} ranks ({self._traced(self._ring, ranks).source}): relative error of the sum"
-        return "\n".join([head, *("  ".join(map(str.ljust, row, widths)).rstrip() for row in table)])
+        lines = [head, *("  ".join(map(str.ljust, row, widths)).rstrip() for row in table)]
+        for name in self._own:
+            if note := self._sums(self._ring, ranks, name, self._form).note():
+                lines.append(f"{name}, ring:{note}")
+        return "\n".join(lines)

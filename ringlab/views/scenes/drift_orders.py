@@ -51,8 +51,9 @@ def orders_scene(pair: tuple[Sums, Sums]) -> Scene:
     source, results = other.algorithm.source, f"ring {ring.typical()}, {name} {other.typical()}"
     return Scene(
         title,
-        f"{ring.ranks} ranks add in {ring.form} ({source}). Each disc is a partial sum, and its area is its size.",
-        f"Typical {ring.form} error on {ring.ranks} ranks ({source}): {results}. {outcome}",
+        f"{ring.ranks} ranks add in {ring.form} ({source}). Each disc is a partial sum, and its area is its size."
+        + ring.note(),
+        f"Typical {ring.form} error on {ring.ranks} ranks ({source}): {results}. {outcome}{ring.note()}",
         HEIGHT,
         ((4, 4), (2, 2)),
         marks,
@@ -66,7 +67,8 @@ def _errors_so_far(sums: Sums) -> Array:
     """After 0, 1, ... additions, the total relative error that they have made. The last row is the final error."""
     left, right = sums.operands
     with np.errstate(all="ignore"):
-        made = np.vstack([np.zeros(left.shape[1]), sums.stored[sums.ranks :] - (left + right)])
+        from_inputs = np.nan_to_num(sums.drawn[-1] - sums.errors[-1])
+        made = np.vstack([from_inputs, sums.stored[sums.ranks :] - (left + right)])
         total: Array = made.cumsum(axis=0) / sums.size
     return total
 
@@ -77,7 +79,7 @@ def _verdict(pair: tuple[Sums, Sums], sizes: list[Array]) -> tuple[str, str]:
     name, neutral = noun(other.algorithm.name), f"The same {ring.form} numbers, added by two algorithms"
     lopsided = bool(ring.input_loss) != bool(other.input_loss)  # the inputs dwarf the error of only one
     if not lopsided and (trouble := ring.trouble() or other.trouble()):
-        return neutral, trouble
+        return _shared_trouble(pair) or neutral, trouble
     ours, theirs = (rms(one.errors[-1]) for one in pair)
     if lopsided or not (ours and theirs):
         told = (f"{percent(one.input_loss)}, from the inputs," if one.input_loss else one.typical() for one in pair)
@@ -93,6 +95,15 @@ def _verdict(pair: tuple[Sums, Sums], sizes: list[Array]) -> tuple[str, str]:
         return f"Here the {name} drifts less", outcome
     reason = f"Both make {ring.ranks - 1} additions, but the ring forms more large sums, which lose the most."
     return f"The {name} drifts less, because its partial sums stay smaller", f"{reason} {outcome}"
+
+
+def _shared_trouble(pair: tuple[Sums, Sums]) -> str | None:
+    """A title for a loss that neither order of additions avoids."""
+    if all(sums.overflowed for sums in pair):
+        return f"Here {pair[0].form} overflows in either order"
+    if all(sums.input_loss for sums in pair):
+        return f"Here rounding the inputs to {pair[0].form} loses more than either order"
+    return None
 
 
 def _diagram(reduction: Reduction, centre: float, colour: str, radii: Array, times: list[float]) -> Iterator[Mark]:

@@ -8,8 +8,7 @@ from collections.abc import Iterator
 import numpy as np
 
 from ...numerics.additions import Array
-from ..palette import FORMATS as COLOURS
-from .drift_sums import Sums, percent, rms
+from .drift_sums import Sums, colour_of_format, has_infinity, percent, rms
 from .histogram import BASE, CENTRES, HALF, HEIGHT, Histogram, reach_of
 from .scene import Mark, Scene, Step, fade_in, lines, rule, text
 
@@ -22,7 +21,7 @@ def spread_scenes(pairs: list[tuple[Sums, Sums]]) -> list[Scene]:
     """A scene for each pair of a ring's sums in two formats, all on one scale."""
     reach, finer = reach_of(sums for pair in pairs for sums in pair), reach_of(pair[1] for pair in pairs)
     panels = [Histogram(centre, HALF, reach) for centre in CENTRES]
-    if finer < 0.4 * reach or not any(pair[1].errors.any() for pair in pairs):  # the second needs less room
+    if finer < 0.4 * reach or not any(pair[1].drawn.any() for pair in pairs):  # the second needs less room
         panels = [Histogram(340, 340, reach), Histogram(864, 136, 0.4 * reach)]
     return [_scene(pair, panels) for pair in pairs]
 
@@ -47,8 +46,9 @@ def _scene(pair: tuple[Sums, Sums], panels: list[Histogram]) -> Scene:
     source, trouble = first.algorithm.source, first.trouble() or pair[1].trouble()
     return Scene(
         _title(first),
-        f"Each line is the rounding error of one element on its way round the ring ({drawn}{source}).",
-        f"Rounding errors of the sum on a ring of {ranks} ranks ({source}). {results} {trouble or ''}".strip(),
+        f"Each line is the rounding error of one element on its way round the ring ({drawn}{source}).{first.note()}",
+        f"Rounding errors of the sum on a ring of {ranks} ranks ({source}). {results} {trouble or ''}".strip()
+        + first.note(),
         HEIGHT,
         ((62, 4), (54, 2)),
         marks,
@@ -66,6 +66,8 @@ def _title(sums: Sums) -> str:
         return f"These inputs are too small for {form}"
     if sums.input_loss:
         return f"Here rounding the inputs to {form} loses more than adding them"
+    if sums.sampled and not sums.errors.any():
+        return f"In this sample, {form} can store every partial sum"
     if not sums.errors.any():
         return f"Here {form} can store every partial sum, so nothing drifts"
     high, low = float(np.mean(sums.errors[-1] > 0)), float(np.mean(sums.errors[-1] < 0))
@@ -74,7 +76,9 @@ def _title(sums: Sums) -> str:
     if max(high, low) > 0.5:
         which = f"Every {form} sum ends" if max(high, low) == 1 else f"Most {form} sums end"
         return f"{which} too {'high' if high > low else 'low'}"
-    return f"The rounding errors of {form} on the way round the ring"
+    if high + low < 0.5:
+        return f"Here the additions in {form} leave most sums without an error"
+    return f"Rounding errors in {form} push more sums {'up than down' if high > low else 'down than up'}"
 
 
 def _roundings(sums: Sums) -> tuple[str, str]:
@@ -112,8 +116,8 @@ def _steps(pair: tuple[Sums, Sums]) -> list[Step]:
 
 
 def _panel(sums: Sums, histogram: Histogram, ys: Array, steps: list[Step]) -> Iterator[Mark]:
-    colour, centre, half, result = COLOURS[sums.form], histogram.centre, histogram.half, steps[-1]
-    errors = sums.errors[sums.chain] / sums.size
+    colour, centre, half, result = colour_of_format(sums.form), histogram.centre, histogram.half, steps[-1]
+    errors = sums.drawn[sums.chain] / sums.size
     paths, lost = [], []
     for element in np.unique(np.linspace(0, errors.shape[1] - 1, PATHS).astype(int)):
         finite = int(np.isfinite(errors[:, element]).cumprod().sum())
@@ -137,8 +141,9 @@ def _panel(sums: Sums, histogram: Histogram, ys: Array, steps: list[Step]) -> It
         keys=growing,
     )
     if lost:
+        beyond = "to ∞" if has_infinity(sums.form) else "to NaN"
         words = {"anchor": "end", "colour": colour, "bold": True, "halo": True, "keys": fade_in(steps[min(lost)].end)}
-        yield text(centre + half, max(TOP + 8, ys[max(0, min(lost) - 1)] - 6), "to ∞", **words)
+        yield text(centre + half, max(TOP + 8, ys[max(0, min(lost) - 1)] - 6), beyond, **words)
     counts = histogram.counts(errors[-1])
     heights = (BASE - BOTTOM - 8) * counts / max(1, counts.max())
     yield from histogram.marks([(result.begin, 0 * heights), (result.end, heights)], sums.typical(), colour)

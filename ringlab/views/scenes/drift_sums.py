@@ -5,16 +5,19 @@ from __future__ import annotations
 import functools
 import math
 import warnings
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
 import numpy as np
 
+from ...numerics._gradients import Gradients, RangeCounts
 from ...numerics.additions import Array, Reduction, reduction_of, replay
 from ...runs.probe import pieces_of
 from ...runs.run import run
 from ...verdicts import BadInput
 from ...wires.dtypes import dtype_of, format_of
+from ..palette import GREY, colour_of
 
 FORMATS = ("fp32", "fp16", "bf16")
 MAX_REAL_RANKS = 8
@@ -31,7 +34,7 @@ class Traced:
     source: str = "simulated"
 
 
-def traced(function: Any, ranks: int, check: Array | None = None) -> Traced:
+def traced(function: Any, ranks: int, check: Array | None = None, forms: Sequence[str] = FORMATS) -> Traced:
     """Run an algorithm on simulated ranks to learn the order of its additions.
 
     With few ranks, the data in `check` are also summed on real processes, whose bits must equal the replayed ones.
@@ -42,7 +45,7 @@ def traced(function: Any, ranks: int, check: Array | None = None) -> Traced:
     reduction = reduction_of(run(function, [np.ones(chunks, np.float32)] * ranks, wire="virtual").trace)
     if check is None or ranks > MAX_REAL_RANKS:
         return Traced(name, function, reduction)
-    for form in FORMATS:
+    for form in forms:
         inputs = in_format(check, form)
         with warnings.catch_warnings(action="ignore"):  # rounding and overflow are the subject
             outputs = np.array(run(function, list(np.tile(inputs, chunks)), accumulate=form).outputs)
@@ -61,6 +64,16 @@ def in_format(values: Array, name: str) -> Array:
         return values.astype(dtype_of(name))
 
 
+def has_infinity(form: str) -> bool:
+    """Whether an overflow gives infinity. In E4M3 it gives NaN."""
+    return bool(np.isinf(in_format(np.array(np.inf), form)))
+
+
+def colour_of_format(form: str) -> str:
+    """The colour of a format's marks."""
+    return colour_of(form) or GREY
+
+
 def rms(values: Array) -> float:
     """The root mean square."""
     return float(np.sqrt(np.mean(np.square(values))))
@@ -74,6 +87,8 @@ def size_of_sum(values: Array) -> float:
 class Sums:
     """One all-reduce of `values` in one format. Arrays are float64, with a column for each element.
 
+    If `values` were taken from `whole`, overflow and underflow are counted over all of that.
+
     Attributes
     ----------
     stored, exact
@@ -82,7 +97,8 @@ class Sums:
         Their difference, which is not finite after an overflow.
     """
 
-    def __init__(self, algorithm: Traced, values: Array, form: str) -> None:
+    def __init__(self, algorithm: Traced, values: Array, form: str, whole: Gradients | None = None) -> None:
+        self._whole = whole
         self.algorithm, self.form, self.ranks, self._values = algorithm, form, len(values), values
         self.size = size_of_sum(values)
         with np.errstate(all="ignore"):
@@ -101,15 +117,39 @@ class Sums:
         left, right, _ = np.array(self.algorithm.reduction.additions).T
         return self.stored[left], self.stored[right]
 
+    @functools.cached_property
+    def counts(self) -> RangeCounts:
+        """How many sums overflow, and how many inputs underflow."""
+        if self._whole:
+            return self._whole.count(self.form, self.ranks, self.algorithm.reduction)
+        overflows = ~np.isfinite(self.stored[-1])
+        underflows = self.stored[: self.ranks][self._values != 0] == 0
+        return RangeCounts(int(overflows.sum()), overflows.size, int(underflows.sum()), underflows.size)
+
+    @property
+    def sampled(self) -> bool:
+        """Whether the values are only some of the elements."""
+        return bool(self._values.shape[1] < self.counts.sums)
+
+    def note(self) -> str:
+        """For a user's data, sentences on the sample and on what leaves the format's range, each after a space."""
+        counts = self.counts
+        if self.sampled:
+            sample = f"a sample of {self._values.shape[1]:,} of {counts.sums:,} elements"
+            return f" Errors are from {sample}. Over all elements, {counts} in {self.form}."
+        if self._whole and (counts.overflows or counts.underflows):
+            return f" In {self.form}, {counts}."
+        return ""
+
     @property
     def overflowed(self) -> float:
         """The share of the elements whose final sum is not finite."""
-        return float(np.mean(~np.isfinite(self.stored[-1])))
+        return self.counts.overflows / self.counts.sums
 
     @property
     def underflowed(self) -> float:
         """The share of the nonzero inputs that the format rounds to zero."""
-        return float(np.mean((self.stored[: self.ranks] == 0)[self._values != 0]))
+        return self.counts.underflows / max(1, self.counts.inputs)
 
     @property
     def swamped(self) -> float:
@@ -131,6 +171,17 @@ class Sums:
         lost = rms(self.converted)
         return lost / self.size if lost > DWARFS * rms(self.errors[-1]) else 0
 
+    @functools.cached_property
+    def original(self) -> Array:
+        """Like `exact`, but from the inputs before they were rounded to the format."""
+        return np.array(self.algorithm.reduction.nodes(self._values.astype(np.float64)))
+
+    @functools.cached_property
+    def drawn(self) -> Array:
+        """The errors to draw. They include the inputs' rounding where it dominates or all inputs have underflowed."""
+        underflowed = ~self.stored[: self.ranks].any(axis=0)
+        return np.where(underflowed | bool(self.input_loss), self.stored - self.original, self.errors)
+
     def typical(self) -> str:
         """The final relative error as a percentage, or why there is none."""
         if self.overflowed:
@@ -144,7 +195,8 @@ class Sums:
         if self.overflowed:
             largest = number(format_of(self.form).largest, 5)
             which = "Every sum overflows" if self.overflowed == 1 else f"{_share(self.overflowed)} of the sums overflow"
-            return f"{which} to infinity, because the largest {self.form} number is {largest}."
+            result = "infinity" if has_infinity(self.form) else "NaN"
+            return f"{which} to {result}, because the largest {self.form} number is {largest}."
         if self.underflowed > 0.5:
             return (
                 f"{_share(self.underflowed)} of the inputs underflow to zero in {self.form} before anything is added."
@@ -154,7 +206,7 @@ class Sums:
             inputs = f"The inputs are subnormal in {self.form}, so rounding them" if tiny else None
             return (
                 f"{inputs or f'Rounding the inputs to {self.form}'} changes the sum by {percent(self.input_loss)}. "
-                "Only the smaller error of the additions is drawn."
+                "The errors drawn include this loss."
             )
         if self.swamped > 0.5:
             lost = f"{percent(self.swamped)} of the additions lose their smaller operand completely"

@@ -8,10 +8,10 @@ from dataclasses import dataclass
 
 import numpy as np
 
+from ...numerics._gradients import Gradients
 from ...numerics.additions import Array
 from ...wires.dtypes import format_of
-from ..palette import FORMATS as COLOURS
-from .drift_sums import DWARFS, Sums, Traced, in_format, number, percent, rms
+from .drift_sums import DWARFS, Sums, Traced, colour_of_format, in_format, number, percent, rms
 from .scene import SPAN, Keys, Mark, Scene, Step, Words, dot, eased, fade_in, fade_out, lines, rect, rule, text
 
 CENTRES, HALVES = (340, 865), (340, 135)  # of the two panels
@@ -29,13 +29,15 @@ class Walk:
     stored: Array
     exact: Array
     errors: Array
+    original: Array  # the exact sums of the inputs before their rounding
     converted: float = 0  # what rounding the inputs has added to the exact sum
 
     @classmethod
     def of(cls, sums: Sums, element: int) -> Walk:
         """That element of a ring's sums."""
         stored, exact, errors = (values[sums.chain, element] for values in (sums.stored, sums.exact, sums.errors))
-        return cls(sums.form, sums.stored[: sums.ranks, element], stored, exact, errors, float(sums.converted[element]))
+        inputs, original = sums.stored[: sums.ranks, element], sums.original[sums.chain, element]
+        return cls(sums.form, inputs, stored, exact, errors, original, float(sums.converted[element]))
 
     @property
     def finite(self) -> int:
@@ -46,6 +48,16 @@ class Walk:
     def spoilt(self) -> bool:
         """Whether rounding the inputs has lost far more than the additions have."""
         return bool(abs(self.converted) > DWARFS * abs(self.errors[-1]))
+
+    @property
+    def centres(self) -> Array:
+        """The sums that are drawn as exact."""
+        return self.original if self.spoilt else self.exact
+
+    @property
+    def offsets(self) -> Array:
+        """How far the stored sums are from them, up to the first overflow."""
+        return np.asarray(self.stored[: self.finite] - self.centres[: self.finite])
 
     def unrounded(self, rank: int) -> float:
         """The result of this rank's addition before it is rounded."""
@@ -69,17 +81,21 @@ def _gap(form: str, size: float) -> float:
     return max(float(format_of(form).smallest), math.ldexp(1, math.frexp(size)[1] - format_of(form).digits))
 
 
-def ticks_scene(ring: Traced, values: Array) -> Scene:
-    """The figure for one data set, with a row per rank."""
-    sums = Sums(ring, values, "fp16"), Sums(ring, values, "fp32")
+def ticks_scene(ring: Traced, values: Array, form: str = "fp16", whole: Gradients | None = None) -> Scene:
+    """The figure for one data set, with a row per rank, in `form` beside fp32."""
+    sums = Sums(ring, values, form, whole), Sums(ring, values, "fp32")
     element = typical_element(*sums)
     low, high = (Walk.of(one, element) for one in sums)
     ranks = len(values)
     largest = float(np.abs(values[:, element].cumsum()).max())
-    largest = min(largest, format_of("fp16").largest) if low.finite > 1 else largest
-    zoom = _gap("fp16", largest) / _gap("fp32", largest)
-    worst = [float(np.abs(walk.errors[: walk.finite]).max(initial=0)) for walk in (low, high)]
-    unit = max(1.7 * _gap("fp16", largest) / HALVES[0], 1.1 * worst[0] / HALVES[0], 1.1 * zoom * worst[1] / HALVES[1])
+    largest = min(largest, format_of(form).largest) if low.finite > 1 else largest
+    gap = _gap(form, largest)
+    if not low.inputs.any():  # zoom in until zero is visibly apart from the exact sum
+        gap = min(gap, math.ldexp(0.25, math.frexp(largest)[1]))
+        gap = max(gap, _gap("fp32", largest))
+    zoom = gap / _gap("fp32", largest)
+    worst = [float(np.abs(walk.offsets).max(initial=0)) for walk in (low, high)]
+    unit = max(1.7 * gap / HALVES[0], 1.1 * worst[0] / HALVES[0], 1.1 * zoom * worst[1] / HALVES[1])
     ys = np.linspace(TOP, BOTTOM, ranks)
     title, summary = _finding(low, sums[0])
     steps = _steps(low, high, zoom, summary)
@@ -91,8 +107,8 @@ def ticks_scene(ring: Traced, values: Array) -> Scene:
     )
     return Scene(
         title,
-        f"A sum travels round a ring of {ranks} ranks, and each rank adds its input ({ring.source}).",
-        description,
+        f"A sum travels round a ring of {ranks} ranks, and each rank adds its input ({ring.source}).{sums[0].note()}",
+        description + sums[0].note(),
         HEIGHT,
         ((124, 4), (74, 2)),
         marks,
@@ -106,23 +122,26 @@ def _finding(walk: Walk, sums: Sums) -> tuple[str, str]:
     """The title, and the caption of the result."""
     rows = "Each row zooms in on the number line around that rank's exact sum."
     if walk.finite < len(walk.errors):
-        overflow = f"At rank {walk.finite}, the fp16 sum overflows: the largest fp16 number is 65,504."
-        return "This sum is too large for fp16", overflow
+        overflow = f"At rank {walk.finite}, the {walk.form} sum overflows: {_limit(walk.form)}."
+        return f"This sum is too large for {walk.form}", overflow
     if not walk.inputs.any():
-        return "These inputs are too small for fp16", "They underflow to zero before anything is added."
+        return f"These inputs are too small for {walk.form}", "They underflow to zero before anything is added."
     if walk.spoilt:
         whole = f" Over all elements, the loss is {percent(sums.input_loss)}." * bool(sums.input_loss)
-        return "Here rounding the inputs to fp16 loses more than adding them", (
-            f"Rounding the inputs changes this sum by {number(abs(walk.converted))}.{whole} "
-            "The rows show only the additions, around the exact sum of the rounded inputs."
+        return f"Here rounding the inputs to {walk.form} loses more than adding them", (
+            f"Rounding the inputs changes this sum by {number(abs(walk.converted))}.{whole} {rows}"
         )
     if not walk.errors.any():
-        return "Here fp16 can store every partial sum, so nothing drifts", f"{rows} Every sum lands on a tick."
+        return f"Here {walk.form} can store every partial sum, so nothing drifts", f"{rows} Every sum lands on a tick."
     snaps = f"{rows} After each addition, the sum snaps to the nearest tick."
     if not walk.errors[-1]:
-        return "fp16 rounds the running sum, but here the roundings cancel", snaps
+        return f"{walk.form} rounds the running sum, but here the roundings cancel", snaps
     wider = "Larger sums have wider gaps between ticks, so they can drift further."
-    return "fp16 rounds the running sum, so it drifts from the exact sum", f"{snaps} {wider}"
+    return f"{walk.form} rounds the running sum, so it drifts from the exact sum", f"{snaps} {wider}"
+
+
+def _limit(form: str) -> str:
+    return f"the largest {form} number is {number(format_of(form).largest, 5)}"
 
 
 def _outcome(walk: Walk) -> str:
@@ -155,14 +174,16 @@ def _steps(low: Walk, high: Walk, zoom: float, summary: str) -> list[Step]:
 
 def _addition(walk: Walk, rank: int) -> str:
     adds = f"Rank {rank} adds {number(walk.inputs[rank], 3)}."
+    if not walk.inputs[rank] and walk.original[rank] != walk.original[rank - 1]:
+        return f"The input of rank {rank} underflows to zero in {walk.form}, so it adds nothing."
     if rank >= walk.finite:
-        return f"{adds} The sum has overflowed: the largest fp16 number is 65,504."
+        return f"{adds} The sum has overflowed: {_limit(walk.form)}."
     if walk.unrounded(rank) == walk.stored[rank]:
         return f"{adds} The result, {number(walk.stored[rank], 5)}, happens to lie on a tick."
     wanted, stored = walk.unrounded(rank), float(walk.stored[rank])
     digits = next((n for n in range(5, 17) if number(wanted, n) != number(stored, n)), 17)
     result, tick = number(wanted, digits), number(stored, digits)
-    return f"{adds} fp16 cannot store the result, {result}, so it snaps to the nearest tick, {tick}."
+    return f"{adds} {walk.form} cannot store the result, {result}, so it snaps to the nearest tick, {tick}."
 
 
 def _bits(walks: tuple[Walk, Walk], rank: int) -> Words:
@@ -186,19 +207,23 @@ def _bits(walks: tuple[Walk, Walk], rank: int) -> Words:
             elif wanted % 2.0 ** (place + 1) or place >= point:
                 lost += bit + "." * (place == point)
         rounding = "fits" if stored == wanted else f"rounded {'up' if stored > wanted else 'down'}"
-        parts += [(kept, COLOURS[walk.form]), (lost, "soft"), f"{f' × 2^{point}' if point else ''}  {rounding}\n"]
+        parts += [
+            (kept, colour_of_format(walk.form)),
+            (lost, "soft"),
+            f"{f' × 2^{point}' if point else ''}  {rounding}\n",
+        ]
     return parts
 
 
 def _rows(walk: Walk, ys: Array) -> Iterator[Mark]:
     """Each row's rank, and the exact sum on which it is centred."""
-    size = np.abs(walk.exact[np.isfinite(walk.exact)]).max(initial=0)
+    size = np.abs(walk.centres[np.isfinite(walk.centres)]).max(initial=0)
     look = {"anchor": "end", "size": 12}
     yield text(0, TOP - 17, "sum so far", dx=-14, only="wide", **look)
     yield text(0, TOP - 17, "rank  sum", dx=-6, only="narrow", **look)
     for rank in range(len(ys) - 1, -1, -math.ceil(len(ys) / 17)):
-        y, fixed = ys[rank] + 4, f"{walk.exact[rank]:,.{max(0, 3 - len(str(int(size))))}f}".replace("-", "−")
-        words = fixed if 0.1 <= size < 1e5 else number(walk.exact[rank], 2, plain=1e-2)
+        y, fixed = ys[rank] + 4, f"{walk.centres[rank]:,.{max(0, 3 - len(str(int(size))))}f}".replace("-", "−")
+        words = fixed if 0.1 <= size < 1e5 else number(walk.centres[rank], 2, plain=1e-2)
         yield text(0, y, f"rank {rank}", dx=-124, anchor="start", size=12, colour="soft", only="wide")
         yield text(0, y, str(rank), dx=-74, anchor="start", size=12, colour="soft", only="narrow")
         yield text(0, y, words, dx=-14, only="wide", **look)
@@ -207,7 +232,12 @@ def _rows(walk: Walk, ys: Array) -> Iterator[Mark]:
 
 def _panel(walk: Walk, side: int, unit: float, zoom: float, ys: Array, steps: list[Step]) -> Iterator[Mark]:
     """One format. `unit` is the error per horizontal unit; with a `zoom`, only once the panel has been magnified."""
-    centre, half, colour, tall = CENTRES[side], HALVES[side], COLOURS[walk.form], min(6.5, 0.36 * (ys[1] - ys[0]))
+    centre, half, colour, tall = (
+        CENTRES[side],
+        HALVES[side],
+        colour_of_format(walk.form),
+        min(6.5, 0.36 * (ys[1] - ys[0])),
+    )
     begin, end = steps[-1].begin, steps[-1].end
     growth = [(begin, 1 / zoom), *((begin + (end - begin) * k / 6, 3.0 ** (k - 6)) for k in range(1, 7))]
     zooming = {"zoom": growth} if zoom > 1 else {}
@@ -215,9 +245,9 @@ def _panel(walk: Walk, side: int, unit: float, zoom: float, ys: Array, steps: li
     samples = np.arange(-half, half, PITCH) * unit
 
     for rank, y in enumerate(ys[: walk.finite]):
-        near = np.unique(in_format(walk.exact[rank] + samples, walk.form).astype(np.float64))
-        near = near[np.abs(near - walk.exact[rank]) <= half * unit]
-        xs, solid = centre + (near - walk.exact[rank]) / unit, len(near) > 0.9 * len(samples)
+        near = np.unique(in_format(walk.centres[rank] + samples, walk.form).astype(np.float64))
+        near = near[np.abs(near - walk.centres[rank]) <= half * unit]
+        xs, solid = centre + (near - walk.centres[rank]) / unit, len(near) > 0.9 * len(samples)
         yield rule(centre - half, y, centre + half, y, colour="faint")
         if solid:
             yield rect(centre - half, y - tall, 2 * half, 2 * tall, colour="line", keys=appearing)
@@ -226,7 +256,7 @@ def _panel(walk: Walk, side: int, unit: float, zoom: float, ys: Array, steps: li
             yield lines([[x, x] for x in xs], [y - tall, y + tall], colour="line", stroke=1.4, about=centre, keys=keys)
     yield rule(centre, TOP - 10, centre, BOTTOM + 10, colour="ink")
 
-    xs = centre + walk.errors[: walk.finite] / unit
+    xs = centre + walk.offsets / unit
     if walk.finite:
         falling, snapping, drawn = _motion(xs, ys, steps)
         corners = np.repeat(xs, 2)[:-1], np.repeat(ys[: walk.finite], 2)[1:]
@@ -242,7 +272,7 @@ def _panel(walk: Walk, side: int, unit: float, zoom: float, ys: Array, steps: li
 
 def _example(walk: Walk, unit: float, ys: Array, steps: list[Step]) -> Iterator[Mark]:
     """Labels for the largest upward rounding, which reads from left to right, if there is room for them."""
-    if walk.finite < len(ys) or len(ys) > 20:
+    if walk.finite < len(ys) or len(ys) > 20 or walk.spoilt:
         return
     rank = int(np.diff(walk.errors).argmax()) + 1
     before, after = CENTRES[0] + walk.errors[rank - 1 : rank + 1] / unit
@@ -252,7 +282,7 @@ def _example(walk: Walk, unit: float, ys: Array, steps: list[Step]) -> Iterator[
         yield from (dot(before, y, 4, colour="paper", **look), dot(before, y, 4, stroke=1.5, **look))
         look |= {"size": 12, "bold": True, "halo": True}
         yield text(before, y + 4, "after adding", dx=-9, anchor="end", **look)
-        yield text(after, y + 4, "after rounding", dx=8, anchor="start", colour=COLOURS["fp16"], **look)
+        yield text(after, y + 4, "after rounding", dx=8, anchor="start", colour=colour_of_format(walk.form), **look)
 
 
 def _labels(low: Walk, high: Walk, zoom: float, steps: list[Step]) -> Iterator[Mark]:
@@ -264,7 +294,7 @@ def _labels(low: Walk, high: Walk, zoom: float, steps: list[Step]) -> Iterator[M
     )
     soft, result = {"anchor": "start", "colour": "soft", "size": 12}, {"bold": True, "keys": fade_in(steps[-2].end)}
     for walk, x, centre in zip((low, high), (0, left), CENTRES, strict=True):
-        yield text(x, 16, walk.form, anchor="start", colour=COLOURS[walk.form], size=16, bold=True)
+        yield text(x, 16, walk.form, anchor="start", colour=colour_of_format(walk.form), size=16, bold=True)
         yield text(centre, TOP - 17, "exact sum", size=12)
     for x, words, anchor in ((0, "← too low", "start"), (2 * HALVES[0], "too high →", "end")):
         yield text(x, TOP - 17, words, anchor=anchor, colour="soft", size=12, only="wide")
@@ -277,7 +307,7 @@ def _labels(low: Walk, high: Walk, zoom: float, steps: list[Step]) -> Iterator[M
         yield text(left, 16, wide, dx=48, only="wide", keys=keys, **soft)
         yield text(left, 30, narrow, only="narrow", keys=keys, **soft)
     for walk, centre, edge, anchor in zip((low, high), CENTRES, (0, SPAN), ("start", "end"), strict=True):
-        look = {"colour": COLOURS[walk.form], **result}
+        look = {"colour": colour_of_format(walk.form), **result}
         yield text(centre, BOTTOM + 30, _outcome(walk), size=14, only="wide", **look)
         yield text(edge, BOTTOM + 30, _outcome(walk), size=12, anchor=anchor, only="narrow", **look)
 
