@@ -154,9 +154,9 @@ def _measure_own(gradients, algorithms, dtypes, ranks, n, seed):
         ranks = [p for p in RANKS if p < gradients.ranks] + [gradients.ranks]
     ranks = _rank_counts(ranks, gradients.ranks, f"the data have {gradients.ranks} ranks")
     sample = gradients.sample(n, seed)
-    rows, notes = [], []
+    rows, notes = [], ["Errors include underflow, and small elements count as much as large ones."]
     if sample.shape[1] < gradients.size:
-        notes.append(f"Errors are from a sample of {sample.shape[1]:,} of {gradients.size:,} elements.")
+        notes.append(f"They are from a sample of {sample.shape[1]:,} of {gradients.size:,} elements.")
     notes.append(f"Over all elements, on {max(ranks)} ranks:")
     for p in ranks:
         inputs = sample[:p]

@@ -82,6 +82,13 @@ def test_own_data_are_measured_like_generated_data_and_underflow_is_an_error():
     assert measure_drift(data=1e-9 * values).curve(rl.ring_allreduce, "fp16")[-1][2:] == (6, 1, 1)
 
 
+def test_one_outlier_in_a_sample_does_not_decide_between_algorithms():
+    values = np.zeros((9, 20_000))
+    values[:, :100] = normals(0, (9, 100))
+    values[:, 0] = [2048, *[0.75] * 8]
+    assert "A few large elements" in repr(rl.show_drift(values, view="order"))
+
+
 def test_the_menu_of_a_large_model_has_the_layers_at_risk():
     scales = {f"h{i}": 1 for i in range(7)} | {"unused": 0, "tiny": 1e-8, "huge": 1e3}
     data = [{name: scale * normals(rank, 4) for name, scale in scales.items()} for rank in range(9)]

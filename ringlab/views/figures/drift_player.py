@@ -109,7 +109,7 @@ def _data_sets(layers: dict[Any, Layer], separate: bool, form: str) -> dict[str,
     if len(sets) + len(names) > MAX_DATA_SETS:
         largest = max(names, key=lambda name: layers[name].peaks.sum())
         names.remove(largest)
-        names.sort(key=lambda name: layers[name].underflows(form, MAX_RANKS) / layers[name].nonzero.sum(), reverse=True)
+        names.sort(key=lambda name: layers[name].underflows(form, MAX_RANKS), reverse=True)
         names = [largest, *names[: MAX_DATA_SETS - 2]]
     return sets | {label: Gradients([layers[name]]) for label, name in zip(_labels(names), names, strict=True)}
 
@@ -117,6 +117,11 @@ def _data_sets(layers: dict[Any, Layer], separate: bool, form: str) -> dict[str,
 def _labels(names: list[Any]) -> list[str]:
     """Short labels that all differ. Long names keep the part in which they begin to differ."""
     whole = [" ".join(str(name).encode(errors="replace").decode().split()) for name in names]
+    while max(map(len, whole)) > MAX_LABEL:  # drop modules that all names share, such as "transformer."
+        heads, _, tails = zip(*(name.partition(".") for name in whole), strict=True)
+        if len(set(heads)) > 1 or not all(tails):
+            break
+        whole = list(tails)
     longest = max(map(len, whole))
     shared = next((i for i in range(longest) if len({name[i : i + 1] for name in whole}) > 1), 0)
     skip = max(0, min(shared - 6, longest - MAX_LABEL + 1)) if longest > MAX_LABEL else 0

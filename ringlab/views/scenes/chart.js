@@ -225,7 +225,7 @@ function subtitle({ data, state }) {
   const spread = () => [...new Set([Math.min(...ratios), Math.max(...ratios)].map(digits))].join(" to ");
   const link = data.compare ? `; α = ${time(state.alpha)}, 1/β = ${speed(state.rate)}` : "";
   const what = !data.compare && data.schedules[0].name === "ring" ? "Ring all-reduce" : "All-reduce";
-  const measured = ratios.length ? ` Dots: ${data.point_name}, at ${spread()} × the model.` : "";
+  const measured = ratios.length ? ` Dots are measured times: ${spread()} × the prediction.` : "";
   return `${what} on P = ${count(state.p)} ranks, buffer size S = ${sizeIn(data, state.size)}${link}.${measured}`;
 }
 

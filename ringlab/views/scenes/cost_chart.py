@@ -125,7 +125,7 @@ class Chart:
         what = "Ring all-reduce" if [one.name for one in self.schedules] == ["ring"] else "All-reduce"
         ratios = [t / self.totals[0, list(self.stops).index(x)] for x, t in self.points]
         spread = " to ".join(dict.fromkeys(_digits(end(ratios)) for end in (min, max))) if ratios else ""
-        measured = f" Dots: {model.point_name}, at {spread} × the model." if ratios else ""
+        measured = f" Dots are measured times: {spread} × the prediction." if ratios else ""
         return f"{what} on P = {_count(p)} ranks, buffer size S = {size_text(size, model.binary)}{link}.{measured}"
 
     def _caption(self, at: int) -> Words:

@@ -88,6 +88,8 @@ def _verdict(pair: tuple[Sums, Sums], sizes: list[Array]) -> tuple[str, str]:
         return f"Here the {'ring' if ours < theirs else name} drifts less" if comparable else neutral, outcome
     if 1 / 1.15 < ours / theirs < 1.15:
         return f"Here the ring and the {name} drift about equally far", "Their errors differ by less than 15%."
+    if ring.sampled and abs(math.log(ours / theirs)) < 2 * math.hypot(*map(_sampling_error, pair)):
+        return f"This sample cannot tell the ring from the {name}", "A few large elements make up most of the error."
     if ours < theirs:
         return "Here the ring drifts less", f"The error of the {name} is {theirs / ours:.1f} times that of the ring."
     outcome = f"The ring's error is {ours / theirs:.1f} times that of the {name}."
@@ -95,6 +97,12 @@ def _verdict(pair: tuple[Sums, Sums], sizes: list[Array]) -> tuple[str, str]:
         return f"Here the {name} drifts less", outcome
     reason = f"Both make {ring.ranks - 1} additions, but the ring forms more large sums, which lose the most."
     return f"The {name} drifts less, because its partial sums stay smaller", f"{reason} {outcome}"
+
+
+def _sampling_error(sums: Sums) -> float:
+    """The relative standard error of a typical error that is estimated from a sample."""
+    squares = np.square(sums.errors[-1])
+    return float(squares.std() / squares.mean() / (2 * math.sqrt(len(squares))))
 
 
 def _shared_trouble(pair: tuple[Sums, Sums]) -> str | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import itertools
 import math
 import warnings
 from collections.abc import Sequence
@@ -21,6 +22,7 @@ from ..palette import GREY, colour_of
 
 FORMATS = ("fp32", "fp16", "bf16")
 MAX_REAL_RANKS = 8
+CHECKED_AT_ONCE = 16_384  # elements; a run holds several copies of them for every chunk and rank
 DWARFS = 3  # how many times larger one error must be for a figure to name it instead of the other
 
 
@@ -45,8 +47,8 @@ def traced(function: Any, ranks: int, check: Array | None = None, forms: Sequenc
     reduction = reduction_of(run(function, [np.ones(chunks, np.float32)] * ranks, wire="virtual").trace)
     if check is None or ranks > MAX_REAL_RANKS:
         return Traced(name, function, reduction)
-    for form in forms:
-        inputs = in_format(check, form)
+    for form, start in itertools.product(forms, range(0, check.shape[1], CHECKED_AT_ONCE)):
+        inputs = in_format(check[:, start : start + CHECKED_AT_ONCE], form)
         with warnings.catch_warnings(action="ignore"):  # rounding and overflow are the subject
             outputs = np.array(run(function, list(np.tile(inputs, chunks)), accumulate=form).outputs)
         real, replayed = outputs[:, : inputs.shape[1]], replay(reduction, inputs).outputs

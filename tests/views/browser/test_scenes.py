@@ -110,7 +110,7 @@ def test_the_saved_chart_is_the_live_one(opened, algorithm, against, gamma, p, v
     caption = "".join(part if isinstance(part, str) else part[0] for part in shown._scene.steps[0].caption)
     for part, words in ((".title", shown._scene.title), (".subtitle", shown._scene.subtitle), (".say", caption)):
         expect(page.locator(part)).to_have_text(words)
-    assert "measured, at 2 to 3 × the model" in shown._scene.subtitle
+    assert "measured times: 2 to 3 × the prediction" in shown._scene.subtitle
 
 
 @pytest.mark.parametrize(("size", "theme"), [((866, 647), "light"), ((640, 647), "dark"), ((375, 700), "light")])
