@@ -47,7 +47,8 @@ def orders_scene(pair: tuple[Sums, Sums]) -> Scene:
         typical = rms(sums.errors[-1]) / sums.size if sums.typical().endswith("%") else 0
         marks += histogram.marks(list(zip(times, each, strict=True)), sums.typical(), colour, typical)
         look = {"anchor": "start", "colour": "soft", "size": 12, "only": "wide"}
-        marks.append(text(centre - HALF, BOTTOM + 17, "errors of all elements", **look))
+        label = "errors in the sample" if sums.sampled else "errors of all elements"
+        marks.append(text(centre - HALF, BOTTOM + 17, label, **look))
     source, results = other.algorithm.source, f"ring {ring.typical()}, {name} {other.typical()}"
     return Scene(
         title,
@@ -59,7 +60,7 @@ def orders_scene(pair: tuple[Sums, Sums]) -> Scene:
         marks,
         steps,
         opens=additions,
-        key=f"{ring.ranks} ranks add in {ring.form}. The area of a disc is the size of a partial sum.",
+        key=f"{ring.ranks} ranks add in {ring.form}. The area of a disc is the size of a partial sum.{ring.note()}",
     )
 
 

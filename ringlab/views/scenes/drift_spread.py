@@ -54,7 +54,7 @@ def _scene(pair: tuple[Sums, Sums], panels: list[Histogram]) -> Scene:
         marks,
         steps,
         opens=ranks,
-        key="Each line is the rounding error of one element on its way round the ring.",
+        key="Each line is the rounding error of one element on its way round the ring." + first.note(),
     )
 
 

@@ -115,6 +115,7 @@ def ticks_scene(ring: Traced, values: Array, form: str = "fp16", whole: Gradient
         steps,
         opens=ranks,
         toggle=("Magnify fp32", "Same scale"),
+        key=sums[0].note().strip(),
     )
 
 
