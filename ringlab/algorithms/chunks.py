@@ -14,6 +14,7 @@ from typing import Any
 
 import numpy as np
 
+from ._copies import AddingChunkList, ChunkList
 from ._messages import leaves, map_leaves
 
 
@@ -53,7 +54,7 @@ def _refused(operation):
 class Chunks(list):
     """A list of `p` views that together make up the 1-D array `buffer`.
 
-    Copies and slices are plain lists. It differs from a plain list in three ways:
+    Copies and slices behave as plain lists, except that `+=` on a deep copy adds. It differs from a list in three ways:
 
     - Assignment copies into the buffer, so an earlier `old = chunks[i]` changes too. A slice takes one value for each
       chunk, or one number for all. Assigning a slice's own chunks to it in another order only reorders them.
@@ -72,6 +73,7 @@ class Chunks(list):
     __hash__ = object.__hash__  # type: ignore[assignment]
     _reordered = False  # whether the chunks may have left the order of `_parts`, which is the buffer's
     _overwritten: tuple = ()  # former views of the chunks into which another chunk was copied
+    _shallow_copy = None  # the latest result of `copy.copy`
 
     def __init__(self, buffer, p):
         self._buffer = buffer
@@ -163,10 +165,15 @@ class Chunks(list):
     append, extend, insert = _refused("append()"), _refused("extend()"), _refused("insert()")
     pop, remove, clear = _refused("pop()"), _refused("remove()"), _refused("clear()")
     __delitem__, __imul__ = _refused("del"), _refused("*=")
-    __copy__ = list.copy
+
+    def __copy__(self):
+        self._shallow_copy = ChunkList(self, None if self._reordered else self._buffer)
+        return self._shallow_copy
 
     def __deepcopy__(self, memo):
-        return [copy.deepcopy(part, memo) for part in self]
+        mine = AddingChunkList(self)
+        mine.buffer = self.buffer.view(type(self._buffer)).copy()
+        return mine
 
     def __reduce__(self):  # by default, pickle would fill the list with `extend`
         return Chunks, (self._buffer, len(self)), (self[:], self._parts, self._reordered)

@@ -31,7 +31,9 @@ class ThreadEnded(RuntimeWarning):
     """A thread of a rank has raised an exception that nobody caught: what it had still to do is not done."""
 
 
-CATEGORIES = {kind.__name__: kind for kind in (NotFinite, Overflow, WrappedAround, LowPrecision, ThreadEnded)}
+CATEGORIES = {
+    kind.__name__: kind for kind in (NumberWarning, NotFinite, Overflow, WrappedAround, LowPrecision, ThreadEnded)
+}
 
 
 def tell(text, category):

@@ -66,7 +66,8 @@ def test_maximum_and_minimum(name):
     [
         m
         for m in vars(algorithms).values()
-        if inspect.ismodule(m) and m.__name__.split(".")[-1] not in ("_messages", "bugs", "chunks", "movement")
+        if inspect.ismodule(m)
+        and m.__name__.split(".")[-1] not in ("_copies", "_messages", "bugs", "chunks", "movement")
     ],
     ids=str,
 )

@@ -25,6 +25,7 @@ from ...wires.dtypes import dtype_of, is_short
 from ...wires.matching import new_context
 from ...wires.tensors import is_tensor, like, to_numpy
 from ...wires.transfer import BORROW, COPY, LEND, REPLAY
+from ._pitfalls import MAX_WATCHED, SeenIntegers, warn_of_lost_assignments
 from .collective import PLAIN, Plan, Variant
 from .data_movement import DataMovement, shift_of
 from .operations import check_operation
@@ -388,14 +389,18 @@ class Comm(DataMovement):
             send, recv = _cast(send, recv, plan.casting)
         kind = RowChunks if plan.allowed and endpoint.can_lend and not self._state.wrapped else Chunks
         chunks = kind(buffer if adder is np.ndarray else buffer.view(adder), self.size)
-        line = self._line()
+        line, seen = self._line(), None
         endpoint.enter(number, call, line)
         if plan.ours:
             endpoint.line = line or plan.function.__code__.co_firstlineno  # the latter in programs of ours
         try:
             endpoint.use(plan.allowed, chunks)
             if adder is not np.ndarray:
-                pair = send, lambda src: viewed(recv(src), adder)
+                integers = buffer.dtype.kind in "iu"
+                if integers and not plan.ours and buffer.size <= MAX_WATCHED:
+                    seen = SeenIntegers(buffer, recv)
+                    recv = seen.recv
+                pair = send, lambda src: viewed(recv(src), adder, integers)
                 returned = plan.run(chunks, self.rank, *(pair if plan.ours else with_keywords(*pair)))
             elif plan.ours:  # the same as below, prepared: it saves a microsecond
                 returned = self._told.run(plan.run, chunks, self.rank, send, recv)
@@ -411,7 +416,13 @@ class Comm(DataMovement):
             raise
         finally:
             endpoint.leave()
-        return buffer if returned is chunks and not chunks._reordered else self._returned(returned, chunks)
+        if returned is not chunks or chunks._reordered:
+            buffer = self._returned(returned, chunks)
+        elif chunks._shallow_copy is not None:
+            warn_of_lost_assignments(chunks, chunks._shallow_copy)
+        if seen is not None:
+            seen.warn_of_sums(buffer, plan.op)
+        return buffer
 
     def _returned(self, returned, chunks):
         """The flat array of what a learner's algorithm returned; WrongResult when it is no result."""
