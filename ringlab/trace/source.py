@@ -8,7 +8,8 @@ import sys
 import types
 
 from ..verdicts import locations
-from ._source_text import has_changed, in_its_cell
+from ._autoreload import relocated
+from ._source_text import has_changed, in_its_cell, shipped_file
 
 PACKAGE = os.path.dirname(os.path.dirname(os.path.abspath(__file__))) + os.sep
 ALGORITHMS, CHUNKS = PACKAGE + "algorithms" + os.sep, PACKAGE + os.path.join("algorithms", "chunks.py")
@@ -167,7 +168,7 @@ def source_of(function):
             first = code.co_firstlineno + skipped
             lines = inspect.getblock(cell[first - 1 :])
         else:
-            lines, first = inspect.getsourcelines(function)
+            lines, first = inspect.getsourcelines(relocated(code) if code else function)
         return [(first + i, text.rstrip("\n")) for i, text in enumerate(lines)]
     except (OSError, TypeError, StopIteration):
         return None
@@ -176,7 +177,7 @@ def source_of(function):
 def file_of(function):
     """The file (or notebook cell) that a function's code says it comes from, or None."""
     code = getattr(inspect.unwrap(function), "__code__", None) if callable(function) else None
-    return getattr(code, "co_filename", None)
+    return shipped_file(code) if inspect.iscode(code) else None
 
 
 def of_file(file):

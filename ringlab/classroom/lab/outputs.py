@@ -53,11 +53,16 @@ def _start_kernel(start=nbval.kernel.start_new_kernel, **options):
     """A kernel that does not come up gets a second try; no cell has run by then.
 
     Jupyter picks its ports before the kernel binds them, so one that starts beside it may take them meanwhile.
+    Cells enter the kernel's history, as in Jupyter, because ringlab takes their line numbers from there.
     """
+    options["extra_arguments"] = [*options.get("extra_arguments", ()), "--HistoryManager.hist_file=:memory:"]
     try:
-        return start(**options)
+        manager, client = start(**options)
     except RuntimeError:
-        return start(**options)
+        manager, client = start(**options)
+    execute = client.execute
+    client.execute = lambda code, **how: execute(code, **how | {"store_history": True})
+    return manager, client
 
 
 @pytest.hookimpl(trylast=True)  # after nbval has checked its own options

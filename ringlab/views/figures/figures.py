@@ -70,9 +70,8 @@ class Figure:
         """Show the text as a second output, because a front end that draws the chart ignores the first one's HTML."""
         from IPython.display import display
 
-        callers = (frame for frame, _ in traceback.walk_stack(inspect.currentframe()))
-        if any(frame.f_code is display.__code__ and frame.f_locals["display_id"] for frame in callers):
-            raise NotImplementedError  # IPython then shows the bundle as one output, which the id can update
+        if _needs_one_output():
+            raise NotImplementedError  # IPython then takes the bundle
         bundle = self._repr_mimebundle_()
         if not in_jupyter():
             display(bundle, raw=True)
@@ -100,6 +99,19 @@ class Figure:
         return (  # a dark page inverts the picture, and Quarto leaves a nostretch image in its place
             f'<img alt="{alt}" src="{source}" class="{TURNS} nostretch" style="max-width:100%">{self._folded_text()}'
         )
+
+
+def _needs_one_output():
+    """Whether IPython's formatter was asked for data to keep, as by an `Output` widget or for a display id."""
+    from IPython.core.displayhook import DisplayHook
+    from IPython.core.formatters import DisplayFormatter
+    from IPython.display import display
+
+    frames = (frame for frame, _ in traceback.walk_stack(inspect.currentframe()))
+    caller = next((frame.f_back for frame in frames if frame.f_code is DisplayFormatter.format.__code__), None)
+    if caller is None or caller.f_code is DisplayHook.compute_format_data.__code__:
+        return False
+    return caller.f_code is not display.__code__ or bool(caller.f_locals["display_id"])
 
 
 LEGEND = {"orientation": "h", "x": 0, "yref": "container", "yanchor": "top", "traceorder": "normal"}
