@@ -17,6 +17,7 @@ import numpy as np
 from ..wires import codec
 from ..wires.pipe import ready
 from ..wires.socket_errors import SocketErrors
+from ._deadline import Deadline
 
 HAND_OVER_SECONDS = 60
 FRAME = struct.Struct("<IQ")  # length of the header, length of the payload
@@ -56,9 +57,9 @@ class Channel:
         self.queue({**order, "ends": len(ends)})
         if not ends:
             return
-        deadline = time.monotonic() + HAND_OVER_SECONDS
+        deadline = Deadline(HAND_OVER_SECONDS, lambda: [pid])
         while self.open and (self.writing or not ready((), [self.sock], 0)):
-            if time.monotonic() > deadline:
+            if deadline.expired():
                 raise OSError(errno.ETIMEDOUT, f"process {pid} did not take its links within {HAND_OVER_SECONDS} s")
             pump([self], 0.02)
         for attempts_left in reversed(range(500)):

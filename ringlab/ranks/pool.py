@@ -18,6 +18,7 @@ from .launching.forked import close_server, forget_server
 from .launching.launcher import Launcher
 from .launching.process import check_start
 from .process_group import ProcessGroup
+from .progress import EVERY, _Waiting
 from .worker import serving, traces_left
 
 CLOSE_SECONDS = 10  # at most this long `close` waits for a call that it has ended, and `kill` for a rank
@@ -278,7 +279,9 @@ class _Starter(threading.Thread):
         """Return when it is done."""
         if self.ident is None:  # an interrupt came just before its start
             self.begin()
-        self._ended.wait()
+        with _Waiting("the ranks to start") as notice:
+            while not self._ended.wait(EVERY):
+                notice.tick()
 
 
 def _end(starter, groups):

@@ -9,6 +9,7 @@ import time
 from typing import Any
 
 PATIENCE = 2.0  # seconds before a bar is shown
+SLOW_START = 15.0  # seconds before a notice says what a start is waiting for
 EVERY = 0.1  # seconds between two looks at it
 
 
@@ -17,6 +18,8 @@ class Progress:
 
     total: the count at the end, or None when it is not known.
     """
+
+    _format: str | None = None
 
     def __init__(self, what, total=None, unit="messages"):
         self._what, self._total, self._unit = what, total, unit
@@ -54,10 +57,26 @@ class Progress:
         from tqdm.auto import tqdm  # a widget in Jupyter, text in a terminal
 
         options = {"desc": self._what, "total": self._total, "initial": count, "unit": f" {self._unit}"}
+        options["bar_format"] = self._format
         if not any(base.__module__ == "tqdm.notebook" for base in getattr(tqdm, "__mro__", ())):
             return tqdm(**options, leave=False, mininterval=EVERY)
         from IPython.display import display
 
         bar = tqdm(**options, leave=False, mininterval=EVERY, display=False)
-        self._output = display(bar.container, display_id=True)
+        if not bar.disable:
+            self._output = display(bar.container, display_id=True)
         return bar
+
+
+class _Waiting(Progress):
+    """A notice of what a slow start is waiting for, with the seconds so far. Call `tick` while waiting."""
+
+    _format = "{desc}: {n} s"
+
+    def __init__(self, what: str) -> None:
+        super().__init__(f"Waiting for {what}")
+        self._begin = time.monotonic()
+        self._next += SLOW_START - PATIENCE
+
+    def tick(self) -> None:
+        self.reach(int(time.monotonic() - self._begin))

@@ -43,7 +43,7 @@ def until_blamed(monkeypatch, share, limit, most=1000.0):
     [
         (1, 5.25, 4.75),  # it had a core all the time
         (0.5, 9.5, 9.0),  # half a second, and then half of nine
-        (0.01, 50.5, 50.25),  # ten times its limit is all that it gets
+        (0.01, 150.5, 150.25),  # thirty times its limit is all that it gets
     ],
 )
 def test_a_rank_has_its_whole_limit_on_a_core(monkeypatch, share, seconds, asked):

@@ -70,7 +70,7 @@ from ringlab.ranks.launching import forked, launcher
 resource_tracker.ensure_running()
 before = psutil.Process().children()
 os.environ["PYTHONPATH"] = sys.argv[1]
-launcher.STARTUP_SECONDS = forked.ANSWER_SECONDS = 0.3
+launcher.STARTUP_SECONDS = forked.ANSWER_SECONDS = forked.IMPORT_SECONDS = 0.3
 try:
     exec(sys.argv[2])
 except (rl.verdicts.StartupFailed, OSError) as error:
@@ -89,6 +89,7 @@ sys.exit(len(left))
         ("rl.World(2).ready()", "the fork server, which starts the ranks, was not up"),
         ("rl.World(2, start='spawn').ready()", "rank 0 was not up"),
         ("forked.server().ask({'load': ['x'] * 10**6})", "the fork server did not answer"),
+        ("forked.preload(['torch'], 'PyTorch')", "the import of PyTorch made no progress"),
     ],
 )
 def test_a_start_that_hangs_is_reported_and_ended(tmp_path, code, says):

@@ -9,6 +9,7 @@ from typing import Any
 
 import numpy as np
 
+from ...ranks._deadline import Deadline
 from ...verdicts import NoResource
 from ...wires.call_log import REGION
 from ...wires.record import DOING, EVENT
@@ -127,8 +128,8 @@ class FarRank:
         """Stack of the rank as a list of [file, line, function], or None when it does not say."""
         if self.about["answers"] >= self.asked:
             self.ask()
-        end = time.monotonic() + seconds
-        while self.about["answers"] < self.asked and time.monotonic() < end and self.alive:
+        deadline = Deadline(seconds, lambda: [self.pid])
+        while self.about["answers"] < self.asked and not deadline.expired() and self.alive:
             time.sleep(PAUSE)
             self.look()
         return self.about["where"] if self.about["answers"] >= self.asked else None

@@ -14,6 +14,7 @@ import tempfile
 import time
 from pathlib import Path
 
+from ...ranks._deadline import Deadline, process_tree
 from ...ranks.interfaces import Group
 from ...ranks.launching.launcher import reporting_os_errors
 from ...ranks.launching.process import RANK_ENVIRONMENT, folder
@@ -57,7 +58,7 @@ class MpiGroup(Group):
         self._order()
         words = command(launcher, self.size, self._hosts, self._folder)
         env = {**os.environ, **RANK_ENVIRONMENT, **mpiexec.environment(launcher)}
-        env["PYTHONPATH"] = os.pathsep.join(filter(None, [_ours(), env.get("PYTHONPATH")]))
+        env["PYTHONPATH"] = _python_path()
         self._said = open(os.path.join(self._folder, "said"), "w+b")
         self._job = subprocess.Popen(
             words,
@@ -72,7 +73,8 @@ class MpiGroup(Group):
             os.write(self._job.stdin.fileno(), b"\n")  # rank 0 hears the end of this pipe when the kernel is gone
 
     def _wait_until_up(self):
-        end, waiting = time.monotonic() + UP_SECONDS, set(range(self.size))
+        deadline = Deadline(UP_SECONDS, lambda: process_tree(self._job.pid), importing=True)
+        waiting = set(range(self.size))
         while waiting:
             for rank in sorted(waiting):
                 one = self.ranks[rank]
@@ -85,7 +87,7 @@ class MpiGroup(Group):
                     waiting.discard(rank)
             if waiting and self._job.poll() is not None:
                 raise mpiexec.translated(self._words_said(), self.size)
-            if time.monotonic() > end:
+            if waiting and deadline.expired():
                 head = f"{plural(len(waiting), 'rank')} of {self.size} did not come up within {UP_SECONDS} s"
                 raise StartupFailed(head, "err.full() has what the launcher said", details=[self._words_said()])
             time.sleep(PAUSE * 10)
@@ -211,7 +213,7 @@ class MpiGroup(Group):
 
 def command(launcher, ranks, hosts=(), place="FOLDER"):
     """The words that start the job."""
-    program = [sys.executable, "-m", "ringlab.backends.mpi.mpi_job", place, str(ranks)]
+    program = [sys.executable, "-P", "-m", "ringlab.backends.mpi.mpi_job", place, str(ranks)]
     return mpiexec.command(launcher, ranks, hosts, program, place)
 
 
@@ -223,6 +225,10 @@ def _place(launcher, hosts):
     return folder() if far else None
 
 
-def _ours():
-    """The folder in which `ringlab` is."""
-    return str(Path(__file__).resolve().parents[3])
+def _python_path():
+    """The PYTHONPATH with which a rank imports this copy of ringlab, whatever else is installed."""
+    ours = Path(__file__).resolve().parents[3]
+    paths = [str(ours), os.environ.get("PYTHONPATH")]
+    if any(file.stem in sys.stdlib_module_names for file in ours.glob("*.py")):  # a learner's random.py in the clone
+        paths.insert(0, os.path.dirname(os.__file__))
+    return os.pathsep.join(filter(None, paths))

@@ -37,7 +37,7 @@ def main(folder, ranks):
     """Start the rank, and keep it until the kernel says stop or is gone."""
     if any(os.environ.get(name) != value for name, value in RANK_ENVIRONMENT.items()):
         os.environ.update(RANK_ENVIRONMENT)  # some must be there when Python starts, and launchers may drop them
-        os.execv(sys.executable, [sys.executable, "-m", "ringlab.backends.mpi.mpi_job", folder, str(ranks)])
+        os.execv(sys.executable, [sys.executable, "-P", "-m", "ringlab.backends.mpi.mpi_job", folder, str(ranks)])
     if not os.path.isdir(folder):
         here = socket.gethostname()
         sys.exit(f"ringlab: {here} does not see the folder {folder}; name one that all hosts share: RINGLAB_MPI_FOLDER")

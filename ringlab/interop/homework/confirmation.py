@@ -7,12 +7,14 @@ import os
 import subprocess
 import sys
 import tempfile
+import time
 from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
 import psutil
 
+from ...ranks._deadline import Deadline, process_tree
 from ...ranks.serialization.shipping import packed
 from ...verdicts import NoResource, RinglabError
 from ...verdicts.wording import listed, plural
@@ -103,7 +105,7 @@ def _is_consequence(report: Report) -> bool:
 
 def _on_gloo(job: Job, ranks: int, folder: str, limit: float) -> str:
     config = TorchConfig("gloo", "pipe", regions=False, initialize=True)
-    limits = {"timeout": limit, "deadline": limit, "progress": False}
+    limits = {"timeout": limit, "deadline": None, "progress": False}
     try:
         launcher.start(real_rank.on_gloo, ranks, config, "ring", (job, folder), PRELOADED, **limits)
     except RinglabError as error:
@@ -112,26 +114,29 @@ def _on_gloo(job: Job, ranks: int, folder: str, limit: float) -> str:
 
 
 def _on_mpi(job: Job, ranks: int, folder: str, limit: float) -> str:
-    from ...backends.mpi import leftovers, mpiexec
+    from ...backends.mpi import leftovers, mpi_group, mpiexec
 
     if sys.platform == "win32" or importlib.util.find_spec("mpi4py") is None:
         raise NoResource("that needs mpi4py, on Linux or macOS")
     if (chosen := mpiexec.chosen()).kind == "slurm":
         raise NoResource("the launcher is Slurm's, which would queue a job")
     Path(folder, "job").write_bytes(packed(job))
-    paths = [*map(os.path.abspath, sys.path), str(Path(__file__).parents[3])]
+    paths = map(os.path.abspath, sys.path)
     words = mpiexec.command(chosen, ranks, (), [sys.executable, "-P", "-c", MPI_RANK, folder, *paths], folder)
     # A process that MPI has started, or has set up itself, would otherwise pass its own job on to these ranks.
     env = {name: value for name, value in os.environ.items() if not name.startswith(("PMI_", "PMIX_", "MPI4PY_RC"))}
     env |= {"OMP_NUM_THREADS": "1", "OPENBLAS_NUM_THREADS": "1", **mpiexec.environment(chosen)}
+    env["PYTHONPATH"] = mpi_group._python_path()
     with open(os.path.join(folder, "errors"), "w+b") as errors:
         process = subprocess.Popen(
             words, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=errors, env=env, start_new_session=True
         )
         try:
-            process.wait(limit)
-        except subprocess.TimeoutExpired:
-            return "the launcher did not finish in time"
+            deadline = Deadline(limit, lambda: process_tree(process.pid))
+            while process.poll() is None:
+                if deadline.expired():
+                    return "the launcher did not finish in time"
+                time.sleep(0.02)
         finally:
             _end(process)
             for listing in Path(folder).glob("*.segments"):

@@ -17,6 +17,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from ...backends.mpi.leftovers import mapped_by
+from ...ranks._deadline import LoadClock, process_tree
 from ...ranks.serialization.arrivals import load
 from ...ranks.worker.traces_left import LIBRARIES
 from ...trace.source import PACKAGE
@@ -69,13 +70,12 @@ class Rank:
     def __init__(self, job: Job, folder: str, rank: int, size: int) -> None:
         self._job, self._folder, self._size = job, folder, size
         self._now = Report("running", rank)
-        self._began = self._moved = time.monotonic()
+        self._seconds = self._moved = 0.0  # on the clock of `_watch`
         self._ended, self._stuck = threading.Event(), False
 
     def run(self, barrier: Callable[[], object], **mpi: object) -> None:
         """Call the function, with a `barrier` after each call. The first mistake ends the process."""
         barrier()
-        self._began = self._moved = time.monotonic()
         signal.signal(PROBE, self._note_progress)
         threading.Thread(target=self._watch, args=(threading.get_ident(),), daemon=True).start()
         with open(os.devnull, "w", encoding="utf-8") as nowhere, contextlib.redirect_stdout(nowhere):
@@ -107,20 +107,23 @@ class Rank:
 
     def _note_progress(self, *_: object) -> None:
         """Python runs a signal handler only while the main thread is not blocked in a library."""
-        self._moved = time.monotonic()
+        self._moved = self._seconds
 
     def _watch(self, main: int) -> None:
         patience = self._job.patience
+        ranks = process_tree(os.getppid())
+        clock = LoadClock(lambda: ranks)
         while not self._ended.wait(TICK):
+            stuck = self._seconds - self._moved > patience  # before the clock advances, which it may do in a jump
+            now = self._seconds = clock.seconds()
             _thread.interrupt_main(PROBE)
-            now = time.monotonic()
-            if (stuck := now - self._moved > patience) != self._stuck:
+            if stuck != self._stuck:
                 self._stuck = stuck
                 frames = traceback.walk_stack(sys._current_frames()[main]) if stuck else ()
                 self._report("stuck" if stuck else "running", "", frames)
             if stuck and all(report.state in ("stuck", "done") for report in reports(self._folder)):
                 os._exit(1)
-            if now - self._began > 2 * patience + 1 and (not stuck or now - self._began > 4 * patience + 1):
+            if now > 2 * patience + 1 and (not stuck or now > 4 * patience + 1):
                 self._stop("slow")
 
     def _stop(self, state: str, text: str = "", frames: Iterable[tuple[FrameType, int]] = ()) -> None:

@@ -119,7 +119,7 @@ def start(
         raise BadInput("Gloo uses its own algorithms and links", 'leave out algorithm= and network=, or backend="gloo"')
     require_torch()
     if pool.START == "forkserver" and backend_of(config.wire).local:
-        preload(preloaded)
+        preload(preloaded, "PyTorch")
     with tempfile.TemporaryDirectory(prefix="ringlab-") as folder, World(ranks, config.wire) as world:
         program = functools.partial(_main, function, dataclasses.replace(config, folder=folder))
         vars(program).update(__name__=name_of(function), __wrapped__=function)  # for traces and error messages

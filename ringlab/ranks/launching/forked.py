@@ -8,11 +8,13 @@ import socket
 import subprocess
 import sys
 import threading
-import time
 
+from ...verdicts import Interrupted, StartupFailed
 from ...verdicts._debugger import without_debugger
 from ...wires.pipe import ready
 from ...wires.segment import nameless_file
+from .._deadline import Deadline
+from ..progress import _Waiting
 from . import FATE, HEAD
 from .process import here, identity, pair
 
@@ -31,6 +33,8 @@ from ringlab.ranks.launching import forkserver
 forkserver.main()
 """
 ANSWER_SECONDS = 60  # after which a server that takes no request is killed
+IMPORT_SECONDS = 180  # that `preload` waits without any progress: one large shared library can take minutes to read
+POLL_SECONDS = 0.05
 starting = threading.Lock()  # held while any worker starts: spawning changes os.environ, forking needs the server
 _servers: list["Server"] = []  # the one fork server of this process, once there is one
 
@@ -64,6 +68,12 @@ class Forked:
         """Its exit code, or minus the signal that ended it; None while it runs, and when nobody knows."""
         return FATE.unpack(self._said[FATE.size :])[0] if self._listen(2 * FATE.size) else None
 
+    def pids(self):
+        """The processes that a wait for this one depends on: the server, and the rank once it is forked."""
+        if self._has_said(FATE.size):
+            return [self._server.pid, max(0, FATE.unpack_from(self._said)[0])]
+        return [self._server.pid]
+
     def join(self, seconds):
         """Wait at most so long for its end."""
         self._listen(2 * FATE.size, seconds)
@@ -90,12 +100,13 @@ class Forked:
 
     def _listen(self, size, seconds=0.0):
         """Whether the server has said `size` bytes about it, within so many seconds; threads may ask at once."""
-        end = time.monotonic() + seconds
+        if not seconds:
+            return self._has_said(size)
+        deadline = Deadline(seconds, self.pids)
         while not self._has_said(size):
-            left = end - time.monotonic()
-            if self._ended or self._fate < 0 or left <= 0:
+            if self._ended or self._fate < 0 or deadline.expired():
                 return False
-            ready([self._fate], (), left)
+            ready([self._fate], (), min(seconds, POLL_SECONDS))
         return True
 
     def _has_said(self, size):
@@ -135,6 +146,7 @@ class Server:
                 cwd="/",
                 start_new_session=True,  # whoever ends this process's whole group leaves the ranks to the server
             )
+        self.pid = self._process.pid
 
     def last_words(self):
         """The last line that it wrote on its way up, '' when all went well."""
@@ -168,11 +180,20 @@ class Server:
         text = json.dumps(request).encode()
         with self._lock:
             try:
+                self._await_room()
                 socket.send_fds(self._line, [HEAD.pack(len(text))], lines)
-                self._line.sendall(text)
+                while text:
+                    self._await_room()
+                    text = text[self._line.send(text) :]
             except TimeoutError:
                 self.kill()
                 raise OSError(errno.ETIMEDOUT, f"the fork server did not answer within {ANSWER_SECONDS} s") from None
+
+    def _await_room(self):
+        deadline = Deadline(ANSWER_SECONDS, lambda: [self.pid], importing=True)
+        while self.intact and not ready((), [self._line], POLL_SECONDS):
+            if deadline.expired():
+                raise TimeoutError
 
     def kill(self):
         """End a server that does not answer. Its ranks die with it."""
@@ -227,10 +248,29 @@ def load_libraries(names):
                 one.ask({"load": new})
 
 
-def preload(names):
-    """Have the fork server import modules that are known to start no thread, before it forks further ranks."""
-    with contextlib.suppress(OSError), starting:  # starting the ranks will report what is wrong
-        server().ask({"preload": names})
+def preload(names, what="libraries"):
+    """Have the fork server import modules that are known to start no thread, and wait while it makes progress."""
+    with contextlib.suppress(OSError):  # starting the ranks will report what is wrong
+        done, theirs = pair()
+        with done:
+            with theirs, starting:
+                importer = server()
+                importer.ask({"preload": names}, [theirs.fileno()])
+            try:
+                _await_import(importer, done, what)
+            except KeyboardInterrupt:
+                raise Interrupted("the call was interrupted", f"the import of {what} continues") from None
+
+
+def _await_import(importer, done, what):
+    deadline = Deadline(IMPORT_SECONDS, lambda: [importer.pid], importing=True)
+    with _Waiting(f"the import of {what}") as notice:
+        while not ready([done], (), POLL_SECONDS):
+            notice.tick()
+            if deadline.expired():
+                importer.kill()
+                head = f"the import of {what} made no progress for {IMPORT_SECONDS} s"
+                raise StartupFailed(head, "check that the same import finishes in a terminal, then try again")
 
 
 def close_server(unless):

@@ -115,6 +115,9 @@ def _answer(line, family, ours):
         libraries.load(request["preload"])
         gc.freeze()
         gc.enable()
+        for done in lines:
+            _tell(done, 0)
+            os.close(done)
         return True
     if "load" in request:
         with contextlib.suppress(OSError):  # no process to spare: ranks import for themselves

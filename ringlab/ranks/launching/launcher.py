@@ -5,7 +5,6 @@ import errno
 import os
 import socket
 import sys
-import time
 from collections.abc import Iterable, Iterator
 from typing import Any
 
@@ -13,11 +12,13 @@ from ...verdicts import NoResource, StartupFailed, machine, shadows
 from ...verdicts._debugger import without_debugger
 from ...verdicts.interrupts import held_back
 from ...wires.record import Block, Record
+from .._deadline import Deadline
 from ..channel import Channel, pump
+from ..progress import _Waiting
 from . import forked, portable, preflight
 from .process import Spawned, Worker, environment, pair
 
-STARTUP_SECONDS = 60
+STARTUP_SECONDS = 60  # without progress
 MAX_RESTARTS = 5  # workers that may die while starting before the launcher gives up
 DOCTOR = f"run `{machine.lab_command()} doctor`: it says what this machine lacks"
 
@@ -47,7 +48,7 @@ class Launcher:
             for slot in sorted(self.starting):
                 stuck = self.method == "forkserver" and self.workers[slot].process.give_up()
                 who = "the fork server, which starts the ranks," if stuck else f"rank {slot}"
-                raise StartupFailed(f"{who} was not up after {STARTUP_SECONDS} s", DOCTOR, rank=slot)
+                raise StartupFailed(f"{who} was not up after {STARTUP_SECONDS} s without progress", DOCTOR, rank=slot)
 
     def fill(self) -> list[int]:
         """Start a worker in every empty slot without waiting for it, and return those slots."""
@@ -59,7 +60,7 @@ class Launcher:
         return empty
 
     def await_startup(self, seconds: float) -> list[int]:
-        """Wait at most `seconds` for the starting workers, and return the slots of those that died first."""
+        """Wait for the starting workers, at most `seconds` without progress; return the slots of those that died."""
         self.starting -= self.replies(self.starting, {}, seconds).keys()
         dead = sorted(slot for slot in self.starting if not self.workers[slot].reachable)
         self.starting -= set(dead)
@@ -67,20 +68,26 @@ class Launcher:
 
     def replies(self, slots: Iterable[int], order: dict[str, Any], seconds: float) -> dict[int, Any]:
         """The workers' acknowledgements of `order` ({} for start-up), without those that die or take too long."""
-        deadline, replies = time.monotonic() + seconds, {}
-        waiting = {slot: self.workers[slot] for slot in slots}
-        while waiting:
-            late, dead = time.monotonic() >= deadline, [slot for slot in waiting if not waiting[slot].reachable]
-            pump([worker.channel for worker in waiting.values()], 0 if late or dead else 0.02)
-            for slot, worker in waiting.items():
-                for message in iter(worker.channel.receive, None):
-                    if message["say"] == "failed":
-                        raise NoResource(f"rank {slot} cannot start: {message['text'][:200]}", DOCTOR, rank=slot)
-                    if message["say"] == "dropped":  # it read the order where it expected "go"
-                        worker.channel.queue(order)
-                    if message["say"] == "ack" and message.get("number") == order.get("number"):
-                        replies[slot] = message
-            waiting = {slot: waiting[slot] for slot in waiting if not (late or slot in replies or slot in dead)}
+        waiting, replies = {slot: self.workers[slot] for slot in slots}, {}
+
+        def pids() -> set[int]:
+            return {pid for worker in waiting.values() for pid in worker.process.pids()}
+
+        deadline = Deadline(seconds, pids, importing=not order)
+        with _Waiting("the ranks to answer" if order else "the ranks to start") as notice:
+            while waiting:
+                notice.tick()
+                late, dead = deadline.expired(), [slot for slot in waiting if not waiting[slot].reachable]
+                pump([worker.channel for worker in waiting.values()], 0 if late or dead else 0.02)
+                for slot, worker in waiting.items():
+                    for message in iter(worker.channel.receive, None):
+                        if message["say"] == "failed":
+                            raise NoResource(f"rank {slot} cannot start: {message['text'][:200]}", DOCTOR, rank=slot)
+                        if message["say"] == "dropped":  # it read the order where it expected "go"
+                            worker.channel.queue(order)
+                        if message["say"] == "ack" and message.get("number") == order.get("number"):
+                            replies[slot] = message
+                waiting = {slot: waiting[slot] for slot in waiting if not (late or slot in replies or slot in dead)}
         return replies
 
     def dismiss(self, slot: int) -> None:

@@ -9,6 +9,8 @@ import time
 from collections import deque
 
 from ...verdicts import BadInput, StartupFailed
+from ...wires.pipe import ready
+from .._deadline import Deadline
 from ..channel import receive_message
 from .portable import exit_status
 
@@ -142,10 +144,14 @@ class Spawned:
             return False
         return True
 
+    def pids(self):
+        """The processes that a wait for this one depends on."""
+        return [self.pid]
+
     def join(self, seconds):
         """Wait at most so long for its end."""
-        end = time.monotonic() + seconds
-        while self.alive and time.monotonic() < end:
+        deadline = Deadline(seconds, self.pids)
+        while self.alive and not deadline.expired():
             self._process.join(min(0.1, seconds))
 
     def kill(self):
@@ -209,7 +215,11 @@ class Worker:
         answer = None
         try:
             while self._asked:
-                self._life.settimeout(max(0.01, self._asked[-1] + seconds - time.monotonic()))
+                deadline = Deadline(max(0.05, self._asked[-1] + seconds - time.monotonic()), self.process.pids)
+                self._life.settimeout(max(0.01, seconds))
+                while not ready([self._life], (), 0.01):
+                    if deadline.expired():
+                        return None
                 answer = receive_message(self._life)
                 self._asked.popleft()
         except (OSError, EOFError):

@@ -8,7 +8,7 @@ import os
 import sys
 import time
 
-AT_MOST = 10  # times its limit is all that a process gets, however little of a core it had
+AT_MOST = 30  # times its limit is all that a process gets, however little of a core it had
 ACTIVE = 0.02  # share of a core above which a process of unknown state counts as wanting one
 
 

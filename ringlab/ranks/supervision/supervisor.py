@@ -13,6 +13,7 @@ from ...verdicts.given import Limits
 from ...verdicts.waits import hopeless
 from ...wires.record import BACKGROUND, CALL, CURRENT, EVENTS, INSIDE, LENDING, MOVED, RECEIVING, THREADED
 from ...wires.virtual.rounds import clocks_of
+from .._deadline import Deadline
 from ..interfaces import FailurePolicy
 from ..launching.forked import load_libraries
 from ..launching.process import here
@@ -126,6 +127,7 @@ class Supervisor:
 
     def _await(self, word, limit, longest):
         self._limit, self._longest, self._began = limit, longest, self._watch.seconds
+        self._default_deadline = Deadline(longest, lambda: [rank.process.pid for rank in self.ranks])
         pending = set(self.members)
         next_look = time.monotonic() + TICK
         while pending:
@@ -176,8 +178,15 @@ class Supervisor:
             self._report_deadlock()
         self._last_states = states
         self._check_stall(states, pending)
-        if self._watch.seconds - self._began > self._longest and (self._limits.strict or self._goes_round()):
+        if self._is_overdue():
             self._report_too_long()
+
+    def _is_overdue(self):
+        """A deadline that was asked for is in wall-clock time. The default one stretches on a busy machine."""
+        late = self._watch.seconds - self._began > self._longest
+        if self._limits.strict:
+            return late
+        return self._default_deadline.expired() and late and self._goes_round()
 
     def _may_go_on(self, rank, waits, done):
         """Whether another thread of a rank that waits may still send: it has the whole time limit for that."""
