@@ -75,18 +75,20 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     "A crash loses the work": lambda x, y: (
         y["progress"][1:][np.diff(y["progress"]) < 0].tolist() == y["checkpoints"][[0, 2]].tolist() == [10, 30]
     ),
-    "The best checkpoint": lambda x, y: y["total"].argmin() == abs(y["saving"] - y["repeated work"]).argmin(),
+    "Checkpoints waste least where the terms cross": lambda x, y: (
+        y["total"].argmin() == abs(y["saving"] - y["repeated work"]).argmin()
+    ),
     "The ring shrinks only when": lambda x, y: (
         y["spares = 1"][[0, 6, -1]].tolist() == [4, 4, 3] and y["spares = 0"][[0, 6, -1]].tolist() == [4, 3, 2]
     ),
     "The exponential graph agrees fastest": lambda x, y: (
         y["ring"][-1] > 100 * y["grid"][-1] > 1e4 * y["exponential"][-1]
     ),
-    "On average, random pairs": lambda x, y: y["ring"][-1] > 100 * y["random pairs"][20::21].max(),
-    "Many local steps can slow": lambda x, y: (
+    "Random pairs agree fast, even on many ranks": lambda x, y: y["ring"][-1] > 100 * y["random pairs"][20::21].max(),
+    "On non-IID data, local steps can slow learning": lambda x, y: (
         y["IID, K = 20"][-1] < 1.1 * y["IID, K = 1"][-1] and y["non-IID, K = 20"][-1] // y["non-IID, K = 1"][-1] == 4
     ),
-    "With many local steps, FedAvg": lambda x, y: (
+    "For large K, FedAvg only averages the minima": lambda x, y: (
         (np.diff(abs(y["FedAvg"] - y["true minimum"])) >= 0).all() and y["FedAvg"][[0, -1]] == pytest.approx([0.8, 0.5])
     ),
     "An absent client can stall": lambda x, y: (
@@ -98,22 +100,22 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
         == {bars(x["sending"])[-1, 1]}  # all replies start when the slowest has sent
     ),
     "For small messages, the tree": lambda x, y: rises(y["ring"] / y["tree"]) and all(y["ring"] > y["tree"]),
-    "The model is most optimistic for medium": lambda x, y: all(
+    "The model is most optimistic at medium": lambda x, y: all(
         max(y[job][[0, 1, 4, 5]]) < 2 < 3 < min(y[job][2:4]) and round(max(y[job])) == worst
         for job, worst in (("8 hosts", 9), ("256 hosts", 5))
     ),
     "DDP queues a bucket": lambda x, y: during(x["all-reduce"], x["backward"]),
-    "With the built-in ring, the loss": lambda x, y: y["the built-in ring"] == pytest.approx(y["Gloo"][::4], rel=1e-4),
+    "The loss with the built-in ring": lambda x, y: y["the built-in ring"] == pytest.approx(y["Gloo"][::4], rel=1e-4),
     "FSDP communicates in both passes": lambda x, y: all(
         during(x["all-gather"], x[name]) for name in ("forward", "backward")
     ),
     "Tensor parallelism sends less": lambda x, y: (
         np.sign(y["tensor parallel"] - y["data parallel"]).tolist() == [-1, -1, 0, 1]
     ),
-    "Stages wait while": lambda x, y: (
+    "Stages wait as the pipeline fills and drains": lambda x, y: (
         seconds_by_lane(x["waiting"], y["waiting"]).tolist() == [90] * 4 and most_held(x) == 8
     ),
-    "1F1B holds no more": lambda x, y: most_held(x) == 4,
+    "The pipeline's depth bounds 1F1B's memory": lambda x, y: most_held(x) == 4,
     "More microbatches leave": lambda x, y: rises(-y["formula"]) and y["measured"][-1] < y["measured"][0],
 }
 

@@ -42,7 +42,8 @@ def marks(lesson, words):
 
 
 @pytest.mark.parametrize(
-    ("lesson", "words"), [("00", "less than two arrays"), ("02", "a star takes"), ("04", "a second interface")]
+    ("lesson", "words"),
+    [("00", "less than two arrays"), ("02", "a star takes"), ("04", "Two directions help only with two interfaces")],
 )
 def test_the_runs_lie_on_the_formulas(lesson, words):
     points = curves(lesson, words, "markers")
@@ -85,7 +86,9 @@ def test_04_bytes_and_messages():
     assert max(map(int, re.findall(r"sends (\d+)", text))) == 16
     assert numbers("04", "sends its buffer only once", r"busiest rank (\S+)") == [3, 3, 2]
     assert numbers("04", "sends its buffer only once", r"busiest link (\S+)") == [1.5, 0.75, 1]
-    one, two, switch = (y[-1] for _, y in curves("04", "only with a second interface", "markers").values())
+    one, two, switch = (
+        y[-1] for _, y in curves("04", "Two directions help only with two interfaces", "markers").values()
+    )
     assert two == pytest.approx(one / 2) and 0.5 < switch / one < 0.6
 
 
@@ -161,9 +164,9 @@ def test_20_ring_attention():
         return np.array([json.loads(row) for row in re.findall(r"score (\[.*\])", saved("20", words)[1])])
 
     assert work("In 4 rounds, every query meets every key").sum() == 24**2
-    assert (work("later tokens take more work") > 0).sum(axis=0).tolist() == [1, 2, 3, 4]
-    assert not np.ptp(work("balances the work"), axis=1).any()
-    (n, total), (_, alone) = curves("20", "the transfers are hidden").values()
+    assert (work("A causal mask gives later tokens more work") > 0).sum(axis=0).tolist() == [1, 2, 3, 4]
+    assert not np.ptp(work("Pairing early and late tokens evens the work"), axis=1).any()
+    (n, total), (_, alone) = curves("20", "Enough tokens per rank hide the transfers").values()
     assert total[n > 33] == pytest.approx(alone[n > 33]) and all(total[n < 31] > alone[n < 31])
 
 
@@ -177,7 +180,11 @@ def test_21_experts():
 
 @pytest.mark.parametrize(
     ("lesson", "words"),
-    [("20", "every query meets every key"), ("20", "later tokens take more work"), ("21", "its expert's rank")],
+    [
+        ("20", "every query meets every key"),
+        ("20", "A causal mask gives later tokens more work"),
+        ("21", "its expert's rank"),
+    ],
 )
 def test_no_label_of_an_animation_is_empty(lesson, words):
     """Plotly removes an empty label, and a transition does not bring it back in the frame that needs it."""
