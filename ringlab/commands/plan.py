@@ -5,10 +5,11 @@ from argparse import ArgumentParser, Namespace
 
 from ..training.planning.interconnect import LinkSource, read_logs
 from ..training.planning.plan import plan
-from ..training.planning.spellings import OTHER_GPU, bytes_per_second
+from ..training.planning.spellings import OTHER_GPU
 from ..training.scaling import CHIPS
 from ..verdicts import BadInput
 from ..wires.network import PRESETS
+from ..wires.presets import bytes_per_second
 from .fit import save_outputs
 
 FORMAT_VERSION = 1

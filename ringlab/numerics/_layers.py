@@ -55,7 +55,7 @@ def _check_first_axes(named: Mapping[Any, Any]) -> None:
         rows > MAX_ROWS,
         doubtful and bool(parameters),
         any(len(shape) == 1 for shape in parameters),  # a bias without an axis for the ranks
-        uneven and any(map(is_tensor, named.values())),
+        doubtful and any(is_tensor(x) for name, x in named.items() if name is not None),
     )
     label = "data" if longest is None else f"data[{given.shown(longest)}]"
     found = f"{label} has shape {shapes[longest]}"

@@ -134,7 +134,10 @@ def measure_drift(
     seed
         The seed for the data or the sample.
     """
-    algorithms = [algorithm_name(name) for name in given.several("algorithms", algorithms, "names")]
+    algorithms = given.several("algorithms", algorithms, "names")
+    if not all(isinstance(name, str) or callable(name) for name in algorithms):
+        raise BadInput("algorithms must hold names or functions", "pass your gradients as data=")
+    algorithms = [algorithm_name(name) for name in algorithms]
     dtypes = [dtype_of(format_of(dtype).name) for dtype in given.several("dtypes", dtypes, "dtypes")]
     n, seed = given.whole("n", n), given.whole("seed", seed, 0)
     if not isinstance(data, str):
@@ -208,6 +211,13 @@ class Parcel:
 
     def __len__(self):
         return len(self.arrays[0])
+
+    def __getitem__(self, part):
+        return Parcel([array[part] for array in self.arrays])
+
+    def __setitem__(self, part, other):
+        for mine, theirs in zip(self.arrays, other.arrays):
+            mine[part] = theirs
 
     def __deepcopy__(self, memo):  # what a wire does to a message
         return Parcel([array.copy() for array in self.arrays])

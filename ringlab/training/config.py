@@ -1,7 +1,7 @@
 """The settings of a training run, validated in the notebook so that a mistake never reaches a rank."""
 
 import functools
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, fields, replace
 from typing import Any
 
 import numpy as np
@@ -12,7 +12,7 @@ from ..ranks.reduction import numbers
 from ..runs.arguments import check_options, resolve
 from ..trace.source import name_of
 from ..verdicts import BadInput, given
-from ..verdicts.door import door
+from ..verdicts.door import unknown_argument
 from . import model as mlp
 from .handwritten import digits, permutation, share_out, split
 
@@ -65,7 +65,16 @@ _permutation = functools.lru_cache(4)(permutation)
 
 def configure(*first: Any, **settings: Any) -> TrainConfig:
     """Validate the arguments of a `TrainConfig`, and fill in the default model."""
-    raw = door(TrainConfig)(*first, **settings)
+    names = [field.name for field in fields(TrainConfig)]
+    for name in settings:
+        if name not in names:
+            raise unknown_argument("train", name, names)
+    raw = TrainConfig(*first, **settings)
+    if isinstance(raw.accumulate, str):
+        raise BadInput(
+            f"accumulate={given.shown(raw.accumulate)} is not an integer: here it counts the gradients per all-reduce",
+            'to add in another format, use algorithm=rl.numerics.in_precision("fp16")',
+        )
     model, params, seed = raw.model, raw.params, given.whole("seed", raw.seed, 0)
     if (model is None) != (params is None):
         raise BadInput("a model of your own needs both", "model=(scores, gradients) and params=[arrays to start from]")

@@ -12,8 +12,8 @@ from typing import NamedTuple
 
 import numpy as np
 
-from ..algorithms import ALGORITHMS
 from ..programs.launch import launch
+from ..runs.arguments import algorithm_name
 from ..runs.run import run
 from ..timing.comparison import with_switch
 from ..verdicts import BadInput, given
@@ -160,7 +160,7 @@ def sweep(
         "virtual" simulates the all-reduce, "pipe" runs it on processes that sleep for `compute` and have emulated
         links, and "model" only evaluates the formula.
     algorithm
-        A name from `rl.ALGORITHMS`. "pipe" and "model" support only the ring.
+        A name or a function from `rl.ALGORITHMS`. "pipe" and "model" support only the ring.
     """
     given.choice("kind", kind, ("weak", "strong"))
     given.choice("wire", wire, ("virtual", "pipe", "model"))
@@ -172,7 +172,7 @@ def sweep(
         given.number("nbytes", nbytes, "bytes", above=0),
     )
     buckets = None if buckets is None else given.whole("buckets", buckets)
-    given.choice("algorithm", algorithm, ALGORITHMS)
+    algorithm = algorithm_name(algorithm)
     if algorithm != "ring" and wire != "virtual":
         raise BadInput(f"over wire={wire!r} a sweep knows the ring only", 'use wire="virtual" for other algorithms')
     if wire == "pipe" and buckets is not None:
@@ -365,7 +365,8 @@ def bubble(stages, microbatches):
 
 def alike(name, network, advice="give alpha and beta only, as in rl.Network(alpha, beta)"):
     """`network`, when its links are all alike: a formula that knows one alpha and one beta would leave out the rest."""
-    if not need(network).plain:
+    network = need(network)
+    if not network.plain:
         raise BadInput(f"{name}= has links that are not all alike", advice)
     return network
 

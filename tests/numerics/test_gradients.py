@@ -89,6 +89,16 @@ def test_one_outlier_in_a_sample_does_not_decide_between_algorithms():
     assert "A few large elements" in repr(rl.show_drift(values, view="order"))
 
 
+@pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.LowPrecision")
+@pytest.mark.parametrize("name", rl.ALGORITHMS)
+def test_the_measured_error_is_that_of_a_run(name):
+    inputs = normals(0, (4, 32)).astype(np.float16)
+    total, exact = rl.run(name, inputs, wire="virtual", accumulate="fp16").outputs[0], inputs.astype(float)
+    (row,) = measure_drift([name], ["fp16"], [4], data=inputs).rows
+    assert row.rms == pytest.approx(np.sqrt(np.mean(((total - exact.sum(0)) / np.abs(exact).sum(0)) ** 2)))
+    assert "32 of 32 sums overflow" in str(measure_drift([name], ["fp16"], [4], data=np.full((4, 32), 3e4)))
+
+
 def test_the_menu_of_a_large_model_has_the_layers_at_risk():
     scales = {f"h{i}": 1 for i in range(7)} | {"unused": 0, "tiny": 1e-8, "huge": 1e3}
     data = [{name: scale * normals(rank, 4) for name, scale in scales.items()} for rank in range(9)]

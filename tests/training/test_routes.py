@@ -175,7 +175,7 @@ def test_the_bars_between_sites(compared):
         (lambda: rl.routes("ring", data="sorted"), "data='sorted' is not known"),
         (lambda: rl.routes("ring", amounts=[1, 2]), "give 8 weights"),
         (lambda: rl.routes("ring", share=2), "share=2"),
-        (lambda: rl.routes(batch=1e10), "batch=10000000000.0 is not an integer"),
+        (lambda: rl.routes(batch=1e10), "batch=10000000000.0 is out of range"),
         (lambda: rl.routes(batch=10**10), "batch=10000000000 is out of range"),
         (lambda: rl.routes(steps=10**10), "steps=10000000000 is out of range"),
         (lambda: rl.routes("ring", steps=1, network=rl.federated.sites()).figure(), "no route came to its end"),

@@ -115,7 +115,7 @@ def parse_size(text):
     >>> parse_size("64KB"), parse_size("64KiB"), parse_size(1000)
     (64000, 65536, 1000)
     """
-    word = str(text).strip().upper()
+    word = str(given.as_count(text) or text).strip().upper()
     digits = word.rstrip("KMGIB ")
     suffix = word[len(digits) :].strip()
     if not digits.isdecimal() or suffix not in SUFFIXES:

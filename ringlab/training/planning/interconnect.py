@@ -16,7 +16,6 @@ from ...verdicts import BadInput, given
 from ...verdicts.units import RATES, in_unit, time_text
 from ...wires.network import PRESETS, Network, need
 from ..scaling import alike
-from .spellings import bytes_per_second
 
 LinkSource = Network | ClusterFit | LogSource | Sequence[LogSource]
 
@@ -128,15 +127,12 @@ class Interconnect:
 def link(name: str, value: object) -> Network:
     """The link meant by a preset, a speed such as "200G" or "300 GB/s", or a `Network`."""
     try:
-        found: Network = Network.preset(value) if isinstance(value, str) else need(value)
+        found: Network = need(value)
     except BadInput:
-        rate = bytes_per_second(value) if isinstance(value, str) else None
-        if not rate:
-            raise BadInput(
-                f"{name}={given.shown(value)} is not a link speed, a preset or an existing file",
-                f'use a speed such as "200G" or "25 GB/s", the path of an nccl-tests log, or {", ".join(PRESETS)}',
-            ) from None
-        found = Network(1e-6, 1 / rate, name="" if str(value).strip().endswith(("B/s", "Bps")) else str(value))
+        raise BadInput(
+            f"{name}={given.shown(value)} is not a link speed, a preset or an existing file",
+            f'use a speed such as "200G" or "25 GB/s", the path of an nccl-tests log, or {", ".join(PRESETS)}',
+        ) from None
     alike(name, found, "give alpha and beta only; hosts are per_host=")
     return found
 

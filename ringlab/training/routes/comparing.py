@@ -8,6 +8,7 @@ from typing import NamedTuple
 import numpy as np
 
 from ...programs.launch import launch
+from ...runs.arguments import builtin_name
 from ...runs.simulate import play_ours
 from ...verdicts import BadInput, Deadlock, given
 from ...verdicts.door import door
@@ -153,7 +154,7 @@ def routes(
         "virtual", or a transport between real processes, whose times are measured on this machine.
     """
     names = list(ROUTES) if names is None else [names] if isinstance(names, str) else given.several("names", names)
-    names = [given.choice("route", name, ROUTES) for name in names]
+    names = [given.choice("route", builtin_name(name) or name, ROUTES) for name in names]
     given.choice("wire", wire, WIRES)
     ranks = given.whole("ranks", ranks, 2, 64, "2 to 64 workers share the images")
     steps, local = given.whole("steps", steps, most=MAX_STEPS), given.whole("local", local)
@@ -162,7 +163,8 @@ def routes(
     sites = _sites(sites, network.check(ranks), ranks)
     share, compute = given.number("share", share, most=1), given.number("compute", compute, "seconds")
     (_, labels), _ = split(*digits())
-    shares = shares_of(data, labels, ranks, amounts, given.whole("seed", seed, 0))
+    seed = given.whole("seed", seed, 0)
+    shares = shares_of(data, labels, ranks, amounts, seed)
     common = {
         "shares": shares,
         "layers": LAYERS,

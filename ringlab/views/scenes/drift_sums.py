@@ -138,7 +138,7 @@ class Sums:
         counts = self.counts
         if self.sampled:
             sample = f"a sample of {self._values.shape[1]:,} of {counts.sums:,} elements"
-            return f" Errors are from {sample}. Over all elements, {counts} in {self.form}."
+            return f" Errors are from {sample}. Over all elements of {self.ranks} ranks in {self.form}, {counts}."
         if self._whole and (counts.overflows or counts.underflows):
             return f" In {self.form}, {counts}."
         return ""
