@@ -5,6 +5,7 @@ neighbour, `chunks[rank]` a different chunk of each, and one addition of numpy's
 and times are those of the virtual wire, where a thousand ranks would take turns message by message.
 """
 
+import functools
 import sys
 from collections import deque
 from collections.abc import Sequence
@@ -12,7 +13,9 @@ from collections.abc import Sequence
 import numpy as np
 
 from ..algorithms.chunks import REDUCE, bounds
+from ..trace._numbers import Sample
 from ..trace.source import is_builtin
+from ..wires._value_log import BUFFER, RECEIVED, SENT, sampling
 from ..wires.dtypes import quiet
 from ..wires.record import RECV, SEND
 
@@ -23,13 +26,51 @@ def applies(function, network, wire_dtype):
     return in_step and network.plain and network.eager is None and wire_dtype is None
 
 
-def play(function, buffers, op, network, on_progress):
+def play(function, buffers, op, network, on_progress, record=None):
     """(what each rank returned, the Steps that they took) of `function` on flat buffers of one size and dtype."""
     steps = Steps(len(buffers), network, on_progress)
     chunks = EachOnes(buffers, op, steps)
+    if record:
+        steps.recorder = _Recorder(chunks, sampling(*record))
     with quiet():
         function(chunks, np.arange(len(buffers)), steps.send, steps.recv)
+    if steps.recorder:
+        steps.logs = steps.recorder.finish()
     return chunks.buffers(), steps
+
+
+class _Recorder:
+    """As `_value_log.Recorder`, for all recorded ranks at once."""
+
+    def __init__(self, chunks, plan):
+        self._ranks, self._head = plan.ranks, plan.head
+        self._live = chunks._all[: plan.ranks, : plan.ranks, : plan.head]
+        sizes = chunks.nbytes[: plan.ranks] // self._live.itemsize
+        self._used = np.arange(self._live.shape[2]) < sizes[:, None]
+        self._buffers, self._messages = [], []
+
+    def add(self, kind, peers, values, nbytes):
+        """Record a message of each rank, and the buffers before it."""
+        self._buffers.append(self._live.tobytes())
+        self._messages.append((kind, peers, values[: self._ranks, : self._head].tobytes(), nbytes))
+
+    def finish(self):
+        """Return, for each recorded rank, a function that gives the entries of its log."""
+        self._live = self._live.copy()  # lets go of the whole buffers
+        self._buffers.append(self._live.tobytes())
+        return [functools.partial(self._entries, rank) for rank in range(self._ranks)]
+
+    def _entries(self, rank):
+        entries, counts, dtype = {}, {SENT: 0, RECEIVED: 0}, self._live.dtype
+        for events, raw in enumerate(self._buffers):
+            values = np.frombuffer(raw, dtype).reshape(self._live.shape)[rank][self._used]
+            entries[BUFFER, 0, events] = [Sample(values, len(values))]
+        for kind, peers, raw, nbytes in self._messages:
+            size = _item(nbytes, rank) // dtype.itemsize
+            head = np.frombuffer(raw, dtype).reshape(self._ranks, -1)[rank, :size]
+            entries[kind, _item(peers, rank), counts[kind]] = [Sample(head, size)]
+            counts[kind] += 1
+        return entries
 
 
 class EachOnes:
@@ -102,6 +143,8 @@ class Steps(Sequence):
         self._network, self._on_progress, self._costs = network, on_progress, {}
         self._out = 0  # when the out-ports are free; nobody but one neighbour wants the in-ports
         self._messages = deque()
+        self.recorder: _Recorder | None = None
+        self.logs = []
         self._steps = []  # kind, peers, line, nbytes, starts, ends: one for all ranks, or an array with one for each
 
     def send(self, parts, peers):
@@ -109,7 +152,10 @@ class Steps(Sequence):
         nbytes = _one(parts.chunks.nbytes[parts.numbers])
         start = _later(self.time, self._out)
         self._out = end = start + self._cost(nbytes)
-        self._messages.append((parts.chunks.take(parts.numbers), nbytes, end))
+        values = parts.chunks.take(parts.numbers)
+        self._messages.append((values, nbytes, end))
+        if self.recorder:
+            self.recorder.add(SENT, peers, values, nbytes)
         self._steps.append((SEND, peers, sys._getframe(1).f_lineno, nbytes, start, end))
         if self._on_progress is not None:
             self._on_progress(len(self._steps) // 2 * self.ranks)
@@ -120,7 +166,10 @@ class Steps(Sequence):
         since, nbytes = self.time, _of(nbytes, peers)
         self.time = _later(_of(ends, peers), since)
         self._steps.append((RECV, peers, sys._getframe(1).f_lineno, nbytes, since, self.time))
-        return values[peers]
+        values = values[peers]
+        if self.recorder:
+            self.recorder.add(RECEIVED, peers, values, nbytes)
+        return values
 
     def spend(self, nbytes):
         """Every rank adds so many bytes."""

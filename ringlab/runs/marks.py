@@ -50,3 +50,45 @@ def contents(vector: Any, ranks: int, pieces: int = 1) -> Contents:
     for position in positions:
         held.setdefault(position // ranks, []).append(position % ranks)
     return tuple((chunk, tuple(terms)) for chunk, terms in held.items())
+
+
+class Unpacker:
+    """Finds the chunks in messages that label, stack, concatenate or serialize them. All ranks share one."""
+
+    def __init__(self, ranks: int, pieces: int) -> None:
+        self._ranks, self._pieces, self._length = ranks, pieces, pieces * ranks * ranks
+        self._before: dict[int, int] = {}  # by the number of an array's extra elements, how many of them come first
+
+    def layout(self, arrays: list[NDArray[Any]], sender: int) -> list[tuple[Contents, int, int]]:
+        """Return `Provenance.layout` of a message. A label has the contents ()."""
+        has_chunks = any(array.size >= self._length for array in arrays)
+        found: list[tuple[Contents, int, int]] = []
+        for array in arrays:
+            extra = array.size % self._length
+            if array.size < self._length:
+                is_label = has_chunks or not array.size or array.dtype.kind in "iu"
+                found.append(((), 0, 0) if is_label else (None, 0, 0))
+            elif (before := self._offset(array.ravel(), extra, sender)) is None:
+                found.append((None, 0, 0))
+            else:
+                found.append((self._decode(array.ravel(), before), before, extra - before))
+        return found
+
+    def _offset(self, flat: NDArray[Any], extra: int, sender: int) -> int | None:
+        """Shifted marks look like another rank's, so the offset is learned from a rank that sends its own input."""
+        if not extra:
+            return 0
+        if extra not in self._before:
+            for before in (0, extra):
+                if {terms for _, terms in self._decode(flat, before) or ()} == {(sender,)}:
+                    self._before[extra] = before
+        return self._before.get(extra)
+
+    def _decode(self, flat: NDArray[Any], before: int) -> Contents:
+        rows = flat[before : before + len(flat) // self._length * self._length].reshape(-1, self._length)
+        if not (np.abs(rows) <= self._length * self._ranks).all():  # such as bytes of another dtype
+            return None
+        found = [contents(row, self._ranks, self._pieces) for row in rows]
+        if not all(found):
+            return None
+        return tuple(pair for held in found for pair in held or ())

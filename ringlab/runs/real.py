@@ -40,12 +40,14 @@ def run_real(spec: RunSpec, probe: Provenance | None) -> Outcome:
         if supervisor.events:
             begin = min((int(events["start"][0]) for events, _ in supervisor.events if len(events)), default=0)
             error.left = probe, [to_program(events, begin) for events, _ in supervisor.events]
+            vars(error)["_value_logs"] = supervisor.values
         raise
     recorded = supervisor.events
     begin = min(reply["start"] for reply in replies)
     programs = [to_program(events, begin) for events, _ in recorded]
     seconds = max(reply["end"] - reply["start"] for reply in replies) / 1e9
-    return Outcome([r["value"] for r in replies], programs, seconds, tuple(more for _, more in recorded))
+    more = tuple(more for _, more in recorded)
+    return Outcome([r["value"] for r in replies], programs, seconds, more, supervisor.values)
 
 
 def command_of(spec: RunSpec) -> dict:
@@ -59,6 +61,7 @@ def command_of(spec: RunSpec) -> dict:
         "wire_dtype": spec.dtypes.cast,
         "adopt": spec.adopt,
         "wire": spec.wire,
+        "record": spec.record,
     }
 
 

@@ -1,14 +1,18 @@
 """From what ranks recorded and the probe foretold to a Trace."""
 
+import dataclasses
 import functools
 
 import numpy as np
 
+from ..trace._numbers import UNKNOWN
 from ..trace.events import Event
 from ..trace.trace import Trace
 from ..verdicts import locations
 from ..wires.record import RECV, SEND, More
 from ..wires.virtual.rounds import connected, rounds_of
+from ._holdings import Holdings
+from ._recorded import Recorded
 
 KINDS = {SEND: "send", RECV: "recv"}
 SEEN = 1e-3  # a share of a number that shows where it is written with four digits
@@ -26,12 +30,13 @@ def counted(programs, more=()):
     return tuple(zip(*counts, strict=True))
 
 
-def build(probe, programs, more=(), ended=None, **about):
+def build(probe, programs, more=(), ended=None, logs=None, **about):
     """A Trace from recorded programs, with provenance from the probe when it made the same calls.
 
     programs: per rank a list of (kind, peer, line, nbytes, start, end) in program order, kind SEND or RECV.  more: per
     rank the More that was not kept; then the trace is the beginning of the run.  ended: as the trace's values, what the
     chunks began with at the end. Where adding the values does not lead there, the trace goes without them.
+    logs: the `Logs` of the values that the ranks recorded.
     """
     missing = sum(beyond.events for beyond in more)
     if missing:
@@ -50,11 +55,12 @@ def build(probe, programs, more=(), ended=None, **about):
     built, decode = [], functools.cache(locations.decode)
     for rank, program in enumerate(programs):
         rows = []
+        holdings = Holdings(probe, rank) if foretold else None
         for i, (kind, peer, line, nbytes, start, end) in enumerate(program):
             chunks, terms, changes = (), None, ()
-            if foretold:
-                chunks, terms = _flat(probe.messages[rank][i])
-                changes = _own(probe.changes[rank][i + 1])
+            if holdings:
+                chunks, terms = holdings.messages[i]
+                changes = tuple([(chunk, seen.terms) for chunk, seen in holdings.changes[i].items()])
             event = Event(rank, KINDS[kind], peer, chunks, terms, nbytes, starts[rank][i], decode(line), start, end)
             rows.append((event, changes))
         built.append(rows)
@@ -63,6 +69,11 @@ def build(probe, programs, more=(), ended=None, **about):
     trace = Trace(built, ranks, rounds, **about, nchunks=probe.chunks if foretold else None, missing=missing)
     if ended and trace.provenance and not missing and not _lead_to(trace, ended):
         trace.values = None
+    if logs is not None:
+        if missing:  # the results belong to a later round
+            logs = dataclasses.replace(logs, returned=[UNKNOWN] * ranks, outputs=[UNKNOWN] * ranks)
+        followed = probe if foretold and trace.provenance else None
+        trace._attach(Recorded(logs, followed, programs, trace.nchunks), logs.plan.ranks)
     return trace
 
 
@@ -89,16 +100,3 @@ def made_the_calls_of(probe, kinds, peers):
         for foretold, programs in ((probe.kinds, kinds), (probe.peers, peers))
         for rank, mine in enumerate(programs)
     )
-
-
-def _flat(message):
-    """(chunks, terms) of a probed message; terms None when a part was no combination of marks."""
-    if any(part is None for part in message):
-        return (), None
-    pairs = [pair for part in message for pair in part]
-    return tuple(chunk for chunk, _ in pairs), tuple(tuple(terms) for _, terms in pairs)
-
-
-def _own(changes):
-    """(chunk, terms) of probed changes: the terms of the chunk itself, () when it now holds something else."""
-    return tuple((chunk, tuple(dict(held or ()).get(chunk, ()))) for chunk, held in changes)

@@ -1,5 +1,7 @@
 """`rl.run`: one all-reduce, from inputs to a `Run`."""
 
+import dataclasses
+
 import numpy as np
 
 from ..algorithms.chunks import bounds
@@ -12,8 +14,9 @@ from ..verdicts import BadInput, RinglabError, WrongResult, given
 from ..verdicts.door import door
 from ..wires import ENGINES
 from ..wires.choice import AUTO, choose
-from ..wires.network import of
+from ..wires.network import need, of
 from . import post_mortem
+from ._recorded import Logs
 from .arguments import asked_or_of, check_call, check_inputs, check_options, check_size, check_world, resolve
 from .foreign_code import adapter_advice
 from .postconditions import check_promise, judge_outputs, promises_mean
@@ -66,7 +69,7 @@ def run(
     op
         "sum", "mean", "max" or "min".
     network
-        A `Network`. It is simulated on the virtual wire; on the others its delays are emulated.
+        A `Network`, or a name such as "400G". The virtual wire simulates it; the others emulate its delays.
     eager
         Sends of more than this many bytes block until they are received. With 0, all sends block.
     timeout
@@ -99,6 +102,8 @@ def run(
     if not source.is_builtin(function) and (advice := adapter_advice(function)):
         raise BadInput(advice)
     check_call(function, 4, "(chunks, rank, send, recv)")
+    if network is not None:
+        network = need(network)
     launcher = None if engines is None else backend_of(ENGINES)
     views = launcher.hosts(engines, 0) if launcher else ()
     if views:
@@ -132,6 +137,7 @@ def run(
     spec = RunSpec(
         function, arrays, buffers, dtypes, wire, limits, op, wraps, adopt, network, eager, world, views, choice, lossy
     )
+    spec = dataclasses.replace(spec, record=(buffers[0].size, ranks, pieces_of(function)))
     probe = probe_of(function, ranks, limits)
     outcome = execute(spec, probe)
     result = report(spec, probe, outcome)
@@ -149,7 +155,8 @@ def execute(spec: RunSpec, probe: Provenance | None) -> Outcome:
     try:
         outcome = executor(spec, probe)
     except RinglabError as error:
-        post_mortem.keep(error, spec.function, spec.ranks, **_about(spec))
+        logs = Logs.of(spec, vars(error).pop("_value_logs", ()))
+        post_mortem.keep(error, spec.function, spec.ranks, logs=logs, **_about(spec))
         raise
     for rank, value in enumerate(outcome.returned):
         if isinstance(value, dict):
@@ -174,6 +181,7 @@ def report(spec: RunSpec, probe: Provenance | None, outcome: Outcome) -> Run:
     judged = (f"{words} ({'; '.join(lost)})" if lost else words), verdict
     about = _about(spec) | {"source": source.source_of(function)}
     about["ended"] = _first_values(flat, spec.ranks, pieces_of(function)) if about["values"] else None
+    about["logs"] = Logs.of(spec, outcome.logs, flat, outputs)
     if not backend_of(spec.wire).local and spec.world is not None:
         about["clock_error"] = spec.world.clock_error
     settings = {"wire": spec.wire, "network": spec.network, "dtypes": dtypes, "choice": spec.choice, "about": about}

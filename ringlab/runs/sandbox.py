@@ -28,15 +28,19 @@ from .simulate import simulate
 from .warm import single_world
 
 
-def run_virtual(function, buffers, network, probe, limits, wraps=(), world=None, **options):
-    """(what each rank returned, events per rank, virtual seconds of the slowest rank) of one virtual all-reduce."""
+def run_virtual(function, buffers, network, probe, limits, wraps=(), world=None, logs=None, **options):
+    """(what each rank returned, events per rank, virtual seconds of the slowest rank) of one virtual all-reduce.
+
+    With the option `record`, the list `logs` gets the value logs of the ranks, even if the run fails.
+    """
+    logs = [] if logs is None else logs
     story = reports.Story(probe, function=function)
     if (source.is_builtin(function) or serving) and not wraps:
-        return _run_here(function, [buffer.copy() for buffer in buffers], network, story, options)
+        return _run_here(function, [buffer.copy() for buffer in buffers], network, story, options | {"logs": logs})
     shipped = ship((function, network, tuple(wraps)), ("the function", "the network", "wrapper"))
     command = alone(play_virtual, shipped, buffers=buffers, starts=probe and probe.starts, **options)
     supervisor = Supervisor(world or single_world(), 1, limits, story, virtual=len(buffers))
-    return _there(supervisor, command)
+    return _there(supervisor, command, logs)
 
 
 def _there(supervisor, command, labels=None):
@@ -58,7 +62,14 @@ def play_virtual(call, block):
     """For `alone`: all ranks of a virtual all-reduce."""
     function, network, wraps = load(call["function"])
     options = {key: call[key] for key in ("buffers", "op", "wire_dtype", "adopt", "starts")}
-    return lambda: _packed(block, simulate, function, network=network, wraps=wraps, **options)
+
+    def play():
+        logs: list = []
+        options.update(network=network, wraps=wraps, record=call.get("record"), logs=logs)
+        result = _packed(block, simulate, function, **options)
+        return result, *map(bytes, logs)
+
+    return play
 
 
 def _packed(block, simulation, *args, **options):
@@ -75,7 +86,9 @@ def _run_here(function, buffers, network, story, options):
     with Progress(f"{story.name} on {len(buffers)} virtual ranks", story.messages) as progress:
         try:
             if in_step.applies(function, network, options["wire_dtype"]):
-                returned, steps = in_step.play(function, buffers, options["op"], network, progress.reach)
+                record = options.get("record")
+                returned, steps = in_step.play(function, buffers, options["op"], network, progress.reach, record)
+                options["logs"] += steps.logs
                 return returned, steps, max(steps.now)
             returned, wire = simulate(
                 function, buffers, network=network, lines="ours", on_progress=progress.reach, **options

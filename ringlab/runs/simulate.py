@@ -1,5 +1,7 @@
 """One all-reduce on the virtual wire: real arithmetic on real arrays, simulated time."""
 
+import functools
+
 import numpy as np
 
 from ..algorithms.chunks import ADDERS, Chunks, returned_buffer, viewed
@@ -7,6 +9,7 @@ from ..ranks.worker.pristine import guarded
 from ..trace.source import is_builtin, lines_in
 from ..verdicts import Interrupted
 from ..wires._keywords import with_keywords
+from ..wires._value_log import Recorder, sampling
 from ..wires.casting import Casting
 from ..wires.dtypes import quiet
 from ..wires.virtual.wire import VirtualWire
@@ -15,16 +18,34 @@ ADDITIONS = (np.add, np.maximum, np.minimum)  # what `+` means under the four op
 
 
 def simulate(
-    function, buffers, op, network, wire_dtype=None, adopt=True, wraps=(), starts=None, watch=None, **wire_options
+    function,
+    buffers,
+    op,
+    network,
+    wire_dtype=None,
+    adopt=True,
+    wraps=(),
+    starts=None,
+    watch=None,
+    record=None,
+    logs=None,
+    **wire_options,
 ):
     """(what each rank returned, the VirtualWire after the run) of `function` on flat buffers, which it changes.
 
     starts: per rank and event its round, where foretold, for wraps that act in a round. watch(rank, events) is called
     when a rank gets the floor and around its sends and receives, with the number of events behind it. wire_options: as
-    VirtualWire takes them.
+    VirtualWire takes them. record: the arguments of `sampling`; the list `logs` then gets the ranks' value logs.
     """
     ranks, adder = len(buffers), ADDERS[op]
     wire = _wire(ranks, network, watch, wire_options)
+    recorders = {}
+    if record:
+        plan = sampling(*record)
+        wire.wrapped = plan.ranks
+        for rank in range(plan.ranks):
+            logs.append(bytearray())
+            recorders[rank] = Recorder(buffers[rank], plan, logs[rank].extend, functools.partial(wire.completed, rank))
 
     functions, builtin = [function] * ranks, is_builtin(function)
     if not builtin:
@@ -33,20 +54,33 @@ def simulate(
     def program(rank, buffer):
         def play(send, recv):
             casting = Casting.between(buffer.dtype, wire_dtype, adopt)
+            recorder, integers = recorders.get(rank), buffer.dtype.kind in "iu"
+            if recorder:
+                casting = recorder.casting(casting)
             if casting is not None:
                 send, recv = _cast(send, recv, casting)
+            if recorder and (casting or wraps):
+                send, recv = recorder.at_wire(send, recv)
             if network.gamma:
-                recv = _viewing(recv, _charging(adder, lambda nbytes: wire.spend(rank, network.gamma * nbytes)))
+                recv = _viewing(
+                    recv, _charging(adder, lambda nbytes: wire.spend(rank, network.gamma * nbytes)), integers
+                )
             elif adder is not np.ndarray:
-                recv = _viewing(recv, adder)
+                recv = _viewing(recv, adder, integers)
             for wrap in wraps:
                 send, recv = wrap.wrap(rank, send, recv, VirtualClock(wire, rank, starts and starts[rank]))
+            if recorder:
+                send, recv = recorder.at_algorithm(send, recv)
             if watch is not None:
                 send, recv = _watched(send, recv, lambda: watch(rank, wire.completed(rank)))
             if not builtin:
                 send, recv = with_keywords(send, recv)
             chunks = Chunks(buffer.view(adder), ranks)
-            return returned_buffer(functions[rank](chunks, rank, send, recv), chunks)
+            try:
+                return returned_buffer(functions[rank](chunks, rank, send, recv), chunks)
+            finally:
+                if recorder:
+                    recorder.snapshot()
 
         return play
 
@@ -147,5 +181,5 @@ def _watched(send, recv, watch):
     return watched_send, watched_recv
 
 
-def _viewing(recv, adder):
-    return lambda src: viewed(recv(src), adder)
+def _viewing(recv, adder, integers):
+    return lambda src: viewed(recv(src), adder, integers)

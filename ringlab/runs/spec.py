@@ -8,6 +8,7 @@ from numpy.typing import NDArray
 
 from ..ranks.reduction import Dtypes
 from ..verdicts.given import Limits
+from ..wires._value_log import Sampling, sampling
 from ..wires.choice import Choice
 from ..wires.network import Network
 from ..wires.record import More
@@ -32,6 +33,12 @@ class RunSpec:
     engines: Sequence[Any] = ()  # ipyparallel views, in rank order
     choice: Choice | None = None  # made by algorithm="auto"
     compressed: bool = False
+    record: tuple[int, int, int] | None = None  # the arguments of `sampling`, if the ranks are to record their values
+
+    @property
+    def sampling(self) -> Sampling | None:
+        """Which values are recorded."""
+        return self.record and sampling(*self.record)
 
     @property
     def ranks(self) -> int:
@@ -47,3 +54,4 @@ class Outcome:
     programs: Sequence[Any]  # per rank, its events as (kind, peer, line, nbytes, start, end)
     seconds: float  # of the slowest rank
     more: Sequence[More] = ()  # per rank, totals of the events that did not fit its record
+    logs: Sequence[Any] = ()  # per rank, the values that it recorded

@@ -16,6 +16,7 @@ from greenlet import error as GreenletError
 from numpy.typing import NDArray
 
 from ..algorithms import ALGORITHMS, all_gather, reduce_scatter
+from ..algorithms._messages import leaves
 from ..algorithms.chunks import Chunks
 from ..ranks.serialization.arrivals import load
 from ..ranks.worker.alone import noting, silence
@@ -26,12 +27,13 @@ from ..trace.source import calling_line, is_algorithm
 from ..verdicts import Deadlock
 from ..verdicts.locations import decode
 from ..wires._keywords import with_keywords
+from ..wires._payload import payload
 from ..wires.network import ROUNDS
 from ..wires.record import EVENTS, LINE, MOVED
 from ..wires.virtual.failure import RankFailed
 from ..wires.virtual.rounds import message_starts, rounds_of
 from ..wires.virtual.wire import VirtualWire
-from .marks import contents, marks
+from .marks import Unpacker, contents, marks
 
 Function = Callable[..., Any]
 
@@ -59,8 +61,9 @@ def trace_provenance(function: Function, ranks: int, diagnose: bool = False, blo
     wire = VirtualWire(ranks, ROUNDS, on_switch=block and noting(block), plain=True, lines=False)
     tracers = [_RankTracer(function, rank, wire, diagnose, block) for rank in range(ranks)]
     shared: dict[str, Any] = {}
+    unpacker = Unpacker(ranks, tracers[0].pieces)
     for tracer in tracers:
-        tracer.chunks.shared = shared
+        tracer.chunks.shared, tracer.unpacker = shared, unpacker
     returned, ended = [None] * ranks, None
     try:
         returned = wire.run([tracer.play for tracer in tracers])
@@ -80,6 +83,8 @@ def trace_provenance(function: Function, ranks: int, diagnose: bool = False, blo
     starts, rounds = rounds_of(kinds, peers) if ended else (message_starts(events), max(wire.now))
     per_rank = ("messages", "changes", "final", "lines", "lent", "rewritten", "pending", "returned", "weights")
     fields: dict[str, Any] = {name: [getattr(tracer, name) for tracer in tracers] for name in per_rank}
+    if any(tracer.moved_chunks for tracer in tracers):  # otherwise, what looks like a label may be the data
+        fields["packed"] = [tracer.packed for tracer in tracers]
     return Provenance(
         *(ranks, len(tracers[0].rows), rounds, kinds, peers, nbytes, starts),
         finished=[tracer.rank for tracer in tracers if tracer.finished],
@@ -105,13 +110,6 @@ def _describe(error: BaseException | None, rank: int) -> dict[str, Any]:
     told = describe_exception(error)
     code = describe_exit(error)["code"] if kind == "exit" else 1
     return {"kind": kind, "rank": rank, "code": code, **{key: told[key] for key in TOLD}}
-
-
-def _parts(message: Any) -> list[Any]:
-    """The values in a message, however its lists, tuples and dicts are nested."""
-    if not isinstance(message, (list, tuple, dict)):
-        return [message]
-    return [part for one in (message.values() if isinstance(message, dict) else message) for part in _parts(one)]
 
 
 class TracedChunks(Chunks):
@@ -140,6 +138,8 @@ class _AccessedChunks(TracedChunks):
 class _RankTracer:
     """One rank's share of a `Provenance`, under the same field names."""
 
+    unpacker: Unpacker
+
     def __init__(self, function: Function, rank: int, wire: VirtualWire, diagnose: bool, block: Any) -> None:
         self.function, self.rank, self.wire, self.diagnose, self.block = function, rank, wire, diagnose, block
         self.ranks, self.pieces = wire.ranks, 1 if diagnose else getattr(function, "pieces", 1)
@@ -151,6 +151,8 @@ class _RankTracer:
         self._file = getattr(plain, "path", None) or getattr(getattr(plain, "__code__", None), "co_filename", None)
         self.messages: list[list[Contents]] = []
         self.changes: list[list[tuple[int, Contents]]] = [[]]
+        self.packed: dict[int, list[tuple[Contents, int, int]]] = {}
+        self.moved_chunks = False
         self.lines: list[int] = []
         self.lent: list[list[int]] = []
         self.rewritten: list[int | None] = []
@@ -239,7 +241,7 @@ class _RankTracer:
         return frame.f_lineno if frame else int(decode(calling_line()))
 
     def _after_call(self, line: int, message: Any, sent: bool) -> None:
-        parts = _parts(message)
+        parts = leaves(message)
         if len(parts) > 1 and getattr(parts[-1], "ndim", 0) > 2 and not parts[-1].size:  # an adapter's envelope
             parts = parts[:-1]
         if self.diagnose:
@@ -250,6 +252,11 @@ class _RankTracer:
             self.lent.append(sorted({chunk for array in arrays for chunk in self._chunks_under(array)}))
             self.rewritten.append(None)
         held = [contents(part, self.ranks, self.pieces) for part in parts]
+        self.moved_chunks |= any(held)
+        if None in held:
+            layout = self.unpacker.layout(payload(parts, self.rows.dtype), self.rank)
+            self.packed[len(self.messages)] = layout
+            self.moved_chunks |= any(found for found, _, _ in layout)
         if None in held and any(held):  # a number or a word beside a chunk only labels it
             held = [one for one, part in zip(held, parts) if one is not None or getattr(part, "size", 1) > 1]
         self.messages.append(held)

@@ -35,9 +35,23 @@ class Event(_Fields):
     group: tuple = ()
     tag: int = 0
     call: int | None = None
+    _recorded: tuple | None = None  # the trace's record of values, and this event's place in its rank's program
+
+    @property
+    def data(self):
+        """The numbers that the message carried, after any cast or compression, or None if none were recorded.
+
+        It is a flat array, or a tuple of them if the message had several. Labels beside an array are left out. Of a
+        large run only a sample is recorded, and the other elements are masked.
+        """
+        if self._recorded is None:
+            return None
+        record, place = self._recorded
+        return record.numbers.data(self.rank, place)
 
     def __repr__(self):
-        return super().__repr__()[:-1] + "".join(f", {name}={value!r}" for name, value in vars(self).items()) + ")"
+        labels = [f", {name}={value!r}" for name, value in vars(self).items() if name != "_recorded"]
+        return super().__repr__()[:-1] + "".join(labels) + ")"
 
 
 def slots(terms, ranks):

@@ -1,6 +1,6 @@
 """The record of a dry run on symbolic data: whose gradients each message and each chunk holds."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 # ((chunk, ranks whose gradients it sums), ...), with a rank repeated if counted twice. None if it is no such sum.
@@ -31,6 +31,14 @@ class Provenance:
     returned: list[str]  # a description of the return value
     weights: list[list[list[float]] | None]  # each rank's coefficient in each returned chunk
     borrowed: list[str]  # built-in algorithms that communicated on the function's behalf
+    # By event, the `layout` of those messages that are more than plain chunks.
+    packed: list[dict[int, list[tuple[Contents, int, int]]]] = field(default_factory=list)
+
+    def layout(self, rank: int, place: int) -> list[tuple[Contents, int, int]]:
+        """For each array in a message: its contents, and the numbers of other elements before and after them."""
+        if self.packed and place in self.packed[rank]:
+            return self.packed[rank][place]
+        return [(held, 0, 0) for held in self.messages[rank][place]]
 
     @property
     def followed(self) -> bool:

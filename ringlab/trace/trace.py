@@ -1,6 +1,7 @@
 """The record of a run: a plain list of events, and the tables that are functions of it."""
 
 import functools
+from typing import Any
 
 from ..verdicts import BadInput, given
 from ..verdicts.wording import plural
@@ -36,6 +37,8 @@ class Trace:
         For a launched program, its `Collective`s in order and its `Region`s by rank.
     """
 
+    _recorded: Any = None  # has the attributes `numbers` and `sampled`
+
     def __init__(
         self,
         programs,
@@ -61,6 +64,13 @@ class Trace:
         self.rounds, self.algorithm, self.op = rounds, algorithm, op
         self.values, self.source, self.failure, self.clock = values, source, failure, clock
         self.missing, self.clock_error = missing, clock_error
+
+    def _attach(self, recorded, ranks):
+        """Attach the values that the first `ranks` ranks recorded."""
+        self._recorded = recorded
+        for program in self._programs[:ranks]:
+            for place, (event, _) in enumerate(program):
+                event._recorded = recorded, place
 
     def label(self, labels, collectives, regions, schedules):
         """Attach the collectives and regions of a launched program. Used while a trace is built or loaded.
@@ -109,7 +119,7 @@ class Trace:
 
     def _find(self, which):
         """The index of a collective."""
-        count, index = len(self.collectives), given.as_whole(which)
+        count, index = len(self.collectives), given.as_count(which)
         if index is not None and -count <= index < count:
             return index % count
         for index in reversed(range(count)) if isinstance(which, (str, tuple)) else ():
@@ -124,10 +134,12 @@ class Trace:
         sends = sum(event.kind == "send" for event in self.events)
         counts = [plural(*each) for each in ((self.ranks, "rank"), (self.rounds, "round"), (sends, "message"))]
         text = f"trace of {self.algorithm}: {', '.join(counts)}"
+        if self._recorded is not None and self._recorded.sampled:
+            text += ", a sample of the values"
         return f"{text} ({self.lacks})" if self.missing else text
 
     def __str__(self):
-        return self.table()
+        return str(self.table())
 
     @property
     def lacks(self):
@@ -174,6 +186,34 @@ class Trace:
                         held[rank][chunk] = terms
         return tuple(tuple(row) for row in held)
 
+    def buffers(self, round):
+        """Return what each rank held after a round, as recorded on the ranks by `rl.run`.
+
+        A sum that the algorithm keeps outside `chunks` is read from what the rank next sends, stores or returns.
+
+        Parameters
+        ----------
+        round
+            The round, counted from 0, or -1 for the start.
+
+        Returns
+        -------
+        list of arrays
+            One flat array per rank, in the dtype of the sums. Elements that were not recorded are masked: a run with
+            more than 64 ranks, or more than 4,096 elements on all ranks together, keeps only a sample.
+
+        Raises
+        ------
+        BadInput
+            If the trace has no such round, or no recorded values.
+        """
+        round = self._check("round", round, self.rounds, first=-1)
+        if self._recorded is None:
+            advice = "rl.run records them; programs, checks and files from ringlab 0.5 or earlier have none"
+            raise BadInput("this trace has no recorded values", advice)
+        numbers = self._recorded.numbers
+        return [numbers.buffer(numbers.held(rank, program, round)) for rank, program in enumerate(self._programs)]
+
     def phase(self, round):
         """Return what the receivers do in a round: "adding", "copying", "mixed", or "moving" if no buffer changes."""
         kinds, round = set(), given.whole("round", round, None)
@@ -199,7 +239,7 @@ class Trace:
         """
         if round is None:
             tables = [self.table(r) for r in range(self.rounds)] or [f"{self!r}: nothing moved"]
-            return "\n\n".join(tables + ([f"This is {self.lacks}."] if self.missing else []))
+            return _Table("\n\n".join(tables + ([f"This is {self.lacks}."] if self.missing else [])))
         round = self._check("round", round, max(1, self.rounds))
         phase = self.phase(round)
         head = f"round {round}, {self.phase_names.get(phase, phase)}" if self.provenance else f"round {round}"
@@ -267,7 +307,7 @@ class Trace:
 
     def to_dict(self):
         """Return the trace as the plain data that `save` writes."""
-        from . import saved, saved_calls  # the file format loads only when a trace is saved or read
+        from . import _saved_numbers, saved, saved_calls  # the file format loads only when it is needed
 
         return {
             "version": saved.VERSION,
@@ -287,12 +327,13 @@ class Trace:
             "missing": self.missing,
             "clock_error": self.clock_error,
             **({} if self.schedules is None else {"calls": saved_calls.to_data(self)}),
+            **({} if self._recorded is None else {"numbers": _saved_numbers.to_data(self._recorded.numbers)}),
         }
 
     @classmethod
     def from_dict(cls, data):
         """Build a trace from the result of `to_dict`. Raises `BadInput` if the data is not a valid trace."""
-        from . import saved, saved_calls
+        from . import _saved_numbers, saved, saved_calls
 
         fields = saved.fields(data)
         if data.get("calls") is not None:
@@ -300,6 +341,9 @@ class Trace:
         trace = cls(**fields)
         if data.get("calls") is not None:
             saved_calls.attach(trace, data["calls"])
+        if data.get("numbers") is not None:
+            numbers = _saved_numbers.from_data(data["numbers"], trace._programs, trace.nchunks)
+            trace._attach(numbers, len(numbers.ranks))
         return trace
 
     def save(self, path):
@@ -348,7 +392,7 @@ class Trace:
 
     def _check(self, what, number, end, first=0):
         """A number of something in this run as an int, or BadInput that says which there are."""
-        found = given.as_whole(number)
+        found = given.as_count(number)
         if found is None or not first <= found < max(end, first + 1):
             text = f"{what} {given.shown(number)} is not in this run"
             raise BadInput(text, f"{what}s are {first} to {end - 1}" if end > first else f"it has no {what}s")
@@ -382,6 +426,20 @@ def load(path):
     return Trace.from_dict(saved.read(path))
 
 
+class _Table(str):
+    """Text that a notebook displays as `print` would. In HTML, a wide table scrolls instead of wrapping."""
+
+    __slots__ = ()
+
+    def _repr_pretty_(self, printer, cycle):
+        printer.text(str(self))
+
+    def _repr_html_(self):
+        import html
+
+        return f'<pre tabindex="0" style="white-space:pre;overflow-x:auto;margin:0">{html.escape(self)}</pre>'
+
+
 def _grid(head, columns, rows):
     """A text table with `head` over the row names, without trailing blanks."""
     names = [head, *rows]
@@ -391,4 +449,4 @@ def _grid(head, columns, rows):
     lines = []
     for name, row in zip(names, cells, strict=True):
         lines.append("   ".join([name.ljust(width), *(c.ljust(w) for c, w in zip(row, widths, strict=True))]).rstrip())
-    return "\n".join(lines)
+    return _Table("\n".join(lines))

@@ -55,7 +55,7 @@ class RealEndpoint:
     casting: a Casting, when arrays travel in another dtype.  adder: array class of what `recv` gives, so that `+`
     means the call's operation.  blocking: whether sends wait while the pipe is full.
     network: a Network whose delays are emulated.  eager: sends above this many bytes wait for their receiver.
-    costs: those of the wire, by which "auto" chooses when there is no network.
+    costs: those of the wire, by which "auto" chooses when there is no network.  integers: as for `viewed`.
 
     Any thread may send and receive at any time. `lock` guards sending, the mailbox and the record, and is never held
     during a wait. Receives from one rank take turns, and whoever has the turn puts other threads' messages into the
@@ -75,6 +75,7 @@ class RealEndpoint:
         network=None,
         eager=None,
         costs=None,
+        integers=True,
     ):
         self._wire, self._block = wire, block
         self._exchange = None
@@ -85,7 +86,7 @@ class RealEndpoint:
         if blocking:
             wire.may_grow = False  # type: ignore[attr-defined]
         self._casting, self._adder, self._blocking = casting, adder, blocking
-        self._ranks = ranks
+        self._ranks, self._integers = ranks, integers
         self._line = 0
         self._thread = 0  # the one in the collective
         self._threads = thread_count() - sum(one.name in TEMPORARY_THREADS for one in threading.enumerate())
@@ -205,7 +206,7 @@ class RealEndpoint:
             self._receivers.discard(me)
         if self._casting is not None:
             x = self._casting.back(x)
-        return x if self._adder is np.ndarray else viewed(x, self._adder)
+        return x if self._adder is np.ndarray else viewed(x, self._adder, self._integers)
 
     def _take_held(self, src, wanted, mine):
         """The mailbox's oldest entry with that wire tag, or None. mine: whether this thread has the turn."""

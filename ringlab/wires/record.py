@@ -22,6 +22,7 @@ MAX_EVENTS = 4096  # per rank and call; further events are counted, not kept
 MAX_PRINT = 64 * 1024  # bytes of prints per rank; whoever prints makes room when they are full
 MAX_REMARKS = 4 * 1024  # bytes of what a rank has to say about its numbers, per call
 MAX_SITES = 16 * 1024  # bytes of the functions and files that its lines are in, per call; see `locations`
+MAX_VALUES = 256 * 1024  # bytes of the values that it records in `rl.run`; see `_value_log`
 
 # Phases. SENDING: until PEER begins to receive message NTH; LENDING: until it has read it; BLOCKED: the pipe is full.
 IDLE, RUNNING, RECEIVING, SENDING, DONE, LENDING, BLOCKED = range(7)
@@ -48,11 +49,11 @@ EVENT_SIZE, PACK_EVENT = EVENT.itemsize, struct.Struct("<hhqqqqq").pack_into
 # LOGGED counts the entries of its call log, INSIDE is the tag of the collective it is in, or 0. REMARKED: bytes of
 # its remarks. THREADED: whether another thread of a rank that waits may still send. BACKGROUND: whether its
 # program is running beside an asynchronous collective. WANTED, HELD: as in `mismatches.Position`.
-# SITES: bytes of its sites.
+# SITES: bytes of its sites. VALUES: bytes of its value log.
 PHASE, PEER, NTH, MOVED, LINE, EVENTS, PRINTED, CURRENT, CHECKS, CALL = range(10)
 SENDS_MORE, SENT_MORE, RECEIVED_MORE, LOGGED, INSIDE, REMARKED, THREADED, BACKGROUND, WANTED, HELD = range(10, 20)
-SITES = 20
-WORDS = 21
+SITES, VALUES = 20, 21
+WORDS = 22
 
 # The call log (see `call_log`) keeps its first entries for the trace and its latest for diagnoses. Long texts are cut.
 FIRST_CALLS, LATEST_CALLS = 1024, 32
@@ -66,7 +67,7 @@ _UNWINDING = "unwinding"  # category of the remark that describes an exception w
 
 def block_size(ranks):
     """Bytes of one rank's block in a world of `ranks`."""
-    texts = MAX_PRINT + MAX_REMARKS + MAX_SITES
+    texts = MAX_PRINT + MAX_REMARKS + MAX_SITES + MAX_VALUES
     return 8 * (WORDS + BALANCES + 2 * ranks) + DOINGS * DOING.size + MAX_EVENTS * EVENT.itemsize + texts
 
 
@@ -122,6 +123,7 @@ class Block:
         self.doings = area(DOINGS * DOING.size)
         self._remarks = area(MAX_REMARKS)
         self._sites = area(MAX_SITES)
+        self._values = area(MAX_VALUES)
 
     def clear(self, call=0):
         """Ready for the call of this number, on the rank that this process is."""
@@ -165,6 +167,16 @@ class Block:
         """Move the end of the latest event to `end`, provided that there are still `count` events."""
         if count == self.count <= MAX_EVENTS:
             struct.pack_into("<q", self.events, count * EVENT_SIZE - 8, end)
+
+    def add_values(self, entry):
+        """Append bytes to the value log, whose writer keeps within MAX_VALUES."""
+        used = self.state[VALUES]
+        self._values[used : used + len(entry)] = entry
+        self.state[VALUES] = used + len(entry)
+
+    def copy_values(self):
+        """A copy of the value log."""
+        return bytes(self._values[: self.state[VALUES]])
 
     def add_print(self, text):
         """Keep printed bytes where there is room; whether there was."""
@@ -264,7 +276,7 @@ class Block:
 
     def release(self):
         """Let go of the memory."""
-        areas = self.whole, self.events, self._prints, self.doings, self._remarks, self._sites
+        areas = self.whole, self.events, self._prints, self.doings, self._remarks, self._sites, self._values
         for view in (self.state, self.begun, self.taken, self.balances, *areas):
             view.release()
 

@@ -53,13 +53,15 @@ def run_on(spec: RunSpec, probe: Provenance | None) -> Outcome:
         offsets = [offset if abs(offset) > error else 0 for _, offset, error, _ in told]
         events = [in_our_time(block.copy_events()[0], by) for block, by in zip(record.blocks, offsets, strict=True)]
         more = tuple(block.copy_events()[1] for block in record.blocks)
+        logs = [block.copy_values() for block in record.blocks]
         if any(answer["say"] != "done" for answer in answers):
             raise _verdict(answers, record.blocks, reports.Story(probe, function=spec.function), limits, begin)
     finally:
         record.close()
     first = min(answer["start"] + by for answer, by in zip(answers, offsets, strict=True))
     seconds = max(answer["end"] - answer["start"] for answer in answers) / 1e9
-    return Outcome([answer["value"] for answer in answers], [to_program(mine, first) for mine in events], seconds, more)
+    programs = [to_program(mine, first) for mine in events]
+    return Outcome([answer["value"] for answer in answers], programs, seconds, more, logs)
 
 
 def _ask(views, orders, limits):

@@ -24,10 +24,12 @@ from ...wires.record import (
     MAX_EVENTS,
     MAX_PRINT,
     MAX_REMARKS,
+    MAX_SITES,
     MOVED,
     PRINTED,
     REMARKED,
     SITES,
+    VALUES,
     WORDS,
 )
 
@@ -143,4 +145,7 @@ def news(before, now, ranks):
         parts.append((remarks, remarks + MAX_REMARKS))
     if new[SITES] > old[SITES]:
         parts.append((remarks + MAX_REMARKS + old[SITES], remarks + MAX_REMARKS + new[SITES]))
+    if new[VALUES] > old[VALUES]:
+        values = remarks + MAX_REMARKS + MAX_SITES
+        parts.append((values + old[VALUES], values + new[VALUES]))
     return parts

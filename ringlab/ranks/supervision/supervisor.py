@@ -53,6 +53,7 @@ class Supervisor:
         self.raised: dict = {}
         self.events: list = []  # per rank (events, how many more were not kept), once the call is over
         self.logs: list = []  # per rank a copy of its call log, likewise
+        self.values: list = []  # per rank its value log, likewise
         self.lines: list = []  # per rank the source line of its last call, likewise
         self.begin = time.monotonic()
         self._last_states = None
@@ -123,6 +124,7 @@ class Supervisor:
     def _copy_records(self):
         self.events = [block.copy_events() for block in self.blocks]
         self.logs = [block.copy_log() for block in self.blocks]
+        self.values = [block.copy_values() for block in self.blocks]
         self.lines = [block.last_line() for block in self.blocks]
 
     def _await(self, word, limit, longest):

@@ -7,6 +7,7 @@ the rank's answer, plain data.
 from ...algorithms.chunks import ADDERS, Chunks, returned_buffer
 from ...trace.source import lines_in
 from ...wires._keywords import with_keywords
+from ...wires._value_log import Recorder, sampling
 from ...wires.casting import Casting
 from ...wires.dtypes import quiet
 from ...wires.endpoint import RealEndpoint
@@ -24,11 +25,20 @@ def _play_run(rank, call, wire, block):
     buffer = backend.buffer(wire, call["buffer"], ranks)
     adder = ADDERS[call["op"]]
     casting = Casting.between(buffer.dtype, call["wire_dtype"], call.get("adopt", True))
-    endpoint = RealEndpoint(wire, block, ranks, casting=casting, adder=adder, **_manner(call))
+    recorder = None
+    if call.get("record"):
+        recorder = Recorder(buffer, sampling(*call["record"]), block.add_values, lambda: block.count)
+        casting = recorder.casting(casting)
+    integers = buffer.dtype.kind in "iu"
+    endpoint = RealEndpoint(wire, block, ranks, casting=casting, adder=adder, integers=integers, **_manner(call))
     send, recv = endpoint.send, endpoint.recv
+    if recorder and (casting or wraps):
+        send, recv = recorder.at_wire(send, recv)
     for wrap in wraps:
         send, recv = wrap.wrap(rank, send, recv, endpoint.clock(call["starts"]))
-    if wraps:
+    if recorder:
+        send, recv = recorder.at_algorithm(send, recv)
+    if wraps or recorder:
         send, recv = with_keywords(send, recv)
     chunks = Chunks(buffer.view(adder), ranks)
 
@@ -40,6 +50,8 @@ def _play_run(rank, call, wire, block):
                 returned = function(chunks, rank, send, recv)
             finally:
                 lines_in(None)
+                if recorder:
+                    recorder.snapshot()
             endpoint.settle()
             if returned is chunks and backend.in_place and not chunks._reordered:
                 return "in place"

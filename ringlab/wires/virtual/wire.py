@@ -46,6 +46,7 @@ class VirtualWire:
         self._lines_at = [0] * ranks  # where each rank waits, or waited last
         self._done, self._failed = set(), []
         self._over = False
+        self.wrapped = 0  # the first so many ranks call through wrappers, so their caller's line must be searched for
         self._sender = sender(self._transfers, lines, self._copied, self._send_waiting)
         self._receiver = receiver(self._transfers, lines, self._lines_at, self._wait)
 
@@ -103,6 +104,9 @@ class VirtualWire:
 
     def pair(self, rank):
         """`(send, recv)` of a rank."""
+        if rank < self.wrapped and self._lines == "ours":
+            send = sender(self._transfers, True, self._copied, self._send_waiting)
+            return send(rank), receiver(self._transfers, True, self._lines_at, self._wait)(rank)
         return self._sender(rank), self._receiver(rank)
 
     def sendrecv(self, rank, x, dst, src, recv):

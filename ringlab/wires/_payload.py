@@ -1,0 +1,49 @@
+"""The numbers in a message, however it is packed. The dry run and the real ranks both read messages this way."""
+
+import contextlib
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ..algorithms._messages import leaves
+from .dtypes import is_float
+from .tensors import to_numpy
+
+NUMBERS = (int, float, complex, np.generic, np.ndarray)
+
+
+def payload(message: Any, dtype: np.dtype[Any]) -> list[NDArray[Any]]:
+    """Return the numeric arrays of a message. Bytes are read as `dtype`.
+
+    Single numbers beside an array are labels and are left out. In a message without arrays, they make up one array.
+    """
+    if type(message) is np.ndarray and message.dtype is dtype:
+        return [message]
+    arrays, scalars = [], []
+    for leaf in leaves(message):
+        with contextlib.suppress(Exception):  # `send` reports a tensor that cannot be converted
+            leaf = to_numpy(leaf)
+        if isinstance(leaf, np.ndarray) and leaf.ndim:
+            arrays.append(np.asarray(leaf))
+        elif isinstance(leaf, (bytes, bytearray)):
+            arrays += [np.frombuffer(raw, dtype) for raw in _raw(leaf) if len(raw) % dtype.itemsize == 0]
+        elif isinstance(leaf, NUMBERS):
+            scalars.append(leaf)
+    if scalars and not arrays:
+        with contextlib.suppress(TypeError, ValueError, OverflowError):
+            arrays.append(np.array(scalars))
+    return [array for array in arrays if array.dtype.kind in "iuc" or is_float(array.dtype)]
+
+
+def _raw(data: bytes | bytearray) -> list[bytes | bytearray]:
+    """Return the byte strings inside a pickle, without running it. Other data is returned as it is."""
+    if data[:2] not in (b"\x80\x03", b"\x80\x04", b"\x80\x05") or not data.endswith(b"."):
+        return [data]
+    import pickletools
+
+    try:
+        strings = [value for _, value, _ in pickletools.genops(data) if isinstance(value, (bytes, bytearray))]
+    except ValueError:
+        return [data]
+    return [string for string in strings if string != b"b"]  # NumPy's placeholder for a dtype
