@@ -215,8 +215,13 @@ def test_a_message_of_a_dead_rank_is_known_from_its_receiver():
     assert [move[7] for move in data["moves"] if move[1] == 2] == [None] * 6
 
 
+def without_numbers(trace):
+    """The trace as a release before 0.6 would read it."""
+    return Trace.from_dict(trace.to_dict() | {"numbers": None})
+
+
 def test_numbers_that_json_lacks_and_inputs_without_numbers_are_no_error():
-    trace = traced(rl.ring_allreduce, 2)
+    trace = without_numbers(traced(rl.ring_allreduce, 2))
     trace.values = [[float("nan"), float("inf")], [0.5, None]]
     assert encode(trace)["values"] == [["NaN", "Infinity"], [0.5, None]]
     trace.values = [[1j, 2.0], [1.0, 1.0]]
@@ -248,7 +253,7 @@ def doubled(chunks, rank, send, recv):
 @pytest.mark.filterwarnings("ignore")  # of numbers that are lost
 def test_numbers_are_shown_where_adding_them_gives_what_came_out(algorithm, inputs, shown):
     run = rl.run(algorithm, [np.full(3, x) for x in inputs], wire="virtual")
-    assert (encode(run.trace)["values"] is not None) == shown
+    assert (encode(without_numbers(run.trace))["values"] is not None) == shown
 
 
 def test_the_player_knows_what_the_run_says_of_a_wrong_result():

@@ -168,7 +168,7 @@ def _bars(trace: Trace) -> list[Bar]:
     ]
     for rank, index, start, end in calls_by_rank(trace):
         one = trace.collectives[index]
-        words = f"collective {index}, {one.name}: {one.detail}"
+        words = f"collective {one.number}, {one.name}: {one.detail}"
         words += f", {locations.describe(one.line)}" * bool(one.line)
         bars.append(Bar(rank, False, one.kind, one.name, words, float(start), float(end)))
     for event in trace.events:

@@ -3,7 +3,7 @@
 import { fullest } from "./filling.js";
 import { classes, label, makeMemory, path, pillGlyph, pillWidth, place, rect, svg } from "./glyphs.js";
 import { boxPath, cellBox, curveOf, flightAt, mix, pointOn, ramp, sidestep, spreadLabels } from "./layout.js";
-import { chunkName, numberText, valueIn } from "./run.js";
+import { chunkName, landedTexts, numberText, recordedText, valueIn } from "./run.js";
 import { shortName } from "./words.js";
 
 /** @import { Plan, Run, Terms, View } from "./types" */
@@ -38,14 +38,20 @@ export function makeBuffers(run, plan, layers) {
 
   const rowOf = (c) => Math.min(c, rows.count - 1);
 
-  function rowGlyph(r, c, terms) {
+  function numbersOf(scene, r, c, terms) {
+    if (!rows.value) return "";
+    if (!run.numbers.cells) return numberText(valueIn(run, terms, c), 1e7);
+    return recordedText(run, r, c, scene.rounds?.[r] ?? scene.done, rows);
+  }
+
+  function rowGlyph(r, c, terms, numbers) {
     const [x, y, barW, tall] = cellBox(plan, r, c);
     const middle = tall / 2;
     const empty = !whole && run.empty.includes(c);
     const bar = empty ? label("zero", barW / 2, middle + 4, "empty") : barGlyph(run, plan, terms);
     const node = svg("g", { "data-hit": `cell ${r} ${c}` }, bar, rect("edge", [0, 0, barW, tall], 2));
     if (!whole) node.append(label("name", -4, middle + 4, chunkName(run, c)));
-    if (rows.value && !empty) node.append(label("number", barW + rows.value, middle + 4, numberText(valueIn(run, terms, c), 1e7)));
+    if (rows.value && !empty) node.append(label("number", barW + rows.value, middle + 4, numbers));
     const mark = !empty && (whole ? markGlyph(terms, w - rows.left - 10, -10) : markGlyph(terms, barW + rows.value + 12, middle));
     if (mark) node.append(mark);
     place(node, x, y);
@@ -59,8 +65,9 @@ export function makeBuffers(run, plan, layers) {
       for (let row = 0; row < rows.count; row++) {
         const c = whole ? 0 : (follow ?? row);
         const [i, terms] = [r * rows.count + row, scene.held[r * run.C + c]];
-        if (changed(i, `${c} ${terms.text}`)) {
-          const node = rowGlyph(r, c, terms);
+        const numbers = numbersOf(scene, r, c, terms);
+        if (changed(i, `${c} ${terms.text} ${numbers}`)) {
+          const node = rowGlyph(r, c, terms, numbers);
           if (cells[i]) cells[i].replaceWith(node);
           else layers.cells.append(node);
           cells[i] = node;
@@ -105,7 +112,9 @@ export function makeBuffers(run, plan, layers) {
       return bar;
     });
     const aside = crosses(scene.moves, m) ? sidestep(curve, barW * rows.shrink, tall * rows.shrink) : [0, 0];
-    const words = [VERBS[sign], whole && VERBS[sign] ? "" : nameOf(m, follow)].join(" ").trim();
+    let words = [VERBS[sign], whole && VERBS[sign] ? "" : nameOf(m, follow)].join(" ").trim();
+    const [carried] = landedTexts(run, m, top);
+    if (chunks.length === 1 && !whole && carried && carried.length <= 14) words += `: ${carried}`;
     const lift = (tall * rows.shrink) / 2;
     const tag = label("tag", 0, aside[1] > 0.01 ? lift + 13 : -lift - 5, words);
     const body = svg("g", {}, ...bars);

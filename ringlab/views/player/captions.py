@@ -58,6 +58,19 @@ class Captions:
             return self.failure()
         if self.brief:
             return self.briefly(stop)
+        return f"{self.story(stop)} {self.rounding(stop)}".strip()
+
+    def rounding(self, stop: Stop) -> str:
+        """What was rounded at this stop, on the rank that is described or else on another."""
+        numbers = self.run.numbers
+        if stop.kind != "round":
+            return str({"start": numbers.get("start"), "done": numbers.get("end")}.get(stop.kind) or "")
+        found = [one for one in numbers.get("roundings", ()) if one[0] == stop.round and self.follow in (None, one[2])]
+        found.sort(key=lambda one: one[1] != self.focus)
+        return str(found[0][3]) if found else ""
+
+    def story(self, stop: Stop) -> str:
+        kind, t = stop
         if self.follow is not None and (story := self.of_chunk(stop, self.follow)):
             return story
         return (
@@ -97,6 +110,9 @@ class Captions:
     def key(self, what: str) -> str:
         if not self.rows:
             return f"The more ranks' inputs a {what} contains, the stronger its shade."
+        if self.rows.get("first"):
+            sample = " Only a sample was recorded." if self.run.numbers.get("sampled") else ""
+            return f"A {what} shows its inputs as colours, and its first element as [index] value.{sample}"
         if not self.rows["digits"]:
             return f"A {what} has a coloured segment for each rank whose input it contains."
         inputs = [10**rank for rank in range(self.run.ranks)]
@@ -150,7 +166,8 @@ class Captions:
 
     def round(self, t: int) -> str:
         moves, landed, parts = self.sent_in(t), self.landed_in(t), [self.title(t)]
-        if len(moves) == self.run.ranks > 1 and all(len(move.chunks) == 1 for move in moves):
+        roomy = "roundings" not in self.run.numbers
+        if roomy and len(moves) == self.run.ranks > 1 and all(len(move.chunks) == 1 for move in moves):
             parts += ["Rank r sends chunk r."] * (t == 0 and all(move.chunks == [move.src] for move in moves))
             parts += ["Each rank forwards its latest chunk."] * (t == 1 and self.forwards(t))
         sent = [f"{self._carried(move)} to rank {move.dst}" for move in moves if move.src == self.focus]
@@ -183,6 +200,10 @@ class Captions:
         gets += f" from rank {move.src}" * (with_sender or not self.neighbours)
         if self.known and move.chunks and {*move.chunks} <= {*run.empty}:
             return f"{gets}, a message without elements."
+        if self.known and not changes and not move.chunks:
+            return f"{gets} that holds no chunk."
+        if move.landing and f"{move.dst} {move.landing[1]}" in run.data.get("unseen", ()):
+            return f"{gets}; the trace does not show whether it is used."
         if self.known and not changes:
             return f"{gets}; nothing changes."
         if len({number for _, number in changes}) != 1:
@@ -205,6 +226,8 @@ class Captions:
         before, message, after, sign = self.change(move)
         if message is None or sign == "~":
             return ""
+        if "cells" in self.run.numbers:
+            return self.run.landed(move, move.landing[3][0][0])[1]
         old, came, now = (self.run.value(terms, move.landing[3][0][0], 1e9) for terms in (before, message, after))
         if (self.adds and (now == old or (sign == "+" and now == came))) or len(old + came) > 17:
             return ""

@@ -3,6 +3,7 @@
 import math
 
 from ...algorithms.chunks import bounds
+from ._numbers import FEW, encode_numbers
 
 DRAWN = 64  # ranks; beyond them only counters are shown
 PHASE_LETTERS = {"adding": "a", "copying": "c", "mixed": "m"}  # anything else: "v", moving
@@ -43,7 +44,31 @@ def encode(trace, times=False, size=None):
         **({"clock": trace.clock} if times else {}),
         **({"empty": empty} if (empty := _empty_chunks(trace, size)) else {}),
         **({"missing": trace.missing} if trace.missing else {}),
+        **({"unseen": unseen} if (unseen := _unseen(trace)) else {}),
+        **encode_numbers(trace),
     }
+
+
+def _unseen(trace):
+    """The receives, as "rank place", that change nothing in the trace but may have changed something on the rank.
+
+    Nothing changed if the rank already held what came, or if it later sends what it held before.
+    """
+    unseen = set()
+    for rank in range(trace.ranks if trace.provenance else 0):
+        held = dict.fromkeys(range(trace.nchunks), (rank,))
+        waiting = {}  # by chunk, the places of such receives
+        for place, (event, changes) in enumerate(trace.by_rank(rank)):
+            for chunk, terms in zip(event.chunks, event.terms):
+                if event.kind == "send" and terms == held[chunk]:
+                    unseen.difference_update(waiting.pop(chunk, ()))
+                elif event.kind == "recv" and terms != held[chunk] and not changes:
+                    waiting.setdefault(chunk, []).append(f"{rank} {place}")
+                    unseen.add(f"{rank} {place}")
+            for chunk, terms in changes:
+                held[chunk] = terms
+                waiting.pop(chunk, None)
+    return sorted(unseen)
 
 
 def _counters(trace):
@@ -166,8 +191,10 @@ def _empty_chunks(trace, size):
     """The chunks without elements. A trace alone reveals only those that travelled in a message of 0 bytes."""
     if not trace.provenance:
         return []
-    if size is not None:
-        edges = bounds(size, trace.ranks, trace.nchunks // trace.ranks)
+    edges = None if size is None else bounds(size, trace.ranks, trace.nchunks // trace.ranks)
+    if trace._recorded is not None and trace.ranks <= FEW:
+        edges = trace._recorded.numbers.edges
+    if edges is not None:
         return [chunk for chunk in range(trace.nchunks) if edges[chunk] == edges[chunk + 1]]
     empty = {chunk for event in trace.events if not event.nbytes for chunk in event.chunks or ()}
     return sorted(empty) if empty and _buffer_bytes(trace) is not None else []

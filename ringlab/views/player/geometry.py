@@ -11,6 +11,7 @@ from typing import Any
 import numpy as np
 
 from .. import palette
+from ._numbers import FEW
 from .encoding import DRAWN
 from .patterns import infer
 from .topology import Arrangement, Graph
@@ -23,7 +24,6 @@ BOXES = ((824, 350), (620, 336), (460, 330), (316, 366))
 PAIR_BOXES = ((400, 264), (296, 264), (216, 216), (146, 190))
 # The picture for a slide; the heights of the line above its runs and of a race's time bars; a run's side margins.
 SLIDE, SLIDE_HEAD, SLIDE_LANES, SLIDE_PAD = (660, 300), 24, 88, 12
-FEW = 8  # ranks whose buffers are drawn in full: each has a colour
 DIGITS = 5  # ranks whose sums are written out: a longer row of ones and zeros reads as binary
 MOST_LINKS = 200  # more than these are drawn only while they carry a message
 # (width of one rank's segment, height of a row), from the roomiest to the smallest. If none fits, the matrix is used.
@@ -59,11 +59,23 @@ class Layout:
         self.known = data["init"] is not None
         self.whole = self.known and _moves_whole_buffers(data)
 
-    def rows(self, seg: int, pitch: int, single: bool) -> tuple[Plan, complex]:
+    def column(self, first: bool) -> int | None:
+        """The width of the recorded numbers in a row: all of them, or the first. None if they are too many."""
+        widths = []
+        for cell in self.data["numbers"]["cells"]:
+            texts = [state[1 + first] for state in cell]
+            if any("…" in text for text in texts):
+                return None
+            widths.append(max(len(text) - 0.45 * sum(map(text.count, " ,.[]-")) for text in texts))
+        if self.whole and not first:
+            widths = (np.reshape(widths, (self.ranks, -1)) + 1.1).sum(axis=1).tolist()
+        return round(8 + 0.64 * self.smallest * float(max(widths)))
+
+    def rows(self, seg: int, pitch: int, single: bool, column: int = 0) -> tuple[Plan, complex]:
         """The rows of a card, and the card's size. `single`: one row, for the chunk that is followed."""
         labels, count = not self.whole, 1 if single or self.whole else self.chunks
         decimal = is_decimal(self.data)
-        value = 58 if self.data["values"] is not None and not decimal else 0
+        value = 58 if self.data["values"] is not None and not decimal else column
         left, right = (33 if self.chunks > self.ranks else 26, 25) if labels else (6, 6)
         width = max(76, left + seg * self.ranks + value + right)
         left += (width - left - seg * self.ranks - value - right) // 2
@@ -77,11 +89,21 @@ class Layout:
         """The plan with the largest cards that fit and keep the links clear, or None."""
         if not self.known or self.ranks > FEW:
             return None
+        if "cells" not in self.data.get("numbers", ()):
+            return self._cards(width, height, single)
+        for first in (False, True):
+            column = self.column(first)
+            if column and column < 0.4 * width and (plan := self._cards(width, height, single, column)):
+                plan["rows"]["first"] = first
+                return plan
+        return self._cards(width, height, single)
+
+    def _cards(self, width: int, height: int, single: bool, column: int = 0) -> Plan | None:
         best: tuple[int, Plan, Placement] | None = None
         for index, (seg, pitch) in enumerate(ONE_ROW if single or self.whole else SIZES):
             if best and best[0] <= index:
                 break
-            rows, card = self.rows(seg, pitch, single)
+            rows, card = self.rows(seg, pitch, single, column)
             gap = complex(seg * self.ranks * (1 if width > 600 else 0.7) + 16, 44 if width > 600 else 36)
             gap = 12 + 12j if (seg, pitch) == ONE_ROW[-1] else gap
             for placed in self.placements(card, complex(width, height), gap):

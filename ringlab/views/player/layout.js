@@ -19,7 +19,7 @@ export function pickPlan({ plans }, room, { matrix, follow }) {
 // How a plan shows what a chunk holds, which decides what can be said about it.
 /** @type {(plan: Plan) => Run["look"]} */
 export const lookOf = ({ rows, block }) =>
-  block ? "blocks" : !rows ? "shades" : rows.digits ? "digits" : rows.value ? "values" : "segments";
+  block ? "blocks" : !rows ? "shades" : rows.digits ? "digits" : rows.first ? "first" : rows.value ? "values" : "segments";
 
 // Chunk c of rank r: its bar on a card, its cell in the matrix, or else the rank's dot.
 /** @type {(plan: Plan, r: number, c: number) => Box} */

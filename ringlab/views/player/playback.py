@@ -60,7 +60,7 @@ class Playback:
 
         A round of two runs is shown half way through, because its messages are not drawn at rest.
         """
-        step = self.stops.index(opening_stop(self.runs, self.options)) if frame is None else given.as_whole(frame)
+        step = self.stops.index(opening_stop(self.runs, self.options)) if frame is None else given.as_count(frame)
         if frame is None and step == 0 and len(self.runs) > 1 and self.longest.rounds:  # messages tell two runs apart
             step = 1
             if self.span:

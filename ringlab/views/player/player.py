@@ -19,7 +19,7 @@ from ... import algorithms
 from ...algorithms import bugs
 from ...runs.result import Run
 from ...trace.source import source_of
-from ...trace.trace import trace_of
+from ...trace.trace import Trace, trace_of
 from ...verdicts import BadInput, WrongResult, given
 from ...verdicts.door import door
 from ...verdicts.wording import plural
@@ -129,6 +129,9 @@ class Player(Saveable):
     _title = ""
 
     def __init__(self, run_or_trace, ask=None, times=False, beside=None, source=None, *, round=None, follow=None):
+        several = run_or_trace if type(run_or_trace) in (list, tuple) else [run_or_trace, ask]
+        if sum(isinstance(one, (Run, Trace)) for one in several) > 1:
+            raise BadInput("rl.show takes one run", "to compare two runs, use rl.show(a, beside=b)")
         self.trace = trace_of(run_or_trace)
         self.beside = None if beside is None else trace_of(beside)
         self._wrong, self._wrong_beside = _wrong(run_or_trace), _wrong(beside)
@@ -232,7 +235,7 @@ class Player(Saveable):
 
 def _index(name, value, count, what):
     """`value` as the number of one of a run's `count` ranks, rounds or chunks."""
-    index = given.as_whole(value)
+    index = given.as_count(value)
     if index is None or not 0 <= index < count:
         advice = f"give a {what} from 0 to {count - 1}" if count else f"it has no {what}s"
         raise BadInput(f"{name}={given.shown(value)} is not a {what} of this run", advice)

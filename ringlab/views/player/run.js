@@ -2,7 +2,7 @@
 //
 // Nothing here knows a schedule. A run is a list of messages and of what they changed on their receivers.
 
-/** @import { Change, Move, Run, Scene, Stop, Terms } from "./types" */
+/** @import { Change, Move, Rows, Run, Scene, Stop, Terms } from "./types" */
 
 // "0-2,5x2" -> ranks 0, 1, 2 once and rank 5 twice.
 /** @type {(text: string, P: number) => Terms} */
@@ -58,6 +58,7 @@ export function readRun(data) {
     neighbours: P > 1 && moves.every((m) => m.dst === (m.src + 1) % P),
     doubled: terms.some(({ most }) => most > 1),
     empty: data.empty ?? [],
+    numbers: data.numbers ?? {},
     look: "values",
     timed: moves.length > 0 && moves.every((m) => m.times),
   };
@@ -110,7 +111,19 @@ function stopsOf(run) {
 /** @type {(run: Run, m: Move) => boolean} */
 export const isEmpty = (run, m) => m.chunks.length > 0 && m.chunks.every((c) => run.empty.includes(c));
 
-// The number that stands in chunk c with these terms: the inputs of those ranks, added up.
+// The recorded numbers in a row of a card after `done` rounds.
+/** @type {(run: Run, r: number, c: number, done: number, rows: Partial<Rows>) => string} */
+export function recordedText(run, r, c, done, { labels, first }) {
+  const cells = run.numbers.cells.slice(r * run.C, (r + 1) * run.C);
+  const states = (labels || first ? [cells[c]] : cells).map((cell) => cell.findLast(([since]) => since <= done));
+  return states.map((state) => state[first ? 2 : 1]).filter(Boolean).join(", ");
+}
+
+// The recorded numbers of chunk c in a message, and the receiver's arithmetic.
+/** @type {(run: Run, m: Move, c: number) => string[]} */
+export const landedTexts = (run, m, c) => run.numbers.landings?.[`${m.dst} ${m.land?.seq} ${c}`] ?? ["", ""];
+
+// The sum of the inputs in these terms: for digits, and for traces without recorded numbers.
 /** @type {(run: Run, terms: Terms | undefined, c: number) => number | null} */
 export function valueIn(run, terms, c) {
   if (!run.values || !terms?.ranks.length) return null;

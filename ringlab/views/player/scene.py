@@ -56,6 +56,7 @@ class Replay:
     def __init__(self, data: Data) -> None:
         self.data, self.ranks, self.chunks, self.rounds = data, data["P"], data["C"], data["R"]
         self.failure, self.empty = data["failure"] or {}, data.get("empty", [])
+        self.numbers = data.get("numbers", {})
         self.terms = [_read_terms(text, self.ranks) for text in data["terms"]]
         self.moves = [Move(*move) for move in data["moves"]]
         self.span = max((time or 0 for move in self.moves for time in move.times), default=0)
@@ -101,8 +102,20 @@ class Replay:
             return "–".join(map(self.name, sorted({chunks[0], chunks[-1]})))
         return f"{len(chunks)} chunks"
 
+    def recorded(self, rank: int, chunk: int, done: int, rows: Data) -> str:
+        """The recorded numbers in a row of a card after `done` rounds."""
+        chunks = [chunk] if rows["labels"] or rows["first"] else range(self.chunks)
+        cells = [self.numbers["cells"][rank * self.chunks + one] for one in chunks]
+        states = [max(state for state in cell if state[0] <= done) for cell in cells]
+        return ", ".join(filter(None, (state[1 + rows["first"]] for state in states)))
+
+    def landed(self, move: Move, chunk: int) -> list[str]:
+        """The recorded numbers of a chunk in a message, and the receiver's arithmetic."""
+        key = move.landing and f"{move.dst} {move.landing[1]} {chunk}"
+        return list(self.numbers.get("landings", {}).get(key, ["", ""]))
+
     def value(self, terms: Terms, chunk: int, longest: float = 1e7) -> str:
-        """The number in a chunk with these terms."""
+        """The number in a chunk with these terms, for digits and for traces without recorded numbers."""
         inputs = [self.data["values"][rank] for rank in terms.counts.elements()]
         inputs = [x[chunk] if isinstance(x, list) else x for x in inputs]
         if not inputs or None in inputs:

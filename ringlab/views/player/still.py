@@ -300,7 +300,10 @@ class Frame:
             gone = wiped.get((rank, chunk), 0)
             yield f'<g opacity="{1 - gone:.2f}">{self.bar(terms, x, y)}</g>' if gone else self.bar(terms, x, y)
             yield path("edge", box(x, y, w, h)) * ((rank, chunk) in self.fresh)
-            if rows["value"]:
+            if "first" in rows:
+                numbers = self.run.recorded(rank, chunk, self.scene.done, rows)
+                yield text("number", x + w + rows["value"], y + h / 2 + 4, numbers)
+            elif rows["value"]:
                 yield text("number", x + w + rows["value"], y + h / 2 + 4, self.run.value(terms, chunk))
             x, y = (
                 (x + self.plan["card"][0] - rows["left"] - 10, y - 10)
@@ -355,6 +358,9 @@ class Frame:
             terms, y = self.run.terms[move.terms[move.chunks.index(chunk)]], (chunk - chunks[0]) * rows["pitch"] - h / 2
             body += self.bar(terms, -w / 2, y, backing) + path("edge", box(-w / 2, y, w, rows["tall"]))
         lift, words = h * rows["shrink"] / 2, verb if verb and self.whole else f"{verb} {self.label(move)}".strip()
+        carried, _ = self.run.landed(move, chunks[0])
+        if len(chunks) == 1 and not self.whole and 0 < len(carried) <= 14:
+            words += f": {carried}"
         tag = "".join(
             text(kind, 0, lift + 13 if aside.imag > 0.01 else -lift - 5, words) for kind in ("tag halo", "tag")
         )

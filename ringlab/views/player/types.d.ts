@@ -61,6 +61,16 @@ export interface Failure {
   waiting: number[][]; // [who, for whom, for which chunk]
 }
 
+/** The numbers that the ranks recorded, as texts; made by _numbers.py. */
+export interface Numbers {
+  cells?: [done: number, elements: string, first: string][][]; // the states of each rank and chunk
+  landings?: Record<string, string[]>; // by "rank place chunk": what came, and the arithmetic
+  roundings?: [round: number, rank: number, chunk: number, sentence: string][];
+  start?: string; // what happened to the numbers before the first message
+  end?: string; // and after the last
+  sampled?: boolean;
+}
+
 /** A run of P ranks, C chunks and R rounds, unpacked by `readRun` from what encoding.py wrote. */
 export interface Run {
   name: string;
@@ -82,11 +92,13 @@ export interface Run {
   plans: { buffers: (Plan | null)[]; matrix: Plan[]; single?: Plan[] }; // by page width, the widest first
   clock?: string;
   latest?: { count: number; held: Terms[]; rounds: number[] };
-  look: "digits" | "values" | "segments" | "shades" | "blocks"; // of the plan in use
+  look: "digits" | "values" | "first" | "segments" | "shades" | "blocks"; // of the plan in use
   empty: number[]; // chunks without elements
   colour?: string; // of a run beside another
   timed: boolean;
   values: (number | string | null | (number | string | null)[])[] | null;
+  numbers: Numbers;
+  unseen?: string[]; // "rank place" of the receives whose effect is not known
   buffer: number | null;
   source: [line: number, text: string][] | null;
   failure: Failure | null;
@@ -128,6 +140,7 @@ export interface Rows {
   digits: number; // font size of the digits of the sum in the segments, or 0
   inputs: boolean; // the title says what the rank started with
   value: number; // width of the column of values, or 0
+  first?: boolean; // of recorded numbers: only the first element of a row fits
   shrink: number; // scale of a message between two cards
 }
 

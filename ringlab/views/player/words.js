@@ -1,6 +1,6 @@
 // What is said about a run: the sentence of every stop, the history of a chunk. Texts only.
 
-import { adds, chunkName, isEmpty, landingsUpTo, numberText, phaseOf, sceneAtTime, sentBy, succeeded, valueIn } from "./run.js";
+import { adds, chunkName, isEmpty, landedTexts, landingsUpTo, numberText, phaseOf, recordedText, sceneAtTime, sentBy, succeeded, valueIn } from "./run.js";
 
 /** @import { Move, Run, Scene, Stop, Terms } from "./types" */
 
@@ -140,8 +140,21 @@ export function roundsText(run) {
 // `aloud`: as it is read out, always with the sender. `follow`: the only chunk to speak of.
 /** @type {(run: Run, s: number, focus: number, aloud?: boolean, follow?: number | null) => string} */
 export function narrate(run, s, focus, aloud, follow) {
-  const { kind, t } = run.stops[s];
   if (run.look === "blocks") return narrateBriefly(run, run.stops[s]);
+  return `${narrateStop(run, s, focus, aloud, follow)} ${roundingAt(run, run.stops[s], focus, follow) ?? ""}`.trim();
+}
+
+// What was rounded at a stop, on the rank that is described or else on another.
+/** @type {(run: Run, stop: Stop, focus: number, follow?: number | null) => string | undefined} */
+function roundingAt({ numbers }, { kind, t }, focus, follow) {
+  if (kind !== "round") return { start: numbers.start, done: numbers.end }[kind];
+  const found = (numbers.roundings ?? []).filter(([round, , c]) => round === t && c === (follow ?? c));
+  return (found.find(([, r]) => r === focus) ?? found[0])?.[3];
+}
+
+/** @type {typeof narrate} */
+function narrateStop(run, s, focus, aloud, follow) {
+  const { kind, t } = run.stops[s];
   const followed = follow != null && narrateChunk(run, run.stops[s], follow);
   if (followed) return followed;
   if (kind === "round") return narrateRound(run, t, focus, aloud);
@@ -169,9 +182,11 @@ function narrateStart(run) {
 
 // How to read the picture as it is drawn. `what`: the thing that a row stands for.
 /** @type {(run: Run, what: string) => string} */
-function keyOf({ look, P }, what) {
+function keyOf({ look, P, numbers }, what) {
   const inputs = Array.from({ length: P }, (_, r) => 10 ** r);
   if (look === "digits") return `Every ${what} must end as ${inputs.join(" + ")} = ${"1".repeat(P)}.`;
+  if (look === "first")
+    return `A ${what} shows its inputs as colours, and its first element as [index] value.${numbers.sampled ? " Only a sample was recorded." : ""}`;
   if (look === "shades") return `The more ranks' inputs a ${what} contains, the stronger its shade.`;
   return `A ${what} has a coloured segment for each rank whose input it contains.`;
 }
@@ -225,7 +240,7 @@ const goesOn = (run, t) =>
 function narrateRound(run, t, focus, aloud) {
   const { moves, landings } = run.rounds[t];
   const parts = [roundName(run, t)];
-  if (run.P > 1 && moves.length === run.P) {
+  if (run.P > 1 && moves.length === run.P && !run.numbers.roundings) {
     const own = (m) => m.chunks.length === 1 && m.chunks[0] === m.src;
     if (t === 0 && moves.every(own)) parts.push("Rank r sends chunk r.");
     const single = moves.every((m) => m.chunks.length === 1);
@@ -251,6 +266,8 @@ function narrateLanding(run, m, withSender) {
   const gets = `Rank ${m.dst} receives ${carried(run, m)}${from}`;
   if (!run.known) return `${gets}.`;
   if (isEmpty(run, m)) return `${gets}, a message without elements.`;
+  if (!changes.length && !m.chunks.length) return `${gets} that holds no chunk.`;
+  if (run.unseen?.includes(`${m.dst} ${m.land.seq}`)) return `${gets}; the trace does not show whether it is used.`;
   if (!changes.length) return `${gets}; nothing changes.`;
   const [{ c, after, sign }] = changes;
   if (changes.some((x) => x.sign !== sign || x.after.text !== after.text)) return `${gets}.`;
@@ -263,14 +280,16 @@ function narrateLanding(run, m, withSender) {
   return `${gets} and ${VERBS[sign]} ${changes.length > 1 && m.chunks.length < run.C ? "them" : "it"}${after.most > 1 ? "," : ":"} ${result}.`;
 }
 
-const showsNumbers = (run) => !!run.values && (run.look === "digits" || run.look === "values");
+const showsNumbers = (run) => !!(run.values || run.numbers.cells) && ["digits", "values", "first"].includes(run.look);
 const operand = (text) => (text.startsWith("-") ? `(${text})` : text);
 
 // "10 + 1 = 11", if the picture shows these numbers, they are short enough to read, and their digits show the change.
 /** @type {(run: Run, m: Move) => string | undefined} */
-function arithmeticOf(run, { chunks, terms, land: { changes } }) {
+function arithmeticOf(run, m) {
+  const { chunks, terms, land: { changes } } = m;
   const [{ c, before, after, sign } = {}] = /** @type {any[]} */ (changes);
   if (changes.length !== 1 || sign === "~" || !showsNumbers(run)) return;
+  if (run.numbers.cells) return landedTexts(run, m, c)[1];
   const [old, came, now] = [before, terms[chunks.indexOf(c)], after].map((some) => numberText(valueIn(run, some, c)));
   const unchanged = now === old || (sign === "+" && now === came);
   if ((unchanged && adds(run)) || old.length + came.length > 17) return;
@@ -399,7 +418,8 @@ export function narrateRace(runs, now) {
 export function moveWords(run, m) {
   const clock = m.times ? `, ${micro(m.times[0])} to ${micro(m.times[3] ?? m.times[1])}` : "";
   const what = `${chunkText(run, m.chunks)} from rank ${m.src} to rank ${m.dst}`;
-  return `Round ${m.t}: ${what}, ${plural(m.nbytes, "byte")}${clock}.`;
+  const [numbers] = m.chunks.length === 1 ? landedTexts(run, m, m.chunks[0]) : [""];
+  return `Round ${m.t}: ${what}, ${plural(m.nbytes, "byte")}${clock}${numbers && `: [${numbers}]`}.`;
 }
 
 // Two lines: what a rank has sent and taken in up to round t.
@@ -462,5 +482,6 @@ export function historyWords(run, r, c, t, until) {
   const later = t < until - 1 ? "It is not forwarded from here." : "";
   const used = next ? `Next: sent to rank ${next.dst} in round ${next.t}.` : later;
   const came = path.length > 1 ? `${made} via rank ${way.join(" → ")}.` : "Nothing has arrived here yet.";
-  return { lines: [cellWords(run, run.holds[t + 1], r, c), `${came} ${used}`.trim()], path };
+  const recorded = run.numbers.cells ? `. It holds [${recordedText(run, r, c, t + 1, { labels: true })}].` : "";
+  return { lines: [cellWords(run, run.holds[t + 1], r, c) + recorded, `${came} ${used}`.trim()], path };
 }

@@ -1,0 +1,207 @@
+"""The recorded numbers of a trace as the texts that the player shows. types.d.ts describes them as `Numbers`."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from typing import Any
+
+import numpy as np
+
+from ...algorithms.chunks import REDUCE
+from ...trace._numbers import UNKNOWN, Array, Numbers, Step
+from ._rounding import inexact_casts, inexact_sums, number_text, operand
+
+FEW = 8  # ranks whose buffers are drawn in full: each has a colour
+NARRATED = 16  # ranks up to which captions report rounding
+LISTED = 8  # elements of a chunk
+LONGEST = 44  # letters of the arithmetic in a caption
+
+
+def encode_numbers(trace: Any) -> dict[str, Any]:
+    """Return the fields that the recorded numbers add to an encoded run, or replace in it."""
+    if trace._recorded is None or trace.ranks > NARRATED or not trace.provenance:
+        return {}
+    numbers: Numbers = trace._recorded.numbers
+    if len(numbers.ranks) < trace.ranks or not numbers.edges[-1] or _has_complex(numbers):
+        return {"values": None}
+    with np.errstate(all="ignore"):
+        return _Encoder(trace, numbers).fields()
+
+
+def _has_complex(numbers: Numbers) -> bool:
+    arrays = []
+    for rank in numbers.ranks:
+        arrays += [*rank.input, *rank.start, *rank.output]
+        for step in rank.steps:
+            arrays += [*step.parts.values(), *step.changes.values()]
+    return any(array.dtype.kind == "c" for array in arrays)
+
+
+class _Encoder:
+    def __init__(self, trace: Any, numbers: Numbers) -> None:
+        self.trace, self.numbers, self.sizes = trace, numbers, numbers.sizes
+        self.adds = trace.op not in ("max", "min")
+        self.landings: dict[str, list[str]] = {}
+        self.roundings: list[tuple[int, int, int, str]] = []
+        self._sent: dict[tuple[int, int], list[tuple[Step, list[Array]]]] = defaultdict(list)
+
+    def fields(self) -> dict[str, Any]:
+        ranks = range(self.trace.ranks)
+        texts: dict[str, Any] = {"start": self._start(), "end": self._end()}
+        values = None
+        if self.adds and all(map(self._is_decimal, ranks)):
+            values = [10**rank for rank in ranks]
+        else:
+            self._describe_messages()
+            texts |= {"landings": self.landings, "roundings": self.roundings, "end": texts["end"] or self._scaling()}
+            if self.trace.ranks <= FEW:
+                texts["cells"] = [cell for rank in ranks for cell in self._cells(rank)]
+                texts["sampled"] = self.numbers.sampled
+        texts = {name: text for name, text in texts.items() if text}
+        return {"values": values, "numbers": texts} if texts else {"values": values}
+
+    def _steps(self, rank: int) -> Iterator[tuple[Any, dict[int, Any], Step, list[Array]]]:
+        """Yield each event of a rank, its changes of terms, its numbers, and the chunks before it."""
+        held = self.numbers.ranks[rank].start
+        for (event, changes), step in zip(self.trace.by_rank(rank), self.numbers.ranks[rank].steps):
+            yield event, dict(changes), step, held
+            if step.changes:
+                held = [step.changes.get(chunk, values) for chunk, values in enumerate(held)]
+
+    def _is_decimal(self, rank: int) -> bool:
+        """Whether each recorded number of a rank is the sum of 10^r over its terms, so that its digits can be drawn."""
+        if set(np.concatenate(self.numbers.ranks[rank].start).tolist()) != {10**rank}:
+            return False
+        expected = [10**rank] * len(self.sizes)
+        for _, changes, step, before in self._steps(rank):
+            for chunk, terms in changes.items():
+                expected[chunk] = sum([10**term for term in terms])
+            for chunk in {*changes, *step.changes}:
+                if not set(step.changes.get(chunk, before[chunk]).tolist()) <= {expected[chunk]}:
+                    return False
+        return True
+
+    def _cells(self, rank: int) -> list[list[list[Any]]]:
+        """For each chunk, a list of [rounds done, its elements, its first element]."""
+        states = [{0: values} for values in self.numbers.ranks[rank].start]
+        done = 0
+        for event, _, step, _ in self._steps(rank):
+            done = max(done, event.round + 1)
+            for chunk, values in step.changes.items():
+                states[chunk][done] = values
+        return [
+            [[done, self._listed(values, chunk), self._first(values, chunk)] for done, values in history.items()]
+            for chunk, history in enumerate(states)
+        ]
+
+    def _listed(self, values: Array, chunk: int) -> str:
+        texts = list(map(number_text, values[:LISTED]))
+        if len(texts) < self.sizes[chunk]:
+            texts.append("…" if texts else "?")
+        return ", ".join(texts)
+
+    def _first(self, values: Array, chunk: int) -> str:
+        if not self.sizes[chunk]:
+            return ""
+        return f"[{self.numbers.edges[chunk]}] {number_text(values[0]) if len(values) else '?'}"
+
+    def _describe_messages(self) -> None:
+        for rank in range(self.trace.ranks):
+            for event, _, step, before in self._steps(rank):
+                if event.kind == "send":
+                    self._sent[rank, event.peer].append((step, before))
+        for rank in range(self.trace.ranks):
+            self._describe_receives(rank)
+
+    def _describe_receives(self, rank: int) -> None:
+        landed = 0
+        for place, (event, changes, step, before) in enumerate(self._steps(rank)):
+            if event.kind == "send":
+                continue
+            landed = max(landed, event.round)
+            queue = self._sent[event.peer, rank]
+            sent = queue.pop(0) if queue else None
+            for chunk, terms in zip(event.chunks, event.terms):
+                old, came = before[chunk], step.parts.get(chunk, UNKNOWN)
+                now, copied = step.changes.get(chunk, old), changes.get(chunk) == terms
+                lost = [self._cast(event.peer, chunk, came, *sent)] if sent else []
+                arithmetic = ""
+                if chunk in changes and self.trace.ranks <= FEW:
+                    arithmetic = self._arithmetic(chunk, old, came, now, copied)
+                added = self.adds and chunk in changes and not copied
+                if added and (rounded := self._loss(f"On rank {rank}", chunk, inexact_sums(old, came, now))):
+                    lost.append(rounded)
+                    arithmetic = ""
+                if any(lost):
+                    self.roundings.append((landed, rank, chunk, " ".join(filter(None, lost))))
+                if self.trace.ranks <= FEW:
+                    self.landings[f"{rank} {place} {chunk}"] = [self._listed(came, chunk), arithmetic]
+
+    def _arithmetic(self, chunk: int, old: Array, came: Array, now: Array, copied: bool) -> str:
+        """Such as "[1, 2] + [10, 20] = [11, 22]", if that is what the rank did."""
+        if not 0 < len(old) == len(came) == len(now):
+            return ""
+        operands = old.astype(now.dtype), came.astype(now.dtype)
+        expected = operands[1] if copied else REDUCE.get(self.trace.op, np.add)(*operands)
+        if not np.array_equal(expected, now, equal_nan=True):
+            return ""
+        first = self._equation([number_text(values[0]) for values in (old, came, now)], copied)
+        if self.sizes[chunk] == 1:
+            return first
+        whole = self._equation([f"[{self._listed(values, chunk)}]" for values in (old, came, now)], copied)
+        if len(whole) <= LONGEST:
+            return whole
+        return first and f"{first} in element {self.numbers.edges[chunk]}"
+
+    def _equation(self, texts: list[str], copied: bool) -> str:
+        old, came, now = texts
+        if copied:
+            return f"{came} replaces {old}" if came != old else ""
+        if not self.adds:
+            return f"{self.trace.op}({old}, {came}) = {now}"
+        if now in (old, came) and "0" not in texts:  # too few digits are shown to see the change
+            return ""
+        return f"{old} + {operand(came)} = {now}"
+
+    def _cast(self, sender: int, chunk: int, came: Array, sent: Step, held: list[Array]) -> str:
+        offered = sent.parts.get(chunk, UNKNOWN)
+        casts = [(held[chunk], offered)]  # by the algorithm itself
+        for dtype in dict.fromkeys(sample.head.dtype for sample in sent.data):
+            if dtype != offered.dtype and dtype.kind != "c" and (dtype.kind in "iu") == (offered.dtype.kind in "iu"):
+                on_wire = came.astype(dtype)
+                if np.array_equal(on_wire.astype(came.dtype), came, equal_nan=True):
+                    casts.append((offered, on_wire))
+        losses = (self._loss(f"In rank {sender}'s message", chunk, inexact_casts(*cast)) for cast in casts)
+        return next(filter(None, losses), "")
+
+    def _loss(self, where: str, chunk: int, losses: Iterator[tuple[int, str]]) -> str:
+        for index, words in losses:
+            return f"{where}, element {self.numbers.edges[chunk] + index}: {words}."
+        return ""
+
+    def _start(self) -> str:
+        for rank, recorded in enumerate(self.numbers.ranks):
+            for chunk, cast in enumerate(zip(recorded.input, recorded.start)):
+                if loss := self._loss(f"In rank {rank}'s input", chunk, inexact_casts(*cast)):
+                    return loss
+        return ""
+
+    def _end(self) -> str:
+        name, divisor = ("mean", self.trace.ranks) if self.trace.op == "mean" else ("output", 1)
+        for rank, recorded in enumerate(self.numbers.ranks):
+            held = self.numbers.held(rank, self.trace.by_rank(rank), self.trace.rounds)
+            for chunk, cast in enumerate(zip(held, recorded.output)):
+                if loss := self._loss(f"In rank {rank}'s {name}", chunk, inexact_casts(*cast, divisor)):
+                    return loss
+        return ""
+
+    def _scaling(self) -> str:
+        for rank in range(self.trace.ranks):
+            for event, changes, step, before in list(self._steps(rank))[-1:]:
+                others = step.changes.keys() - {*changes, *event.chunks}
+                for chunk in others:
+                    old, now = before[chunk], step.changes[chunk]
+                    if len(old) == len(now) and old.dtype == now.dtype:
+                        return "The code changed the values after its last message."
+        if self.trace.op == "mean":
+            return f"The outputs are these sums divided by {self.trace.ranks}."
+        return ""
