@@ -6,14 +6,15 @@ away, as hypothesis does.
 """
 
 import math
+import os
 import random
-import time
 from fractions import Fraction
 from html import escape
 from itertools import islice
 from typing import NamedTuple
 
 from ...algorithms import ALGORITHMS
+from ...ranks._deadline import Deadline, process_tree
 from ...runs.run import run
 from ...verdicts import BadInput, RinglabError, given
 from ...verdicts.door import door
@@ -140,7 +141,7 @@ def audit(claim, algorithm="ring", tries=100, seed=0):
     formula, tries, seed = Formula(claim, NAMES), given.whole("tries", tries, 0, 10_000), given.whole("seed", seed, 0)
     algorithms = [*ALGORITHMS] if isinstance(algorithm, str) and algorithm == "any" else [algorithm]
     tried, wrong, own = [], None, not isinstance(algorithms[0], str)
-    end = time.monotonic() + PATIENCE
+    deadline = Deadline(PATIENCE, lambda: process_tree(os.getpid()))
     for case in _cases(formula, algorithms, tries, random.Random(seed)):  # nosec B311
         found, done = _refuted(formula, case, len(algorithms) > 1)
         if found is not None:
@@ -148,7 +149,7 @@ def audit(claim, algorithm="ring", tries=100, seed=0):
         tried += [case.P] * (done is not None)
         if wrong is None and done is not None and done.verdict is not None:
             wrong = case, done
-        if own and tried and time.monotonic() > end:
+        if own and tried and deadline.expired():
             break
     if not tried:
         ranks = OWN[0] if own else MOST_RANKS
