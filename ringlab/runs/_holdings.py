@@ -20,6 +20,7 @@ class Sighting(NamedTuple):
     place: int
     where: str  # "received", "sent", "buffer" or "returned"
     terms: Terms
+    mixed: bool = False  # whether the chunk also holds something else
 
 
 class Holdings:
@@ -39,8 +40,11 @@ class Holdings:
         self.in_place = True
         self._final = [own_terms(held, chunk) for chunk, held in enumerate(probe.final[rank] or ())]
         by_chunk = defaultdict(list)
-        for chunk, sighting in self._sightings(probe, rank):
-            by_chunk[chunk].append(sighting)
+        sightings = list(self._sightings(probe, rank))
+        mixes = any(seen.mixed for _, seen in sightings)  # then a sent chunk may come from the place of another
+        for chunk, seen in sightings:
+            if not (mixes and seen.where == "sent"):
+                by_chunk[chunk].append(seen)
         for chunk in sorted(by_chunk):
             self._follow(chunk, by_chunk[chunk], (rank,))
 
@@ -53,7 +57,7 @@ class Holdings:
             for chunk, held in probe.changes[rank][place + 1]:
                 stored = own_terms(held, chunk)
                 if stored or not right:  # correct code may use a chunk as scratch space
-                    yield chunk, Sighting(place, "buffer", stored)
+                    yield chunk, Sighting(place, "buffer", stored, mixed=not stored or len(held or ()) > 1)
         if self.messages:
             for chunk, returned in enumerate(self._final):
                 yield chunk, Sighting(len(self.messages) - 1, "returned", returned)
@@ -64,6 +68,10 @@ class Holdings:
         for seen in sightings:
             if seen.where == "received":
                 arrived.append(seen)
+                continue
+            if seen.mixed:
+                self.changes[seen.place][chunk] = seen
+                held, arrived = seen.terms, []
                 continue
             if seen.terms == held:
                 arrived = [one for one in arrived if one.terms != held]

@@ -35,6 +35,8 @@ def probe_of(function: Function, ranks: int, limits: given.Limits | None = None)
         found = trace_provenance(function, ranks)
     else:
         startup = getattr(function, "startup_seconds", 0.0)
+        if "torch" in getattr(getattr(function, "__code__", None), "co_names", ()):  # it may import PyTorch itself
+            startup = max(startup, limits.silence if limits else 10.0)
         brief = given.Limits(1.0 + startup, (min(3.0, limits.whole / 3) if limits else 3.0) + startup, strict=True)
         try:
             found = probe_in_worker(ship(function), ranks, brief, Story(None, function=function))

@@ -220,9 +220,21 @@ class Trace:
         for event, changes in zip(self.events, self.changes, strict=True):
             if event.kind == "recv" and event.round == round and event.terms is not None:
                 came = dict(zip(event.chunks, event.terms, strict=True))
+                discarded = self._discarded(event)
                 for chunk, terms in changes:
-                    kinds.add("copying" if came.get(chunk) == terms else "adding")
+                    if chunk not in discarded:
+                        kinds.add("copying" if came.get(chunk) == terms else "adding")
         return kinds.pop() if len(kinds) == 1 else "mixed" if kinds else "moving"
+
+    def _discarded(self, event):
+        """If this is a rank's last event: the chunks that it returns with fewer terms than it has had."""
+        program = self._programs[event.rank]
+        if event is not program[-1][0]:
+            return set()
+        before = dict(change for _, changes in program[:-1] for change in changes)
+        came = list(zip(event.chunks or (), event.terms or ()))
+        others = [change for change in program[-1][1] if change not in came]
+        return {chunk for chunk, terms in others if terms and set(terms) < set(before.get(chunk, ()))}
 
     @functools.cached_property
     def phase_names(self):

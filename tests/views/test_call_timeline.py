@@ -27,7 +27,7 @@ def test_bars_lie_at_the_simulated_times_and_names_stay_text(result):
     figure = rl.timeline(result)
     assert edges(figure, "&lt;b&gt;layer&lt;/b&gt;") == [(0, 3), (3, 6)] * 2
     assert edges(figure, "all-reduce") == [(3, 5), (6, 8)] * 2
-    assert "rank 1, 6 to 8 s: collective 1, bucket 1" in figure.in_words()
+    assert "rank 1, 6 to 8 s: collective 2, bucket 1" in figure.in_words()
     assert "<b>" not in str(figure._repr_mimebundle_())
 
 

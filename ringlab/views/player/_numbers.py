@@ -7,7 +7,7 @@ from typing import Any
 import numpy as np
 
 from ...algorithms.chunks import REDUCE
-from ...trace._numbers import UNKNOWN, Array, Numbers, Step
+from ...trace._numbers import UNKNOWN, Array, Numbers, Step, same_bits
 from ._rounding import inexact_casts, inexact_sums, number_text, operand
 
 FEW = 8  # ranks whose buffers are drawn in full: each has a colour
@@ -171,7 +171,11 @@ class _Encoder:
                 if np.array_equal(on_wire.astype(came.dtype), came, equal_nan=True):
                     casts.append((offered, on_wire))
         losses = (self._loss(f"In rank {sender}'s message", chunk, inexact_casts(*cast)) for cast in casts)
-        return next(filter(None, losses), "")
+        if loss := next(filter(None, losses), ""):
+            return loss
+        pairs = () if same_bits(offered, came) else zip(map(number_text, offered), map(number_text, came))
+        altered = ((index, f"{a} arrives as {b}") for index, (a, b) in enumerate(pairs) if a != b)
+        return self._loss(f"In rank {sender}'s message", chunk, altered)  # by a compressor, say
 
     def _loss(self, where: str, chunk: int, losses: Iterator[tuple[int, str]]) -> str:
         for index, words in losses:
@@ -186,6 +190,9 @@ class _Encoder:
         return ""
 
     def _end(self) -> str:
+        for rank in range(self.trace.ranks):
+            if any(self.trace._discarded(event) for event, _ in self.trace.by_rank(rank)[-1:]):
+                return f"Rank {rank} does not return the sums that it had."
         name, divisor = ("mean", self.trace.ranks) if self.trace.op == "mean" else ("output", 1)
         for rank, recorded in enumerate(self.numbers.ranks):
             held = self.numbers.held(rank, self.trace.by_rank(rank), self.trace.rounds)

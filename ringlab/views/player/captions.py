@@ -50,7 +50,7 @@ class Captions:
         return run.phase(t), "finished" if kind == "turn" else f"receivers {verb}"
 
     def sentence(self, stop: Stop) -> str:
-        run, (kind, t) = self.run, stop
+        run, kind = self.run, stop.kind
         if "counters" in run.data:
             rounds, messages, nbytes = map(plural, run.data["counters"], ("round", "message", "byte"))
             return f"{run.ranks} ranks are too many to draw: {rounds}, {messages}, {nbytes} were counted."
@@ -221,7 +221,8 @@ class Captions:
         return f"{gets} and {verb} {them}{',' if after.most > 1 else ':'} {result}."
 
     def arithmetic(self, move: Move) -> str:
-        if not (move.landing and len(move.landing[3]) == 1 and (self.rows.get("digits") or self.rows.get("value"))):
+        shown = self.rows.get("digits") or self.rows.get("value") or "cells" in self.run.numbers
+        if not (move.landing and len(move.landing[3]) == 1 and shown):
             return ""
         before, message, after, sign = self.change(move)
         if message is None or sign == "~":

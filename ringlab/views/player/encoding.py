@@ -59,10 +59,11 @@ def _unseen(trace):
         held = dict.fromkeys(range(trace.nchunks), (rank,))
         waiting = {}  # by chunk, the places of such receives
         for place, (event, changes) in enumerate(trace.by_rank(rank)):
+            used = len(changes) > len(trace._discarded(event))
             for chunk, terms in zip(event.chunks, event.terms):
                 if event.kind == "send" and terms == held[chunk]:
                     unseen.difference_update(waiting.pop(chunk, ()))
-                elif event.kind == "recv" and terms != held[chunk] and not changes:
+                elif event.kind == "recv" and terms != held[chunk] and not used:
                     waiting.setdefault(chunk, []).append(f"{rank} {place}")
                     unseen.add(f"{rank} {place}")
             for chunk, terms in changes:
@@ -128,6 +129,9 @@ def _pair_messages(trace, number, times):
         for landed, place, event, changes in in_program_order(trace, rank):
             changed = [[chunk, number(terms)] for chunk, terms in changes]
             if event.kind == "recv":
+                if discarded := trace._discarded(event):  # not the work of this message
+                    edits += [[landed, rank, *change] for change in changed if change[0] in discarded]
+                    changed = [change for change in changed if change[0] not in discarded]
                 landing = [landed, place, line_of(event), changed]
                 arrivals.setdefault((event.peer, rank), []).append((event, landing))
             else:

@@ -28,6 +28,7 @@ DIGITS = 5  # ranks whose sums are written out: a longer row of ones and zeros r
 MOST_LINKS = 200  # more than these are drawn only while they carry a message
 # (width of one rank's segment, height of a row), from the roomiest to the smallest. If none fits, the matrix is used.
 SIZES = ((20, 22), (18, 20), (16, 18), (14, 16), (12, 16), (10, 16), (10, 14), (9, 13), (8, 12))
+NARROW = ((6, 14), (4, 14), (4, 12), (3, 12), (2, 12))  # further sizes, to make room for recorded numbers
 ONE_ROW = ((26, 36), (22, 32), (18, 28), (14, 26), (12, 22), (10, 20), (7, 18))
 KEY = 18  # height of the key, which cards do not need
 TITLE = 21  # height of a card's title
@@ -100,7 +101,8 @@ class Layout:
 
     def _cards(self, width: int, height: int, single: bool, column: int = 0) -> Plan | None:
         best: tuple[int, Plan, Placement] | None = None
-        for index, (seg, pitch) in enumerate(ONE_ROW if single or self.whole else SIZES):
+        sizes = SIZES + NARROW if column else SIZES
+        for index, (seg, pitch) in enumerate(ONE_ROW if single or self.whole else sizes):
             if best and best[0] <= index:
                 break
             rows, card = self.rows(seg, pitch, single, column)

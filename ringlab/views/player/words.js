@@ -280,7 +280,7 @@ function narrateLanding(run, m, withSender) {
   return `${gets} and ${VERBS[sign]} ${changes.length > 1 && m.chunks.length < run.C ? "them" : "it"}${after.most > 1 ? "," : ":"} ${result}.`;
 }
 
-const showsNumbers = (run) => !!(run.values || run.numbers.cells) && ["digits", "values", "first"].includes(run.look);
+const showsNumbers = (run) => !!run.numbers.cells || (!!run.values && (run.look === "digits" || run.look === "values"));
 const operand = (text) => (text.startsWith("-") ? `(${text})` : text);
 
 // "10 + 1 = 11", if the picture shows these numbers, they are short enough to read, and their digits show the change.

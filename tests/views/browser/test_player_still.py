@@ -59,6 +59,11 @@ def with_values():
     return rl.run("ring", [np.arange(3) * x for x in (0.123456, -2e-5, 3e7)], wire="virtual")
 
 
+def rounded(algorithm="ring", size=10):
+    inputs = np.random.default_rng(0).uniform(1, 9, (4, size)).astype(np.float32)
+    return rl.run(algorithm, inputs, wire="virtual", wire_dtype="fp16")
+
+
 @pytest.mark.parametrize(
     "make",
     [
@@ -71,6 +76,8 @@ def with_values():
         lambda: rl.show(traced("rabenseifner", 16)),
         lambda: rl.show(traced(adds_always)),
         lambda: rl.show(with_values()),
+        lambda: rl.show(rounded(size=99)),
+        lambda: rl.show(rounded("doubling", 5)),
         lambda: rl.show(traced("hierarchical", 8), round=1),
         lambda: rl.show(traced(ranks=12, size=12), follow=3),
     ],
@@ -106,12 +113,15 @@ def test_a_saved_animation_has_the_sentences_of_the_player(show):
     page = show(html="").page
     players = [rl.show(traced(name, 3)) for name in rl.ALGORITHMS] + [rl.show(traced(ranks=10))]
     players += [rl.show(traced(name, ranks), follow=2) for name in ("ring", "rabenseifner") for ranks in (4, 6)]
+    players.append(rl.show(rounded(), follow=2))
     others = (
         traced(adds_always),
         rl.check(adds_always, ranks=4),
         killed(traced(), 2, 1),
         traced(op="max"),
         with_values(),
+        rounded(),
+        rounded(size=2000),
     )
     for player in (*players, *map(rl.show, others), rl.show(traced(ranks=1))):
         live = page.evaluate(SENTENCES, [script("player"), player.data(), player.options()])

@@ -1,0 +1,50 @@
+"""Time `rl.run` in this checkout and in another, in alternating calls: python tools/bench_run.py OTHER_CHECKOUT."""
+
+import contextlib
+import statistics
+import subprocess
+import sys
+from pathlib import Path
+
+CASES = {
+    "default": ("", 300),
+    "16 MiB, pipe": ("size=2**21", 15),
+    "16 MiB, shm": ("size=2**21, wire='shm'", 15),
+    "1,024 simulated ranks": ("ranks=1024, size=1024, wire='virtual'", 15),
+}
+WARM_UP = 2
+WORKER = """
+import resource, sys, time
+import ringlab as rl
+for _ in sys.stdin:
+    start, cpu = time.perf_counter(), time.process_time()
+    rl.run("ring", {})
+    memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+    print(time.perf_counter() - start, time.process_time() - cpu, memory, flush=True)
+"""
+
+
+def measure(folders: list[Path], arguments: str, calls: int) -> list[list[float]]:
+    """Return for each checkout the medians of the time, and of the caller's CPU time and peak memory."""
+    command = [sys.executable, "-c", WORKER.format(arguments)]
+    rows: list[list[list[float]]] = [[] for _ in folders]
+    with contextlib.ExitStack() as stack:
+        workers = [
+            stack.enter_context(subprocess.Popen(command, 0, cwd=folder, stdin=subprocess.PIPE, stdout=subprocess.PIPE))
+            for folder in folders
+        ]
+        for _ in range(WARM_UP + calls):
+            for worker, mine in zip(workers, rows):
+                assert worker.stdin and worker.stdout
+                worker.stdin.write(b"\n")
+                mine.append([float(word) for word in worker.stdout.readline().split()])
+    return [[statistics.median(column) for column in zip(*mine[WARM_UP:])] for mine in rows]
+
+
+if __name__ == "__main__":
+    if len(sys.argv) != 2 or not Path(sys.argv[1], "ringlab").is_dir():
+        sys.exit(__doc__)
+    for name, case in CASES.items():
+        ours, theirs = measure([Path(__file__).parents[1], Path(sys.argv[1])], *case)
+        time, cpu, memory = (a / b for a, b in zip(ours, theirs))
+        print(f"{name}: {1e3 * ours[0]:.1f} ms; ratios: time {time:.2f}, CPU {cpu:.2f}, memory {memory:.2f}")
