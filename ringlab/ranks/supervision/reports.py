@@ -211,7 +211,7 @@ def raised(rank, message, story, events, *, waiting, seconds, ranks):
     code = source_text(message["file"], message["line"])  # in the kernel cells have their source
     elsewhere = "" if message["file"] == source.file_of(story.function) else source.of_file(message["file"])
     where = f"line {message['line']}{elsewhere}" + (f": {code}" if code else "")
-    return RankException(
+    error = RankException(
         f"rank {rank} {did}{place}",
         *([f"in {message['where']}, {where}"] if message["line"] else []),
         *_values(message["frames"]),
@@ -226,6 +226,17 @@ def raised(rank, message, story, events, *, waiting, seconds, ranks):
         ],
         **fields,
     )
+    return _located(error, locations.Line(message["line"], message["file"]), (message["type"], message["text"]))
+
+
+def _located(error, line, exception=("", "")):
+    """Attach the line, and the type and text of any exception, so that checks need not parse the sentences."""
+    vars(error).update(_line=line, _exception=exception)
+    return error
+
+
+def _last_line(stack, otherwise):
+    return locations.Line(stack[-1][1], stack[-1][0]) if stack else locations.decode(otherwise or 0)
 
 
 def _values(frames):
@@ -315,7 +326,7 @@ def stall(rank, where, timeout, *, loading=0, line, round, waiting, seconds):
         doing = "it does not answer: it is stopped, or busy in C code"
         doing += f" after {locations.describe(line)}" if line else ""
     who_waited = _chain(rank, waiting)
-    return Stall(
+    error = Stall(
         f"rank {rank} made no progress for {timeout + loading:g} s, its time limit{more}",
         doing,
         *([who_waited] if who_waited else []),
@@ -326,6 +337,7 @@ def stall(rank, where, timeout, *, loading=0, line, round, waiting, seconds):
         seconds=seconds,
         waiting=waiting,
     )
+    return _located(error, _last_line(where, line))
 
 
 def too_long(where, deadline, *, virtual, seconds, waiting, lines=None):
@@ -339,7 +351,7 @@ def too_long(where, deadline, *, virtual, seconds, waiting, lines=None):
     known += [(rank, f"last sent or received at {line}") for rank, line in last.items()]
     rank, place = known[0] if known else (0, None)
     who = "it" if virtual or len(where) == 1 else f"rank {rank}"
-    return Stall(
+    error = Stall(
         f"the call was still busy after {deadline:g} s, the limit for a whole call",
         f"{who} {place}" if place else "no rank says where it is",
         "look for an infinite loop, or increase deadline=",
@@ -353,6 +365,7 @@ def too_long(where, deadline, *, virtual, seconds, waiting, lines=None):
         seconds=seconds,
         waiting=waiting,
     )
+    return _located(error, _last_line(where.get(rank), (lines or {}).get(rank)))
 
 
 def first(verdicts):
