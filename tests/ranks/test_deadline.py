@@ -1,5 +1,7 @@
 """Time limits stretch by as much as other programs take from the processes that they wait for."""
 
+import gc
+import weakref
 from types import SimpleNamespace
 
 import psutil
@@ -69,3 +71,15 @@ def test_a_slow_start_says_what_it_waits_for(monkeypatch, capsys):
     with progress._Waiting("the import of PyTorch") as notice:
         notice.tick()
     assert "Waiting for the import of PyTorch: 0 s" in capsys.readouterr().err
+
+
+@pytest.mark.slow
+def test_a_finished_call_is_freed_without_a_garbage_collection(monkeypatch):
+    alive = weakref.WeakSet()
+    monkeypatch.setattr(supervisor.Supervisor, "_show_prints", lambda self: alive.add(self))
+    gc.disable()
+    try:
+        rl.run("ring", ranks=2)
+        assert not alive
+    finally:
+        gc.enable()

@@ -129,7 +129,8 @@ class Supervisor:
 
     def _await(self, word, limit, longest):
         self._limit, self._longest, self._began = limit, longest, self._watch.seconds
-        self._default_deadline = Deadline(longest, lambda: [rank.process.pid for rank in self.ranks])
+        ranks = self.ranks  # a closure over `self` would keep the results alive until a garbage collection
+        self._default_deadline = Deadline(longest, lambda: [rank.process.pid for rank in ranks])
         pending = set(self.members)
         next_look = time.monotonic() + TICK
         while pending:
