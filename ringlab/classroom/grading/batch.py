@@ -9,8 +9,8 @@ import subprocess
 import sys
 import tempfile
 import threading
-import time
 
+from ...ranks._deadline import Deadline, process_tree
 from ...verdicts import StartupFailed, machine
 from ...verdicts._autograders import GRADING
 from .assignment import Assignment
@@ -57,17 +57,18 @@ class _Judge:
         self._said = queue.Queue()
         threading.Thread(target=self._listen, daemon=True).start()
         self._ask(about)
-        return self._next(START)
+        return self._next(Deadline(START, self._pids, importing=True))
 
     def marks(self, order):
         """The Marks of one submission. The last says so when it came to no end; then this judge is of no more use."""
         self._ask(order)
-        end = time.monotonic() + ALL
+        submission = Deadline(ALL, self._pids)
         while True:
-            began, limit = time.monotonic(), max(0, min(PATIENCE, end - time.monotonic()))
-            said = self._next(limit)
+            exercise = Deadline(PATIENCE, self._pids)
+            said = self._next(submission, exercise)
             if said is None:
-                slow = time.monotonic() - began >= limit
+                slow = submission.expired() or exercise.expired()
+                limit = ALL if submission.expired() else PATIENCE
                 why = f"grading timed out after {limit:.0f} s" if slow else "grading crashed, perhaps out of memory"
                 yield Mark("", "", 0.0, "TOO_LONG" if slow else "KILLED", why)
                 self.close(0)
@@ -102,12 +103,15 @@ class _Judge:
             self._said.put(line)
         self._said.put(b"null")
 
-    def _next(self, seconds):
+    def _pids(self):
+        return process_tree(self._process.pid)
+
+    def _next(self, *deadlines):
         """What it says next: a dict; None when it is gone, or silent for too long."""
-        try:
-            return json.loads(self._said.get(timeout=seconds))
-        except queue.Empty:
-            return None
+        while not any(deadline.expired() for deadline in deadlines):
+            with contextlib.suppress(queue.Empty):
+                return json.loads(self._said.get(timeout=0.1))
+        return None
 
 
 def grade(paths, masters, seed, jobs=None, memory=10**9, assignment=None, progress=lambda done: None):

@@ -212,7 +212,7 @@ def run(
         ranks = given.ranks(graph.ranks)
         told = launch(_on_a_rank, ranks, wire, args=(job,), network=network, timeout=timeout, progress=False)
     else:
-        end = time.monotonic() + limits.whole
+        end = time.thread_time() + limits.whole
         try:
             told, _ = play_ours(graph.ranks, of(network), lambda virtual, rank: _virtually(virtual, rank, job, end))
         except RankFailed as failed:
@@ -240,7 +240,7 @@ def _on_a_rank(comm, job):
 
 def _virtually(wire, rank, job, end):
     def clock():
-        if time.monotonic() > end:
+        if time.thread_time() > end:
             raise Stall("gossip was still busy at its time limit", "use fewer rounds, or a longer timeout=")
         return wire.now[rank]
 
