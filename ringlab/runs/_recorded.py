@@ -187,8 +187,9 @@ class _Rank:
                 kept = split.message(self._entry(KEPT, place), self._layout(place)) or {}
                 chunks, sent = holdings.messages[place]
                 update = {c: kept[c] for c, whose in zip(chunks, sent or ()) if c in kept and whose == terms[c]}
-                for chunk in update if not holdings.in_place else ():
-                    stored[chunk] = "stale"  # a cast may have rounded the working copy
+                if not holdings.in_place:  # a cast may have rounded the working copy, but not the buffer
+                    for chunk in update:
+                        stored[chunk] = "stale"
             for chunk in holdings.unseen.get(place, ()):
                 terms[chunk], update[chunk] = None, UNKNOWN
             for chunk, seen in holdings.changes[place].items():

@@ -3,7 +3,7 @@
 import { fullest } from "./filling.js";
 import { classes, label, makeMemory, path, pillGlyph, pillWidth, place, rect, svg } from "./glyphs.js";
 import { boxPath, cellBox, curveOf, flightAt, mix, pointOn, ramp, sidestep, spreadLabels } from "./layout.js";
-import { chunkName, landedTexts, numberText, recordedText, valueIn } from "./run.js";
+import { chunkName, numberText, recordedText, valueIn } from "./run.js";
 import { shortName } from "./words.js";
 
 /** @import { Plan, Run, Terms, View } from "./types" */
@@ -112,9 +112,7 @@ export function makeBuffers(run, plan, layers) {
       return bar;
     });
     const aside = crosses(scene.moves, m) ? sidestep(curve, barW * rows.shrink, tall * rows.shrink) : [0, 0];
-    let words = [VERBS[sign], whole && VERBS[sign] ? "" : nameOf(m, follow)].join(" ").trim();
-    const [carried] = landedTexts(run, m, top);
-    if (chunks.length === 1 && !whole && carried && carried.length <= 14) words += `: ${carried}`;
+    const words = [VERBS[sign], whole && VERBS[sign] ? "" : nameOf(m, follow)].join(" ").trim();
     const lift = (tall * rows.shrink) / 2;
     const tag = label("tag", 0, aside[1] > 0.01 ? lift + 13 : -lift - 5, words);
     const body = svg("g", {}, ...bars);

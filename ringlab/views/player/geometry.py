@@ -94,14 +94,14 @@ class Layout:
             return self._cards(width, height, single)
         for first in (False, True):
             column = self.column(first)
-            if column and column < 0.4 * width and (plan := self._cards(width, height, single, column)):
+            if column and column < 0.4 * width and (plan := self._cards(width, height, single, column, first)):
                 plan["rows"]["first"] = first
                 return plan
         return self._cards(width, height, single)
 
-    def _cards(self, width: int, height: int, single: bool, column: int = 0) -> Plan | None:
+    def _cards(self, width: int, height: int, single: bool, column: int = 0, narrow: bool = False) -> Plan | None:
         best: tuple[int, Plan, Placement] | None = None
-        sizes = SIZES + NARROW if column else SIZES
+        sizes = SIZES + NARROW if narrow else SIZES
         for index, (seg, pitch) in enumerate(ONE_ROW if single or self.whole else sizes):
             if best and best[0] <= index:
                 break

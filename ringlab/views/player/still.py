@@ -358,9 +358,6 @@ class Frame:
             terms, y = self.run.terms[move.terms[move.chunks.index(chunk)]], (chunk - chunks[0]) * rows["pitch"] - h / 2
             body += self.bar(terms, -w / 2, y, backing) + path("edge", box(-w / 2, y, w, rows["tall"]))
         lift, words = h * rows["shrink"] / 2, verb if verb and self.whole else f"{verb} {self.label(move)}".strip()
-        carried, _ = self.run.landed(move, chunks[0])
-        if len(chunks) == 1 and not self.whole and 0 < len(carried) <= 14:
-            words += f": {carried}"
         tag = "".join(
             text(kind, 0, lift + 13 if aside.imag > 0.01 else -lift - 5, words) for kind in ("tag halo", "tag")
         )
