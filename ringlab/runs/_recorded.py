@@ -122,7 +122,7 @@ class _Rank:
         if run.probe is not None:  # a rank that died in a send has logged that message
             calls = list(zip(run.probe.kinds[rank], run.probe.peers[rank]))
         counts: Counter[tuple[int, int]] = Counter()
-        self._calls = []
+        self._calls: list[tuple[bool, int, int]] = []
         for kind, peer in calls:
             self._calls.append((kind == SEND, peer, counts[kind, peer]))
             counts[kind, peer] += 1

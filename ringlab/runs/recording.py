@@ -53,6 +53,8 @@ def build(probe, programs, more=(), ended=None, logs=None, **about):
     else:
         starts, rounds = rounds_of(kinds, peers)
     built, decode = [], functools.cache(locations.decode)
+    chunks: tuple
+    changes: tuple
     for rank, program in enumerate(programs):
         rows = []
         holdings = Holdings(probe, rank) if foretold else None
