@@ -68,7 +68,7 @@ def test_real_sites_learn_what_the_virtual_ones_do():
         (lambda: rl.federated.who_can_run(rl.federated.sites(4, 2), 9), "ranks=9, and the sites have 8 in all"),
         (lambda: rl.federated.reach(rl.federated.sites(4, 2), 10), "ranks=10, and the sites have 8 in all"),
         (lambda: rl.run("star", ranks=3, wire="virtual", network=rl.federated.sites(1, 2)), "the sites have 2 in all"),
-        (lambda: rl.federated.sites(across="moon"), "network 'moon' is not known"),
+        (lambda: rl.federated.sites(across="moon"), "network='moon' is not a Network"),
     ],
 )
 def test_what_cannot_be_is_said(call, says):
