@@ -52,7 +52,9 @@ still.hidden = false;
 def loader(mount, data, options):
     """The script that puts a player in the place before it. mount: which function of which built script."""
     parcel = json.dumps([script(mount.partition(".")[0]), data, options], separators=(",", ":"))
-    return LOADER % (base64.b64encode(zlib.compress(parcel.encode(), 9)).decode(), mount)
+    deflate = zlib.compressobj(9, memLevel=6)  # shorter blocks, so that code and data get their own Huffman tables
+    packed = deflate.compress(parcel.encode()) + deflate.flush()
+    return LOADER % (base64.b64encode(packed).decode(), mount)
 
 
 HOW = (
