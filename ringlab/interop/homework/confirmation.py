@@ -7,7 +7,6 @@ import os
 import subprocess
 import sys
 import tempfile
-import time
 from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
@@ -136,7 +135,8 @@ def _on_mpi(job: Job, ranks: int, folder: str, limit: float) -> str:
             while process.poll() is None:
                 if deadline.expired():
                     return "the launcher did not finish in time"
-                time.sleep(0.02)
+                with contextlib.suppress(subprocess.TimeoutExpired):
+                    process.wait(real_rank.TICK)
         finally:
             _end(process)
             for listing in Path(folder).glob("*.segments"):
