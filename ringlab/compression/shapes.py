@@ -17,8 +17,10 @@ def named_shapes(shapes):
     for number, entry in enumerate(pairs):
         named = isinstance(entry, (tuple, list)) and len(entry) == 2 and isinstance(entry[0], str)
         name, shape = entry if named else (f"array {number}", entry)
+        if isinstance(shape, float) and given.as_count(shape) is not None:
+            shape = int(shape)
         # a number of numpy's has a shape as well, that of a single one
-        shape = (shape,) if isinstance(shape, (Integral, float)) else getattr(shape, "shape", shape)
+        shape = (shape,) if isinstance(shape, Integral) else getattr(shape, "shape", shape)
         sizes = [given.as_count(size) for size in shape] if isinstance(shape, (tuple, list)) else [None]
         if any(size is None or size < 0 for size in sizes):
             raise BadInput(f"{name} has shape {given.shown(shape)}", "a shape is whole numbers, none below 0")

@@ -43,7 +43,10 @@ def _functions(source: str, file: str) -> dict[CodeType, list[CodeType]]:
         return {}
     with warnings.catch_warnings(action="ignore"):
         nodes = [node for node in ast.walk(ast.parse(source)) if isinstance(node, ast.FunctionDef)]
-    texts = {(node.name, [*node.decorator_list, node][0].lineno): ast.unparse(node) for node in nodes}
+    texts = {}
+    for node in nodes:
+        first_line = min((one.lineno for one in node.decorator_list), default=node.lineno)
+        texts[node.name, first_line] = ast.unparse(node)
     found: dict[CodeType, list[CodeType]] = {}
     for code in codes:
         alone = compiled(texts.get((code.co_name, code.co_firstlineno), ""))
