@@ -14,6 +14,7 @@ numbers give the same bits everywhere; `np.sum` and matrix products do not, so t
 
 from ..verdicts import exports
 from ..wires.dtypes import dtype_of, format_of
+from ._record import gpt2_record
 from .bounds import kahan_bound, tree_bound, typical_bound, worst_bound
 from .drift import Drift, measure_drift, saved_drift
 from .hops import hop_errors
@@ -37,6 +38,7 @@ __all__ = [
     "fingerprint",
     "format_of",
     "fsum",
+    "gpt2_record",
     "hop_errors",
     "in_order",
     "in_precision",
