@@ -14,6 +14,9 @@ Start with these names. Each has its own page, such as help(rl.run).
     Run              The result of a run: outputs, byte counts, time and trace.
     Trace            Every message of a run, by round.
     show             Animate a run.
+    explore          One panel of controls for the steps, time and drift of an all-reduce.
+    curves           Draw the cost model: time against ranks and buffer size.
+    show_drift       Animate the rounding error of a sum in low precision.
     load             Read a saved trace.
     check            Test your algorithm, and find its first mistake.
     Network          Latency and bandwidth, to simulate or emulate.

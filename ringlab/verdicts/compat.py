@@ -21,6 +21,7 @@ MOVED_MODULES = {
     "ringlab.classroom.exercises.exposed": "ringlab.legacy.exercises.exposed",
     "ringlab.classroom.exercises.threshold": "ringlab.legacy.exercises.threshold",
     "ringlab.classroom.exercises.zero": "ringlab.legacy.exercises.zero",
+    "ringlab.classroom.explorer.state": "ringlab.legacy.exploration",
     "ringlab.cost": "ringlab.timing.cost",
     "ringlab.exercises": "ringlab.classroom.exercises",
     "ringlab.overlap": "ringlab.training.overlap",

@@ -83,7 +83,7 @@ def test_help_is_one_page_and_loads_nothing(how):
 def test_help_and_the_reference_lead_with_the_same_dozen_names():
     generator = runpy.run_path(str(ROOT.parent / "docs" / "generate.py"))
     front, text = list(generator["FRONT_DOOR"]), "\n".join(generator["api"]())
-    assert 10 <= len(front) <= 14 and {"run", "show", "Trace", "Comm"} <= set(front) <= set(dir(rl))
+    assert 10 <= len(front) <= 16 and {"run", "show", "explore", "Trace", "Comm"} <= set(front) <= set(dir(rl))
     titles, bodies = (re.split(r"^## (.*)$", text, flags=re.M)[start::2] for start in (1, 2))
     listed = {title: re.findall(r"^#+ `rl\.(.*)`$", body, re.M) for title, body in zip(titles, bodies)}
     assert list(listed) == ["Start here", "Library", "Course", "Older lessons"] and listed["Start here"] == front

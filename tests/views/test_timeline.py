@@ -129,3 +129,10 @@ def test_it_refuses_what_it_cannot_draw_and_says_what_can():
 
 def test_half_chunks_have_the_names_that_they_have_everywhere():
     assert "rank 0 sends c0a to rank 1, 8 bytes, round 0" in rl.timeline(virtual("two_way_ring", size=8)).table()
+
+
+@pytest.mark.parametrize("wire", ["virtual", "pipe"])
+def test_a_late_rank_is_not_drawn_as_adding(wire):
+    run = rl.run("ring", wire=wire, wraps=[rl.faults.delay(2, 1, 0.05)])
+    table = rl.timeline(run).table()
+    assert "rank 2 is late or busy after receiving c1" in table

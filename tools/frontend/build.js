@@ -32,7 +32,7 @@ async function scripts() {
   const plugins = [stylesAsText];
   const inViews = (names) => names.map((name) => join(VIEWS, name));
   const text = (name, folder = "player") => ({ entryPoints: inViews([`${folder}/${name}.js`]), format: "iife", globalName: name });
-  const names = ["guess", "saying", "hints", "questions", "copyline", "killing", "presence", "reconnect"].map((name) => `widgets/${name}.js`);
+  const names = ["guess", "saying", "hints", "questions", "explorer", "killing", "presence", "reconnect"].map((name) => `widgets/${name}.js`);
   const widgets = ["player/live.js", "scenes/mounted.js", ...names];
   const plain = ["page/page.js", "widgets/chart.js", "widgets/verdict.js"];
   const made = await Promise.all([

@@ -1,82 +1,140 @@
-"""`rl.explore`: a panel of knobs, the run that they choose, and what it cost.
+"""`rl.explore`: one bar of controls above three answers. Imported on first use, because ipywidgets is slow to load.
 
-It begins with a question and three knobs; the rest waits behind More. What happens when something is turned or
-pressed stands in `state.py`, what is said in `answers.py`, where one may start in `starts.py`; this file is the
-widgets. Imported only when a panel is made (ipywidgets and anywidget take half a second).
+A change is answered in its own message handler, the numbers first and then the figures. Meanwhile ipywidgets holds back
+a dragged slider's values and sends only the latest, so no answer can overtake a newer one.
 """
 
-import asyncio
-import html
+from __future__ import annotations
+
+import functools
+import importlib
+import time
+from html import escape
 from pathlib import Path
+from typing import Any
 
 import ipywidgets
 import traitlets
 
-from ...algorithms import ALGORITHMS
-from ...verdicts import BadInput
-from ...verdicts.units import BUFFERS, in_unit
+from ...verdicts import BadInput, given
+from ...verdicts.door import door
 from ...verdicts.wording import plural
 from ...views.built import script
-from ...views.figures.timeline import timeline
 from ...views.player.live import LivePlayer
-from ...views.player.player import show
+from ...views.player.player import Player, _still_image
+from ...views.scenes.svg import picture_of
 from ...views.widgets.frontend import Output, library_call
-from ...views.widgets.mounted import MountedFigure
-from ...views.widgets.stills import typed
+from ...views.widgets.mounted import MountedScene
+from ...views.widgets.stills import paragraphs, typed
 from ...views.widgets.widget import Widget, text_of
 from ...wires import WIRES
-from ...wires.network import PRESETS
-from . import answers as words
-from .figures import cost_data, drift_data
-from .starts import STARTS
-from .state import DTYPES, FAULTS, Exploration, Setup
+from ...wires.dtypes import dtype_of, short_name
+from ...wires.network import of
+from ._answers import ANSWERS, Answer, answers_of, heading, measurement
+from ._code import code_of, opening_line
+from ._controls import FORMATS, Controls
+from ._figures import drift_figure, time_figure
+from ._questions import QUESTIONS
+from ._runs import example, failure_of
+from ._setting import GPT2, MAX_RANKS, RING, TREE, Algorithm, Fault, Setting
 
-HERE = Path(__file__).parent
-SIZES = tuple(2**k for k in range(6, 23))  # 64 bytes to 4 MiB: questions say "double"
-MOST_RANKS = 16  # by the knob: a change is answered at once, and the timeline of more takes seconds to draw
-VIEWS = ("Animation", "Timeline", "Cost", "Drift", "Details")
-TALLEST = 500  # pixels of a figure: the panel fits a screen 768 pixels high
-NONE = "none"  # the choice of nothing: a dropdown shows None as an empty place
 NO_CONTROLS = "Run this cell again for the controls. If none appear, change the settings in this line and run it:"
-FAULT_NAMES = {"crash": "is killed", "stop": "freezes", "delay": "is late", "drop": "loses a message"}
+NO_QUESTION = "Change any setting, or choose a question here."
+MAX_SIZE = 10**14
+WHOLE_BUFFERS = 5  # ranks whose chunks all fit the card
+DRAG_PAUSE = 0.7  # seconds: closer moves of the slider are one drag, which is compared with where it began
+FIGURES = {"Time": time_figure, "Drift": drift_figure}
 
 
+@door
 def explore(
-    ranks=4, nbytes=65536, algorithm="ring", wire="virtual", network="400G", dtype="float64", slow=None, fault=None
-):
-    """Open a panel that runs an all-reduce and shows its animation, timeline, cost model and rounding drift.
+    ranks: int = 4,
+    nbytes: float | None = None,
+    algorithm: Any = "ring",
+    wire: str = "virtual",
+    network: Any = "400G",
+    dtype: Any = "fp32",
+    slow: tuple[int, int] | None = None,
+    fault: tuple[str, int, int] | None = None,
+    *,
+    size: float | None = None,
+    beside: Any = None,
+) -> Explorer:
+    """Open a panel whose controls drive three answers about an all-reduce: its steps, its time and its drift.
 
     Parameters
     ----------
     ranks
-        The number of ranks, from 1 to 64.
+        The number of ranks, up to 1,024.
     nbytes
-        The buffer size per rank, in bytes.
+        The buffer size per rank in bytes, instead of `size`.
     algorithm
-        A name from `rl.ALGORITHMS`.
+        A name from `rl.ALGORITHMS`, or your own `f(chunks, rank, send, recv)`. If it fails, the panel explains why.
     wire
-        "virtual" for a simulation, or a transport between real processes, such as "pipe".
+        The transport for "Run on real processes". With "virtual", that button uses "pipe".
     network
-        The name of a `Network` preset, or None to count rounds.
+        A `Network`, a preset's name, a speed such as "25 GB/s", or None to count rounds.
     dtype
-        "float64", "float32", "float16" or "int32".
+        The format of the messages and the additions: "fp32", "fp16", "bf16", "fp8", "e5m2", "fp64" or "int32".
     slow
-        ``(source, destination)`` of a link that is ten times slower than the others.
+        ``(source, destination)`` of a link with a tenth of the bandwidth.
     fault
-        ``(kind, rank, round)``, where the kind is "crash", "stop", "delay" or "drop".
+        ``(kind, rank, round)``, where the kind is "crash", "stop", "delay" (by 50 ms) or "drop".
+    size
+        The number of parameters, such as 7e9. By default GPT-2's 124 million.
+    beside
+        The algorithm to compare with. By default the tree for the ring, and the ring for any other.
     """
-    return Explorer(Setup(ranks, nbytes, algorithm, wire, network, dtype, slow, fault))
+    setting = _setting_of(ranks, nbytes, algorithm, network, dtype, slow, fault, size, beside)
+    return Explorer(setting, given.choice("wire", wire, WIRES))
 
 
-class CopyLine(Widget):
-    """A line of Python with a button that copies it."""
+def _setting_of(
+    ranks: Any,
+    nbytes: Any,
+    algorithm: Any,
+    network: Any,
+    dtype: Any,
+    slow: Any,
+    fault: Any,
+    size: Any = None,
+    beside: Any = None,
+) -> Setting:
+    if callable(ranks) or isinstance(ranks, str):
+        raise BadInput(
+            f"ranks={given.shown(ranks)} is not a number", "for an algorithm, write rl.explore(algorithm=...)"
+        )
+    ranks = given.whole("ranks", ranks, 1, MAX_RANKS)
+    dtype = given.choice("dtype", short_name(dtype), (*FORMATS, "e5m2", "fp64", "int32"))
+    if nbytes is not None:
+        if size is not None:
+            raise BadInput("size= and nbytes= both give the size of the buffer", "use only one of them")
+        size = given.whole("nbytes", nbytes, 0, MAX_SIZE) // dtype_of(dtype).itemsize
+    size = given.whole("size", GPT2 if size is None else size, 0, MAX_SIZE)
+    if slow is not None and network is None:
+        raise BadInput("a slow link needs a network", "choose one, for example network='400G'")
+    first = Algorithm.of(algorithm, "algorithm")
+    second = TREE if first == RING else RING
+    if beside is not None:
+        second = Algorithm.of(beside, "beside")
+    return Setting(first, second, ranks, size, dtype, of(network).check(ranks), Fault.of(slow, fault, ranks))
 
-    _esm = script("copyline")
-    _css = text_of("copyline.css") + text_of(HERE / "explorer.css")
-    line = traitlets.Unicode().tag(sync=True)
 
-    def __repr__(self):
-        return f"CopyLine({self.line!r})"
+class _Code(Widget):
+    """The folded Python with its Copy button. Its script also themes and labels the panel around it."""
+
+    _esm = script("explorer")
+    _css = text_of(Path(__file__).with_name("explorer.css"))
+    code = traitlets.Unicode().tag(sync=True)
+    shown = traitlets.Bool().tag(sync=True)
+    spoken = traitlets.Unicode().tag(sync=True)  # for screen readers
+
+    def __repr__(self) -> str:
+        return "_Code()"
+
+
+def _box(name: str, *children: Any) -> Any:
+    return ipywidgets.Box(children).add_class(f"ringlab-{name}")
 
 
 class Panel:
@@ -85,235 +143,176 @@ class Panel:
     panel: ipywidgets.Box
     _output: Output | None = None
 
-    def still(self):
+    def still(self) -> str:
         """What the panel shows now, as HTML without a script."""
         raise NotImplementedError
 
-    def _ipython_display_(self):
+    def _ipython_display_(self) -> None:
         self._output = Output(repr(self), self.still(), self.panel)
 
-    def _save(self):
+    def _save(self) -> None:
         """Let the output show, when there is no kernel, what the panel shows now."""
         if self._output is not None:
             self._output.change(repr(self), self.still())
 
 
 class Explorer(Panel):
-    """What `explore` returns. state: the Exploration behind it.  line: the call that opens it where it stands."""
+    """What `explore` returns. `panel` is its widget, and `line` the call that opens it where it stands."""
 
-    def __init__(self, setup):
-        self.state = Exploration(setup, on_change=self._draw, later=_on_this_loop())
-        self._drawn = self._turning = None
-        self._player = None
-        self._most = max(MOST_RANKS, setup.ranks)
-        self._begun = next((start for start in STARTS if start.setup == setup), STARTS[0])
-        self._make()
-        self.state.run() if setup.free else self._draw()
+    def __init__(self, setting: Setting, wire: str = "virtual") -> None:
+        self._setting, self._wire = setting, wire
+        self._answers: dict[str, Answer] = {}
+        self._before: dict[str, Answer] = {}
+        self._then, self._drag_ends = "", 0.0
+        self._drawn: Any = None
+        self._player: Any = None
+        self._controls = Controls(setting, self._changed)
 
-    def __repr__(self):
-        chosen = self.state.setup
-        return f"explorer: {chosen.algorithm}, {plural(chosen.ranks, 'rank')}, {chosen.nbytes} bytes"
+        self._question = ipywidgets.Dropdown(
+            options=[(NO_QUESTION, ()), *((one.text, one) for one in QUESTIONS)],
+            index=int(setting == QUESTIONS[0].start),
+            description="Question",
+        )
+        self._question.observe(self._asked, "value")
+        self._why = ipywidgets.ToggleButton(description="Explain", disabled=not self._question.value)
+        self._why.observe(self._explain, "value")
+        self._explanation = ipywidgets.HTML().add_class("ringlab-message")
+
+        self._headings = {title: ipywidgets.HTML() for title in ANSWERS}
+        self._notes = {title: ipywidgets.HTML().add_class("ringlab-note") for title in ANSWERS}
+        self._figures = {"Steps": _box("stage"), "Time": MountedScene(), "Drift": MountedScene()}
+        cards = [_box("card", self._headings[title], self._notes[title], self._figures[title]) for title in ANSWERS]
+
+        self._run = ipywidgets.Button(description="Run on real processes")
+        self._run.on_click(self._measure)
+        self._measured = ipywidgets.HTML().add_class("ringlab-message")
+        self._code = _Code()
+        python = ipywidgets.ToggleButton(description="Python code")
+        traitlets.link((python, "value"), (self._code, "shown"))
+        self._bar = _box("bar", self._controls.bar)
+        self.panel = _box(
+            "explorer",
+            _box("ask", self._question, self._why),
+            self._explanation,
+            self._bar,
+            _box("answers", *cards, _box("actions", self._run, python)),
+            self._measured,
+            self._code,
+        )
+        self._update()
+
+    def __repr__(self) -> str:
+        chosen = self._setting
+        return f"explorer: {chosen.algorithm.name}, {plural(chosen.ranks, 'rank')}, {chosen.nbytes} bytes"
 
     @property
-    def line(self):
-        return self.state.setup.line()
+    def line(self) -> str:
+        """The call of `rl.explore` that opens the current setting."""
+        return opening_line(self._setting, self._wire)
 
-    def still(self):
-        """The setup as it is, as HTML without a script: the answer, the ring, and the numbers per rank."""
-        said, run = words.answer(self.state), self.state.outcome
-        moved = getattr(getattr(run, "trace", None), "events", ())
-        picture = show(run)._repr_html_().partition("<script>")[0] if moved else ""
-        numbers = words.table(run) if hasattr(run, "outputs") else ""
-        details = f"<details><summary>Details</summary>{numbers}</details>" if numbers else ""
-        line = library_call(self.line.removeprefix("rl."))
-        if not self.state.setup.free:  # an explorer with these settings would wait for its Run button
-            line = f"import numpy as np, ringlab as rl; {self.state.setup.run_line()}"
-        how = typed(line, NO_CONTROLS)
-        return f"<p><b>{html.escape(self._begun.question)}</b></p><p>{said}</p>{picture}{details}{how}"
+    @functools.cached_property
+    def state(self) -> Any:
+        """The `Exploration` of earlier releases. The panel follows its changes. Kept for compatibility."""
 
-    # ---- the widgets ---------------------------------------------------------------------------------------
+        def follow(wire: str, **arguments: Any) -> None:
+            self._wire, self._controls = wire, Controls(_setting_of(**arguments), self._changed)
+            self._bar.children = [self._controls.bar]
+            self._changed("")
 
-    def _make(self):
-        setup = self.state.setup
-        self._knobs = {
-            "ranks": ipywidgets.IntText(setup.ranks, description="ranks"),
-            "nbytes": _choice(
-                "buffer size", [(in_unit(n, BUFFERS), n) for n in sorted({*SIZES, setup.nbytes})], setup.nbytes
-            ),
-            "algorithm": _choice("algorithm", list(ALGORITHMS), setup.algorithm),
-            "wire": _choice("wire", list(WIRES), setup.wire),
-            "network": _choice("network", [*PRESETS, NONE], setup.network or NONE),
-            "dtype": _choice("dtype", list(DTYPES), setup.dtype),
-            "slow": _choice("slow link", [NONE], NONE),
-            "fault": _choice("fault", [NONE], NONE),
-        }
-        self._knobs["ranks"].layout.width, self._knobs["ranks"].style.description_width = "auto", "initial"
-        self._refill()
-        for name, knob in self._knobs.items():
-            knob.observe(self._turned(name), "value")
-        self._run = _button("Run", "Run the all-reduce again", self.state.run)
-        self._step = _button("Step", "Advance the animation by one round", self._go_on)
-        self._stop = _button("Stop", "Abort the run", self.state.stop)
-        self._victim = _choice("rank", [0], 0, width="88px")
-        self._kill = _button("Kill rank", "Kill the process of this rank", lambda: self.state.kill(self._victim.value))
-        self._more = ipywidgets.ToggleButton(description="More settings", layout={"width": "auto"})
-        self._rest = ipywidgets.VBox([self._knobs[name] for name in ("wire", "network", "dtype", "slow", "fault")])
-        hidden = setup == Setup(setup.ranks, setup.nbytes, setup.algorithm)
-        self._more.value, self._rest.layout.display = not hidden, "none" if hidden else "flex"
-        self._more.observe(self._unfold, "value")
-        self._start = _choice("scenario", [(start.name, start) for start in STARTS], self._begun)
-        self._start.observe(lambda change: self._begin(change["new"]), "value")
-        self._question, self._answer = ipywidgets.HTML(), ipywidgets.HTML()
-        self._view = ipywidgets.ToggleButtons(options=VIEWS, value=self._begun.view, style={"button_width": "auto"})
-        self._view.observe(lambda _: self._show_view(), "value")
-        self._stage, self._figure = ipywidgets.VBox(), ipywidgets.Output()
-        self._mounted, self._note = MountedFigure(), ipywidgets.HTML()
-        self._numbers, self._spoken, self._copy = ipywidgets.HTML(), ipywidgets.HTML(), CopyLine()
-        self._details = ipywidgets.VBox([self._numbers, self._copy])
-        self._show_view()
+        return importlib.import_module(f"{__package__}.state").attached(self._setting, self._wire, follow)
 
-        settings = [self._start, *(self._knobs[name] for name in ("ranks", "nbytes", "algorithm"))]
-        buttons = [_row([self._run, self._step, self._stop]), _row([self._kill, self._victim])]
-        controls = ipywidgets.VBox([*settings, *buttons, self._more, self._rest, self._answer])
-        controls.add_class("ringlab-controls")
-        views = [self._stage, self._figure, self._spoken, self._note, self._mounted, self._details]
-        results = ipywidgets.VBox([self._view, *views])
-        both = ipywidgets.HBox([controls, results.add_class("ringlab-results")], layout={"flex_flow": "row wrap"})
-        self.panel = ipywidgets.VBox([self._question, both]).add_class("ringlab-explorer")
+    def still(self) -> str:
+        """The setting, the three answers and their figures, as HTML without a script."""
+        chosen = (f"{one.description} <b>{escape(one.label)}</b>" for one in self._controls.widgets.values())
+        pictures = dict.fromkeys(ANSWERS, "")
+        if self._figures["Steps"].children:
+            pictures["Steps"] = self._player._player._repr_html_().partition("<script>")[0]
+        for title in FIGURES:
+            if scene := self._figures[title].scene:
+                pictures[title] = _still_image(picture_of(scene, 380), scene.description)
+        steps, *others = (self._headings[one].value + self._notes[one].value + pictures[one] for one in ANSWERS)
+        columns = "".join(
+            f'<div style="display:inline-block;vertical-align:top;max-width:380px">{x}</div>' for x in others
+        )
+        how = typed(library_call(self.line.removeprefix("rl.")), NO_CONTROLS)
+        return f"<p>{' | '.join(chosen)}</p>{steps}{columns}{self._measured.value}{how}"
 
-    def _begin(self, start):
-        """Apply a scenario's settings and run it. The extra settings are folded, since they may hold its answer."""
-        self._begun, self._more.value = start, False
-        self.state.restart(start.setup)
-        self._view.value = start.view
+    def _asked(self, _: object) -> None:
+        question = self._question.value
+        self._why.value, self._why.disabled = False, not question
+        if question:
+            self._controls.write(question.start)
+            self._before, self._drag_ends = {}, 0.0
+            self._update()
 
-    def _turned(self, name):
-        def turned(change):
-            if name == "ranks" and not self._turning and change["new"] > self._most:
-                more = f"this field accepts 1 to {self._most}; rl.explore(ranks=...) takes up to 64"
-                self.state.wrong = BadInput(f"ranks={change['new']} is out of range", more)
-                self._draw()
-            elif not self._turning:
-                self.state.change(**{name: None if change["new"] == NONE else change["new"]})
+    def _explain(self, _: object) -> None:
+        words = self._question.value.explanation if self._why.value else ""
+        self._say(self._explanation, words)
 
-        return turned
+    def _say(self, place: Any, words: str) -> None:
+        place.value, self._code.spoken = paragraphs(escape(words)), words
 
-    def _unfold(self, change):
-        self._rest.layout.display = "flex" if change["new"] else "none"
+    def _changed(self, field: str) -> None:
+        if field != "ranks" or time.monotonic() > self._drag_ends:
+            self._before = self._answers
+            self._then = f" on {self._setting.ranks} ranks" if field == "ranks" else ""
+        self._update()
+        self._drag_ends = time.monotonic() + DRAG_PAUSE if field == "ranks" else 0.0
 
-    def _go_on(self):
-        if self._player is not None:
-            self._view.value = "Animation"
-            self._player.step += 1
-
-    def _refill(self):
-        """The choices that depend on the number of ranks, and every knob where the setup has it."""
-        setup, self._turning = self.state.setup, True
+    def _update(self) -> None:
+        self._setting = self._controls.read()
+        self._measured.value = ""
+        self.panel.add_class("ringlab-busy")
         try:
-            ranks = range(setup.ranks)
-            links = sorted({(r, (r + 1) % setup.ranks) for r in ranks if setup.ranks > 1} | {setup.slow} - {None})
-            slow = [(NONE, NONE), *((f"{a} to {b}", (a, b)) for a, b in links)]
-            struck = [(name, rank, 1) for name in FAULTS for rank in ranks]
-            struck += [setup.fault] if setup.fault is not None and setup.fault not in struck else []
-            fault = [(NONE, NONE), *((f"rank {r} {FAULT_NAMES[f]}, round {k}", (f, r, k)) for f, r, k in struck)]
-            for name, options in (("slow", slow), ("fault", fault)):
-                if tuple(options) != tuple(self._knobs[name].options):
-                    self._knobs[name].options = options
-            for name, knob in self._knobs.items():
-                chosen = getattr(setup, name)
-                if knob.value != (NONE if chosen is None else chosen):
-                    knob.value = NONE if chosen is None else chosen
+            self._show_numbers()
+            self._show_figures()
         finally:
-            self._turning = False
+            self.panel.remove_class("ringlab-busy")
+        self._save()
 
-    def _draw(self):
-        """Everything as the state has it; pictures only when there is another run."""
-        state = self.state
-        self._refill()
-        if list(self._victim.options) != list(range(state.setup.ranks)):
-            self._victim.options = list(range(state.setup.ranks))
-        busy = state.state != "idle"
-        self._question.value = f'<div class="ringlab-question">{html.escape(self._begun.question)}</div>'
-        self._run.disabled, self._stop.disabled = busy, not busy
-        self._answer.value = f'<div class="ringlab-answer" role="status">{words.answer(state)}</div>'
-        self._copy.line = self.line
-        outcome = state.outcome
-        self._run.button_style = "primary" if state.waits and not busy else ""
-        if outcome is not None and outcome is not self._drawn:
+    def _show_numbers(self) -> None:
+        setting = self._setting
+        self._answers, rivals = answers_of(setting), {}
+        if setting.beside != setting.algorithm and not setting.fault.fatal:
+            rivals = answers_of(setting.rival)
+        for title, answer in self._answers.items():
+            rival = f"{setting.beside.label}: {rivals[title].text}" if rivals else ""
+            self._headings[title].value = heading(title, answer, self._before.get(title), rival, self._then)
+        self._code.spoken = " ".join(f"{title}: {answer.text}." for title, answer in self._answers.items())
+
+    def _show_figures(self) -> None:
+        setting = self._setting
+        ranks, outcome = example(setting)
+        for title, answer in self._answers.items():
+            note = escape(answer.note)
+            if title == "Steps" and ranks < setting.ranks:
+                note = f"<b>Only {ranks} ranks drawn.</b> {note}"
+            self._notes[title].value = paragraphs(note)
+        for title, figure in FIGURES.items():
+            self._figures[title].show(None if self._answers[title].value is None else figure(setting))
+        if outcome is not self._drawn:  # otherwise the player keeps its place
             self._drawn = outcome
-            self._show(outcome)
-        if not busy:
-            self._save()
+            self._play(outcome)
+        self._code.code = code_of(setting, self._answers)
 
-    def _show(self, outcome):
-        """Ring, timeline and numbers of a run, or of what a run that failed left."""
+    def _play(self, outcome: Any) -> None:
         trace = getattr(outcome, "trace", None)
-        self._step.disabled = trace is None
-        self._numbers.value = words.table(outcome) if hasattr(outcome, "outputs") else ""
         if trace is None or not trace.events:
-            self._stage.children, self._player = (), None
-        else:
-            if self._player is None:
-                self._player = LivePlayer(outcome)
-                self._stage.children = (self._player,)
-            else:
-                self._player.show(outcome)
-            if trace.failure:
-                self._player.step = 2 * trace.rounds + 1  # past the end: the player stops at the failure
-        self._show_view()
-
-    def _show_view(self):
-        """Show the selected view. A figure is made only while it is visible."""
-        view, outcome, figure = self._view.value, self._drawn, None
-        if view == "Timeline" and self._player is not None:
-            figure = timeline(outcome)
-            figure.layout["height"] = min(figure.layout["height"], TALLEST)
-        self._mount(view)
-        for box, name in ((self._stage, "Animation"), (self._details, "Details")):
-            box.layout.display = None if view == name else "none"
-        self._spoken.layout.display = None if figure else "none"
-        if figure is None:
-            self._figure.outputs = ()
+            self._figures["Steps"].children = []
             return
-        self._spoken.value = words.in_words(view.lower(), figure.table())
-        self._figure.outputs = ({"output_type": "display_data", "data": figure._repr_mimebundle_(), "metadata": {}},)
+        player = Player(outcome, source=False)
+        if trace.ranks > WHOLE_BUFFERS and not failure_of(outcome) and player.data()["plans"].get("single"):
+            player.follow = 0  # keeps the shape of the ring, where all chunks would need a matrix
+        if self._player is None:
+            self._player = LivePlayer(outcome)
+        with self._player.hold_sync():
+            self._player._player, self._player.step, self._player.focus = player, 0, 1
+            self._player.options, self._player.data = player.options(), player.data()
+        if trace.failure:
+            self._player.step = 2 * trace.rounds + 1  # past the end: the player stops at the failure
+        self._figures["Steps"].children = [self._player]
 
-    def _mount(self, view):
-        """Show the cost panel, the drift animation or neither, or say why these settings have none."""
-        setup, note = self.state.shown, ""
-        try:
-            if view == "Cost":
-                data, note = cost_data(setup, self._drawn)
-                self._mounted.show("cost", data)
-            elif view == "Drift":
-                self._mounted.show("drift", drift_data(setup.algorithm, setup.ranks))
-            else:
-                self._mounted.clear()
-        except BadInput as error:
-            self._mounted.clear()
-            note = str(error)
-        self._note.value, self._note.layout.display = html.escape(note), None if note else "none"
-
-
-def _choice(name, options, value, width="auto"):
-    style = {"description_width": "initial"}
-    return ipywidgets.Dropdown(options=options, value=value, description=name, style=style, layout={"width": width})
-
-
-def _button(name, tooltip, press):
-    button = ipywidgets.Button(description=name, tooltip=tooltip, layout={"width": "auto"})
-    button.on_click(lambda _: press())
-    return button
-
-
-def _row(children):
-    return ipywidgets.HBox(children, layout={"flex_flow": "row wrap", "align_items": "center", "grid_gap": "4px"})
-
-
-def _on_this_loop():
-    """later(call): on the event loop that runs here, so that one thread alone touches widgets; at once without one."""
-    try:
-        loop = asyncio.get_running_loop()
-    except RuntimeError:
-        return lambda call: call()
-    return loop.call_soon_threadsafe
+    def _measure(self, _: object) -> None:
+        self._say(self._measured, "Running…")
+        self._say(self._measured, measurement(self._setting, "pipe" if self._wire == "virtual" else self._wire))
+        self._save()

@@ -5,6 +5,7 @@ import statistics
 import subprocess
 import sys
 import time
+import tracemalloc
 from typing import NamedTuple
 
 import numpy as np
@@ -19,6 +20,7 @@ import time, ringlab as rl
 t = time.perf_counter(); rl.run("ring"); print(time.perf_counter() - t)
 """
 TRACED_BYTES = 64 * 10**6
+EXPLORER_RANKS = (4, 1024)
 
 
 class Figure(NamedTuple):
@@ -136,6 +138,38 @@ def notebook_starts(times):
     return found
 
 
+def explorer_waits(most):
+    """Figures for the explorer: each control is moved to its first `most` values, on few and on many ranks."""
+    try:
+        from ...classroom.explorer.panel import explore
+    except ImportError:
+        return []
+    numbers, figures, shown = [], [], []
+    for ranks in EXPLORER_RANKS:
+        explorer = explore(ranks, size=7e9)
+        explorer._code.observe(lambda _: shown.append(time.perf_counter()), "spoken")
+        for control in explorer._controls.widgets.values():
+            first = control.index
+            for index in range(min(most, len(control.options))):
+                shown.clear()
+                start = time.perf_counter()
+                control.index = index
+                explorer.still()
+                if shown:
+                    numbers.append(shown[0] - start)
+                    figures.append(time.perf_counter() - start)
+            control.index = first
+    rows = []
+    for what, waits in (("numbers", numbers), ("figures", figures)):
+        rows += [figure(f"explorer: {what} after a change", waits), figure(f"explorer: {what}, slowest", [max(waits)])]
+    for size in (2 * 10**4, 8 * 10**10):
+        tracemalloc.start()
+        explore(ranks, size=size)
+        rows.append(figure(f"explorer: peak memory, {size:,} parameters", tracemalloc.get_traced_memory()[1:], "bytes"))
+        tracemalloc.stop()
+    return rows
+
+
 def measure(times=9, say=lambda text: None):
     """All figures, as a list."""
     say("importing")
@@ -150,6 +184,8 @@ def measure(times=9, say=lambda text: None):
     seconds, size = players(times)
     rows.append(figure("rl.show of a run", seconds))
     rows.append(figure("rl.show of a run, HTML", [size], "bytes"))
+    say("the explorer")
+    rows += explorer_waits(2 * times)
     say("the record")
     rows.append(figure("record of a run of 64 MB, 2 ranks, shm", trace_overhead(times), "share"))
     say("notebooks")

@@ -14,7 +14,7 @@ from ...verdicts import BadInput, given
 from ...verdicts.door import door
 from ...verdicts.units import in_unit, unit_for
 from ...verdicts.wording import plural
-from ..palette import PHASES, ROSE, tint
+from ..palette import BLUE, PHASES, ROSE, tint
 from . import figures
 from ._lane_timeline import LaneTimeline
 from ._titles import titled
@@ -25,13 +25,17 @@ MOST_RANKS, MOST_EVENTS, READABLE = 128, 20_000, 200
 PATH = ROSE
 WRONG = "#d0342c"
 LOST = "lost"  # a wait for what never came
+PAUSE = "pause"  # time after a receive that adding its bytes cannot explain
+SLOWEST_ADD = (0.02, 1e-8)  # on real processes: seconds, plus seconds per byte
 LOOKS: dict = {
     SEND: {"fillcolor": tint(PHASES["send"], 0.6), "line": {"color": PHASES["send"], "width": 1}},
     WAIT: {"fillcolor": "rgba(125,125,133,0.15)", "line": {"color": INK, "width": 1}},
     ADD: {"fillcolor": THIRD, "fillpattern": painted(THIRD, "x")["pattern"], "line": {"color": "#1b1b1f", "width": 1}},
+    PAUSE: {"fillcolor": tint(BLUE), "line": {"color": BLUE, "width": 1, "dash": "dash"}},
     LOST: {"fillcolor": "rgba(208,52,44,0.25)", "line": {"color": WRONG, "width": 2, "dash": "dot"}},
 }
 NAMES = {SEND: "sends (above)", WAIT: "waits (below)", ADD: "adds (below)", LOST: "waits for a missing message"}
+NAMES[PAUSE] = "is late or busy (below)"
 ABOVE, BELOW, THIN = (-0.34, -0.02), (0.02, 0.34), (0.04, 0.22)  # of a lane one rank high; a gap separates lanes
 
 
@@ -90,6 +94,20 @@ def _in_rounds(trace, run):
     return trace.clock == VIRTUAL and hasattr(run, "network") and run.network is None
 
 
+def _explained(span, trace, run):
+    """The span, as a pause if it is an addition that took far longer than its bytes can."""
+    if span.kind != ADD:
+        return span
+    fixed, per_byte = SLOWEST_ADD
+    if trace.clock == VIRTUAL:
+        if not hasattr(run, "network"):  # a bare trace does not say what adding costs
+            return span
+        fixed, per_byte = 0, 2 * getattr(run.network, "gamma", 0)
+    if span.end - span.start > fixed + per_byte * span.event.nbytes:
+        return span._replace(kind=PAUSE)
+    return span
+
+
 class Timeline(Figure):
     """A Figure whose text is one line; `table()` says in words all that is drawn, with the times.
 
@@ -101,7 +119,7 @@ class Timeline(Figure):
         self.name = name or trace.algorithm
         self.clock = _clock_name(trace, run)
         self.path = critical_path(trace) if given.truth("path", path) and trace.events else None
-        self.spans = [span for rank in range(trace.ranks) for span in spans_of(trace, rank)]
+        self.spans = [_explained(span, trace, run) for rank in range(trace.ranks) for span in spans_of(trace, rank)]
         last = float(max((span.end for span in self.spans), default=0))
         self.unit = ("rounds", 1) if _in_rounds(trace, run) else unit_for(last)
         text = self._said(last)
@@ -181,7 +199,7 @@ class Timeline(Figure):
                 yield span, (round(low, 3), round(low + height, 3))
             for span in mine:
                 if span.kind != SEND:
-                    low, high = BELOW if span.kind == ADD else THIN
+                    low, high = BELOW if span.kind in (ADD, PAUSE) else THIN
                     yield span, (round(rank + low, 3), round(rank + high, 3))
 
     def _touch(self, points, span, start, end, height, last):
@@ -203,7 +221,7 @@ class Timeline(Figure):
         adding = {(step.rank, step.end) for step in self.path.steps if step.kind != "message"}
         for span, (low, high) in self._placed():
             sent = span.kind == SEND and (span.rank, span.event.peer, span.start) in critical
-            if sent or (span.kind == ADD and (span.rank, span.end) in adding):
+            if sent or (span.kind in (ADD, PAUSE) and (span.rank, span.end) in adding):
                 start, end = self._scaled(span.start), self._scaled(span.end)
                 x += [start, end, end, start, start, None]
                 y += [low, low, high, high, low, None]
@@ -252,6 +270,8 @@ def _words(trace, span):
         return f"rank {span.rank} sends {what} to rank {event.peer}{size}"
     if span.kind == ADD:
         return f"rank {span.rank} adds {what}"
+    if span.kind == PAUSE:
+        return f"rank {span.rank} is late or busy after receiving {what}"
     if not span.done:
         return f"rank {span.rank} waits for {what} from rank {event.peer}, which never came"
     return f"rank {span.rank} waits for {what} from rank {event.peer}{size}"

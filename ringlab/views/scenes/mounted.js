@@ -1,28 +1,27 @@
-// The cost or drift figures as a widget, which Python can give other data (widgets/mounted.py).
+// A still scene as a widget, which Python can replace (widgets/mounted.py). It inherits its colours from the page.
 
+import { svg } from "../player/glyphs.js";
 import { hear } from "../widgets/hearing.js";
-import { mountCurves } from "./curves.js"; // which plays scenes too
+import { drawScene } from "./marks.js";
 
 export default {
   initialize: ({ model }) => void hear(model),
   render({ model, el }) {
-    let leave = null;
-
-    function mount() {
-      const { kind, data } = model.get("figure");
-      leave?.();
-      leave = null;
-      el.replaceChildren();
-      if (!kind) return;
-      const host = el.appendChild(document.createElement("div"));
-      host.className = `ringlab-${kind}`;
-      leave = mountCurves(host, data);
+    function draw() {
+      const scene = model.get("data");
+      if (!scene.marks) return el.replaceChildren();
+      const picture = svg("svg", { role: "img", width: "100%", height: scene.height });
+      picture.style.cssText = "display: block; overflow: visible; stroke-linejoin: round";
+      drawScene(picture, scene, el.clientWidth || 300).moveTo(0);
+      el.replaceChildren(picture);
     }
-    mount();
-    model.on("change:figure", mount);
+    const resized = new ResizeObserver(draw);
+    resized.observe(el);
+    model.on("change:data", draw);
+    draw();
     return () => {
-      model.off("change:figure", mount);
-      leave?.();
+      model.off("change:data", draw);
+      resized.disconnect();
     };
   },
 };

@@ -148,3 +148,9 @@ def svg_of(scene: Scene, time: float, slide: bool = False) -> str:
         paragraph(step.caption, bottom + LINE, size=14, colour="ink"),
     )
     return _document(scene.description, WIDTH, height, *content)
+
+
+def picture_of(scene: Scene, width: int) -> str:
+    """The marks of a still scene, without a title or caption."""
+    left, right = scene.margins[0]
+    return _document(scene.description, width, scene.height, _picture(scene.marks, 0, left, width - right, 0))

@@ -6,6 +6,6 @@ keeping.js               keys and clicks that stay in an output
 guess.py, guess.js, questions.js    the buttons of `rl.predict`, the questions of `rl.claims`
 stills.py                the same as plain HTML
 killing.py, killing.js   a ring of living processes, each with a button that kills it
-sliders.py, copyline.js  sliders over curves; a line of Python with a button that copies it
+sliders.py, explorer.js  sliders over curves; the script of the explorer
 frontend.py              which front end shows our outputs, and outputs that change
 """

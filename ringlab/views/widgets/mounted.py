@@ -1,4 +1,4 @@
-"""A widget that shows the cost or drift figures, so that they can stand in a box of other widgets."""
+"""A widget that shows a still scene, so that it can stand in a box of other widgets."""
 
 from __future__ import annotations
 
@@ -7,22 +7,21 @@ from typing import Any
 import traitlets
 
 from ..built import script
+from ..scenes.scene import Scene
 from .widget import Widget
 
 
-class MountedFigure(Widget):
-    """One figure at a time, drawn by the same script as in a cell's output."""
+class MountedScene(Widget):
+    """The marks of one scene at a time, stretched to the widget's width."""
 
     _esm = script("mounted")
-    figure: Any = traitlets.Dict().tag(sync=True)
+    data: Any = traitlets.Dict().tag(sync=True)
+    scene: Scene | None = None
 
-    def show(self, kind: str, data: dict[str, Any]) -> None:
-        """Replace the figure. `kind` is "cost" or "drift", and `data` goes to its script."""
-        self.figure = {"kind": kind, "data": data}
-
-    def clear(self) -> None:
-        """Show nothing."""
-        self.figure = {}
+    def show(self, scene: Scene | None) -> None:
+        """Replace the scene, or show nothing."""
+        self.scene = scene
+        self.data = vars(scene) if scene else {}
 
     def __repr__(self) -> str:
-        return f"MountedFigure({self.figure.get('kind')!r})"
+        return "MountedScene()"

@@ -1,4 +1,4 @@
-"""The explorer in the real JupyterLab: turned, run, stopped, a rank killed, its line copied; and its timeline."""
+"""The explorer in JupyterLab on a laptop's screen, with the file list open."""
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
@@ -7,94 +7,52 @@ from playwright.sync_api import expect
 pytestmark = pytest.mark.browser
 
 
-class Panel:
-    """The panel of notebooks/explorer.ipynb in a page."""
-
-    def __init__(self, opened):
-        self.page = opened.page
-        self.host = self.page.locator(".ringlab-explorer")
-        self.answer = self.host.locator(".ringlab-answer")
-
-    def __getitem__(self, selector):
-        return self.host.locator(selector)
-
-    def knob(self, name):
-        return self.host.get_by_label(name, exact=True)
-
-    def press(self, name):
-        self.host.get_by_role("button", name=name, exact=True).click()
-
-    def says(self, text):
-        """Wait until the answer has this text."""
-        self.answer.filter(has_text=text).wait_for()
-
-    def findings(self):
-        """What axe finds serious or critical inside the panel."""
-        report = Axe().run(self.page, context=".ringlab-explorer")
-        return [
-            (found["id"], [node["html"][:160] for node in found["nodes"]])
-            for found in report.response["violations"]
-            if found["impact"] in ("serious", "critical")
-        ]
+def serious_findings(page):
+    violations = Axe().run(page, context=".ringlab-explorer").response["violations"]
+    serious = [found for found in violations if found["impact"] in ("serious", "critical")]
+    return [(found["id"], [node["html"][:160] for node in found["nodes"]]) for found in serious]
 
 
-@pytest.fixture
-def panel(lesson):
-    panel = Panel(lesson("explorer").run_all())
-    panel.says("7.966 µs (simulated)")
-    panel[".ringlab-player[data-steps]"].wait_for()
-    return panel
-
-
-def test_a_knob_is_answered_a_run_is_stopped_a_rank_is_killed_and_the_line_is_copied(panel):
-    page = panel.page
+def test_it_fits_follows_its_controls_and_leads_to_processes_and_code(page, lesson):
     page.set_viewport_size({"width": 1366, "height": 768})
-    # A knob, by keyboard: the answer, the ring, the timeline and the numbers are those of another run.
-    panel.knob("ranks").fill("8")
-    panel.knob("ranks").press("Enter")
-    panel.says("16.29 µs (simulated), 2.05 times as long as before. The model says 16.29 µs.")
-    panel.press("Details")
-    panel["table.ringlab-ranks"].filter(has_text="114,688").wait_for()
-    assert panel["table.ringlab-ranks tbody tr"].first.inner_text().split() == ["bytes", "sent", *["114,688"] * 8]
-    page.wait_for_function("document.querySelector('.ringlab-explorer .ringlab-player').dataset.steps")
-    panel.press("Step")
-    page.wait_for_function("document.querySelector('.ringlab-explorer .ringlab-player').dataset.step == 1")
-    assert panel.host.bounding_box()["height"] <= page.locator(".jp-Notebook").bounding_box()["height"]
-    panel.press("Timeline")
-    panel["svg.main-svg"].filter(has_text="112 messages, 16.29 µs").first.wait_for()
-    panel["summary"].filter(has_text="The timeline in words").click()
-    expect(panel["pre[aria-label]"]).to_contain_text("critical path: 14 messages")
-    assert panel.findings() == []
-    panel.press("Cost")
-    expect(panel[".ringlab-cost .frame"]).to_contain_text("this run")
-    expect(panel[".ringlab-cost .frame"]).to_contain_text("Buffer size S 64 KiB")
-    panel.press("Drift")
-    expect(panel[".ringlab-drift .subtitle"]).to_contain_text("8 ranks add in fp16")
-    assert panel.host.bounding_box()["height"] <= page.locator(".jp-Notebook").bounding_box()["height"]
-    assert panel.findings() == []
-    panel.press("Timeline")
-    # Behind More: real processes, over a network so slow that there is time to stop them.
-    panel.press("More settings")
-    panel.knob("wire").select_option("pipe")
-    panel.knob("network").select_option("home upload")
-    panel.knob("buffer size").select_option("4 MiB")
-    panel.says("The settings have changed: press Run.")
-    panel.press("Run")
-    panel.says("Running.")
-    panel.knob("rank").select_option("3")  # the page is not frozen
-    panel.press("Stop")
-    panel.says("INTERRUPTED: you stopped this run")
-    # Killed while idle: a run is made for it, and says who died and who waited.
-    panel.press("Kill rank")
-    panel.says("KILLED: rank 3")
-    panel["svg.main-svg"].filter(has_text="ended by KILLED").first.wait_for()
-    assert panel.findings() == []
-    panel.press("Animation")
-    panel[".stage"].get_by_text("died", exact=True).first.wait_for()
-    # The line that opens the explorer here.
+    lesson("explorer")
+    for _ in range(2):
+        page.keyboard.press("Shift+Enter")
+    panel = page.locator(".ringlab-explorer")
+    numbers = panel.locator(".ringlab-headline strong")
+
+    def button(name):
+        return panel.get_by_role("button", name=name)
+
+    expect(button("Play")).to_be_in_viewport(ratio=1)
+    expect(panel).to_be_in_viewport(ratio=0.99)
+    button("fp16").click()
+    expect(button("fp16")).to_have_attribute("aria-pressed", "true")
+    expect(panel.locator(".ringlab-spoken")).to_contain_text("Steps: 6 rounds, 373 MB. Time: 7.47 ms.")
+    assert serious_findings(page) == []
+
+    slider = panel.get_by_role("slider", name="Ranks")
+    slider.hover()
+    start = slider.bounding_box()
+    page.mouse.down()
+    for distance in (300, -100, 300):
+        page.mouse.move(start["x"] + distance, start["y"], steps=10)
+    page.mouse.up()
+    button("Run on real processes").click()  # answered after every move of the drag
+    expect(panel.locator(".ringlab-message").last).to_contain_text("Measured on")
+    expect(slider).to_have_attribute("aria-valuetext", "1024")
+    expect(numbers.first).to_have_text("2,046 rounds, 497 MB")
+
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
-    panel.press("Details")
-    panel.press("Copy")
-    panel["[role=status]"].filter(has_text="copied").wait_for()
-    line = "rl.explore(ranks=8, nbytes=4194304, algorithm='ring', wire='pipe', network='home upload')"
-    assert page.evaluate("navigator.clipboard.readText()") == line
+    button("Python code").click()
+    button("Copy").click()
+    button("Copied").wait_for()
+    assert "'ring', 1024" in page.evaluate("navigator.clipboard.readText()")
+
+    page.evaluate("jupyterapp.commands.execute('apputils:change-theme', {theme: 'JupyterLab Dark'})")
+    page.locator(".ringlab-explorer.dark").wait_for()
+    page.locator("#jupyterlab-splash").wait_for(state="detached")
+    assert serious_findings(page) == []
+    page.evaluate("jupyterapp.commands.execute('application:toggle-left-area')")
+    page.set_viewport_size({"width": 683, "height": 384})  # 200% zoom
+    page.wait_for_function("panel => panel.scrollWidth <= panel.clientWidth + 1", arg=panel.element_handle())

@@ -90,13 +90,11 @@ def test_the_kill_panel(notebook):
 
 def test_the_explorer(notebook):
     explorer = notebook.run("rl.explore()")
-    ranks = explorer.view.get_by_label("ranks", exact=True)
-    ranks.fill("8")
-    ranks.press("Enter")
-    shows(explorer.view, "2.05 times as long as before")
-    explorer.view.get_by_role("button", name="Timeline", exact=True).click()
-    expect(explorer.view.get_by_role("img", name="112 messages")).to_be_visible()
-    expect(explorer.copy.get_by_text("rl.explore(ranks=8")).to_be_attached()
+    explorer.view.get_by_role("button", name="fp16").click()
+    shows(explorer.view, "was 14.9 ms")
+    expect(explorer.view.get_by_role("img", name="ring: 4.98 ms on 2, 7.47 ms on 4")).to_be_visible()
+    expect(explorer.view.get_by_role("button", name="Play")).to_be_visible()
+    expect(explorer.copy.get_by_text("dtype='fp16'")).to_be_attached()
 
 
 @pytest.mark.parametrize(
@@ -168,6 +166,4 @@ def test_the_typed_lines_of_a_kill_panel_without_a_variable_make_their_own(plain
 
 def test_the_explorer_is_driven_by_its_typed_line(plain):
     (line,) = plain.run("rl.explore()").typed()
-    shows(plain.run(line.replace("ranks=4", "ranks=8"))[0], "16.29 µs (simulated)")
-    (line,) = plain.run("rl.explore(wire='pipe', network=None)").typed()
-    shows(plain.run(line)[0], "24 messages")
+    shows(plain.run(line.replace("ranks=4", "ranks=8"))[0], "14 rounds, 871 MB")

@@ -1,24 +1,26 @@
-"""What the explorer knows and does, without a widget: a setup, its run, and what happens when something is pressed.
+"""`rl.explore().state` of earlier releases: a setup, its run, and methods that change, stop or kill it.
 
 A Setup is a value that can be written as one line of Python. An Exploration holds one, answers a change at once where
 that costs no processes, and runs everything else in a thread of its own, so that nobody waits for it and it can be
 stopped. Whoever draws it gives `on_change`, and `later`, which calls a function on the thread that draws.
 """
 
+import contextlib
 import threading
 from dataclasses import dataclass, fields, replace
 from typing import Any
 
 import numpy as np
 
-from ...algorithms import ALGORITHMS
-from ...faults import orders
-from ...runs.run import run
-from ...runs.warm import shared_world
-from ...timing import cost
-from ...verdicts import BadInput, Interrupted, RinglabError, given
-from ...wires import WIRES
-from ...wires.network import Network
+from ..algorithms import ALGORITHMS
+from ..faults import orders
+from ..runs.run import run
+from ..runs.warm import shared_world
+from ..timing import cost
+from ..verdicts import BadInput, Interrupted, RinglabError, given
+from ..wires import WIRES
+from ..wires.dtypes import dtype_of
+from ..wires.network import Network
 
 SLOWER = 10  # times, for the slow link
 DTYPES = ("float64", "float32", "float16", "int32")
@@ -269,3 +271,36 @@ def _outcome(setup, world):
         return setup.run(world)
     except RinglabError as error:
         return error
+
+
+def attached(setting, wire, follow):
+    """The `state` of an explorer: the Exploration nearest to its setting. follow(**fields) hears of a new setup.
+
+    It runs whole buffers, so what it cannot hold or name keeps the default of `Setup`.
+    """
+    fault = setting.fault.on(setting.ranks)
+    chosen = {
+        "ranks": setting.ranks,
+        "algorithm": setting.algorithm.builtin,
+        "network": setting.network.name or None,
+        "dtype": dtype_of(setting.dtype).name,
+        "slow": fault.slow,
+        "fault": fault.injected,
+    }
+    if setting.nbytes <= given.SMALL:
+        chosen["nbytes"] = setting.nbytes
+    setup = Setup(wire=wire)
+    for name, value in chosen.items():
+        with contextlib.suppress(BadInput):
+            setup = replace(setup, **{name: value})
+
+    def changed():
+        nonlocal setup
+        if state.setup != setup:
+            setup = state.setup
+            follow(**vars(setup))
+
+    state = Exploration(setup, changed)
+    if setup.free:
+        state.run()
+    return state

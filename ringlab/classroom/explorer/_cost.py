@@ -1,0 +1,108 @@
+"""The rounds, bytes and time of a setting: from a closed form where that is exact, and otherwise simulated."""
+
+from __future__ import annotations
+
+import functools
+from dataclasses import dataclass
+from typing import Any
+
+import numpy as np
+
+from ...runs.probe import pieces_of
+from ...timing import cost
+from ...timing.closed_forms import WITH_SWITCH, square
+from ...wires.dtypes import dtype_of
+from ...wires.network import Network
+from ._runs import MAX_SIMULATED, simulate
+from ._setting import DELAY, LATE_RANK, SLOW_LINK, SLOWDOWN, Setting
+
+SMALL = 4096  # elements up to which unequal chunks show in three digits
+
+
+@dataclass(frozen=True)
+class Cost:
+    """`sent` is in bytes, by the busiest rank. `penalty` is what the model adds to `seconds` for a fault."""
+
+    rounds: int
+    sent: float
+    seconds: float
+    source: str
+    exact: bool = True
+    penalty: float = 0.0
+
+
+@functools.lru_cache(512)
+def cost_of(setting: Setting) -> Cost:
+    """Raises `RinglabError` if the algorithm fails, or if it has no model and too many ranks to simulate."""
+    model = modelled(setting)
+    uneven = setting.size <= SMALL and setting.size % setting.ranks
+    if model and (setting.ranks > MAX_SIMULATED or (model.exact and not uneven)):
+        return model
+    run = simulated(setting)
+    if run.verdict is not None and setting.algorithm.own:
+        raise run.verdict
+    _, scale = stand_in(setting)
+    workers = run.sent
+    if setting.algorithm.builtin in WITH_SWITCH:
+        workers = run.sent[:-1]
+    return Cost(run.trace.rounds, max(workers, default=0) * scale, float(run.seconds), "simulated")
+
+
+def modelled(setting: Setting) -> Cost | None:
+    """The closed form, if there is one for this algorithm, network and fault."""
+    name, ranks, network = setting.algorithm.builtin, setting.ranks, setting.network
+    if not name or not network.plain or network.multiport or network.eager is not None:
+        return None
+    form = cost.cost(name, ranks, setting.nbytes, network.alpha, network.beta, network.gamma, network.ports)
+    exact, penalty = form.least == form.most == 1, 0.0
+    if setting.fault and ranks > 1:
+        share = _share_of_first_link(name, ranks)
+        if setting.fault == LATE_RANK:
+            penalty = DELAY
+        elif setting.fault == SLOW_LINK and share:
+            penalty = float((SLOWDOWN - 1) * network.beta * share * setting.nbytes)
+        else:
+            return None
+        # In a ring every message is on a critical path. Elsewhere some of the penalty may be hidden.
+        exact = name == "ring" and not network.gamma
+    rounds = cost.rounds(name, ranks, ports=1)
+    return Cost(rounds, float(form.sent), float(form.seconds) + penalty, "modelled", exact, penalty)
+
+
+def _share_of_first_link(name: str, ranks: int) -> float | None:
+    """How many buffers rank 0 sends to rank 1. Halving is left out: its delayed messages also queue at ports."""
+    shares = {"tree": 1, "star": 1, "doubling": 1, "direct": 2 / ranks}
+    shares |= {"ring": 2 - 2 / ranks, "torus": 2 - 2 / square(ranks)[0]}
+    return shares.get(name)
+
+
+def stand_in(setting: Setting) -> tuple[int, float]:
+    """The number of elements to simulate, and how many of the model's elements each one stands for."""
+    if setting.size <= SMALL:
+        return setting.size, 1
+    unit = 2 * setting.ranks * pieces_of(setting.algorithm.function)
+    size = unit * max(1, SMALL // unit)
+    return size, setting.size / size
+
+
+def stand_in_network(setting: Setting) -> Network:
+    """The network, with its slow link, on which the small buffer takes as long as the model's would."""
+    network, (_, scale) = setting.network, stand_in(setting)
+    links = dict(network.links)
+    if slow := setting.fault.on(setting.ranks).slow:
+        alpha, beta = network._costs(*slow)
+        links[slow] = alpha, SLOWDOWN * beta
+    changes = {"beta": network.beta * scale, "gamma": network.gamma * scale, "name": "", "source": ""}
+    changes["links"] = {link: (alpha, beta * scale) for link, (alpha, beta) in links.items()}
+    if network.groups:
+        changes["groups"] = (*network.groups[:2], network.groups[2] * scale)
+    if network.eager:
+        changes["eager"] = int(network.eager / scale)
+    scaled: Network = network.but(**changes)
+    return scaled
+
+
+def simulated(setting: Setting) -> Any:
+    """The run of a small buffer that has the setting's rounds and times."""
+    inputs = np.zeros((setting.ranks, stand_in(setting)[0]), dtype_of(setting.dtype))
+    return simulate(setting.algorithm, inputs, network=stand_in_network(setting), wraps=setting.wraps())

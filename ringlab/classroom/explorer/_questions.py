@@ -1,0 +1,64 @@
+"""The questions that guide a newcomer. Each starts from a setting and is answered by moving one control."""
+
+from typing import NamedTuple
+
+from ._setting import Setting
+
+
+class Question(NamedTuple):
+    """`control` names the field of the setting to change."""
+
+    text: str
+    start: Setting
+    control: str
+    explanation: str
+
+
+QUESTIONS = (
+    Question(
+        "What does fp16 save, and what does it cost? Click fp16.",
+        Setting(),
+        "dtype",
+        "An fp16 number has 2 bytes instead of 4, so each rank sends half as much, and a large model takes half the "
+        "time. But it has 11 significant bits instead of 24, so each rounding is 2¹³ = 8,192 times as coarse. bf16 "
+        "gives up 3 more bits to keep fp32's range. Lesson 09 tests whether this matters for training.",
+    ),
+    Question(
+        "Do twice the ranks take twice as long? Drag the ranks.",
+        Setting(),
+        "ranks",
+        "Not for a large model. A ring of P ranks needs 2(P − 1) rounds, but sends only 1/P of the buffer in each, so "
+        "no rank ever sends twice its buffer. Only the latency, paid once per round, keeps growing (lesson 06).",
+    ),
+    Question(
+        "When does the tree beat the ring? Choose fewer parameters.",
+        Setting(ranks=256),
+        "size",
+        "Every round costs one latency, however little it carries. On 256 ranks the ring needs 510 rounds and the tree "
+        "16, so the tree wins for small buffers. It sends the whole buffer in each round, so it loses for large ones "
+        "(lesson 06).",
+    ),
+    Question(
+        "Does a faster network always help? Choose NVLink.",
+        Setting(ranks=256, size=100_000),
+        "network",
+        "Nine times the bandwidth shortens only the transfers. With a small buffer on many ranks, the ring spends "
+        "nearly all its time on latency: it is latency-bound, and needs fewer rounds instead (lesson 06).",
+    ),
+    Question(
+        "Does the order of the additions matter? Drag the ranks.",
+        Setting(dtype="bf16"),
+        "ranks",
+        "Both algorithms make P − 1 additions, and each rounds in proportion to its result. The ring adds one input at "
+        "a time to a growing sum, so most of its results are large. The tree adds in pairs, so most are small "
+        "(lesson 09).",
+    ),
+    Question(
+        "Can one link or rank hold up all the others? Choose a fault.",
+        Setting(),
+        "fault",
+        "Every round of a ring uses every link, so the slowest sets the pace, unless the buffer is so small that only "
+        "latency counts (lesson 06). A late rank delays everyone, but the sum is unchanged. After a rank is killed, "
+        "the others would wait forever if a supervisor or a timeout did not stop them (lesson 13).",
+    ),
+)
