@@ -43,5 +43,3 @@ class CostModel:
     schedules: list[Schedule]  # the subject, then those to compare it with
     points: list[tuple[int, float, float]]  # (ranks, size, seconds)
     links: Sequence[LinkPreset]
-    point_name: str = "measured"
-    binary: bool = False  # sizes are written in KiB and MiB

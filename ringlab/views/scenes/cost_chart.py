@@ -126,7 +126,7 @@ class Chart:
         ratios = [t / self.totals[0, list(self.stops).index(x)] for x, t in self.points]
         spread = " to ".join(dict.fromkeys(_digits(end(ratios)) for end in (min, max))) if ratios else ""
         measured = f" Dots are measured times: {spread} × the prediction." if ratios else ""
-        return f"{what} on P = {_count(p)} ranks, buffer size S = {size_text(size, model.binary)}{link}.{measured}"
+        return f"{what} on P = {_count(p)} ranks, buffer size S = {size_text(size)}{link}.{measured}"
 
     def _caption(self, at: int) -> Words:
         if not self.compare:

@@ -61,7 +61,7 @@ def rounds_scene(model: CostModel, ranks: Sequence[int]) -> Scene:
 
     moving = "the transfer and addition of one chunk" if model.gamma else "the transfer of one chunk"
     key: Words = [
-        f"Ring all-reduce of {size_text(model.size, model.binary)} at {size_text(model.rate)}/s. Each round is ",
+        f"Ring all-reduce of {size_text(model.size)} at {size_text(model.rate)}/s. Each round is ",
         (f"a {time_text(model.alpha)} wait (latency)", LATENCY),
         ", then ",
         (moving, TRANSFER),
@@ -75,7 +75,7 @@ def rounds_scene(model: CostModel, ranks: Sequence[int]) -> Scene:
     return Scene(
         "More ranks mean smaller chunks, but more rounds to wait for",
         key,
-        f"The rounds of a ring all-reduce of {size_text(model.size, model.binary)}. {'; '.join(rows)}.",
+        f"The rounds of a ring all-reduce of {size_text(model.size)}. {'; '.join(rows)}.",
         HEIGHT,
         ((222, 70), (4, 66)),
         marks,
@@ -83,7 +83,7 @@ def rounds_scene(model: CostModel, ranks: Sequence[int]) -> Scene:
         opens=len(rings),
         toggle=("Add up by colour", "Back to rounds"),
         key=[
-            f"{size_text(model.size, model.binary)} at {size_text(model.rate)}/s. Each round: ",
+            f"{size_text(model.size)} at {size_text(model.rate)}/s. Each round: ",
             (f"{time_text(model.alpha)} of latency", LATENCY),
             ", then ",
             (moving, TRANSFER),
@@ -136,7 +136,7 @@ def _ring(ring: Ring, y: float, pace: float) -> Iterator[Mark]:
 
 
 def _labels(ring: Ring, y: float, model: CostModel) -> Iterator[Mark]:
-    chunk = size_text(model.size / ring.ranks, model.binary)
+    chunk = size_text(model.size / ring.ranks)
     ranks, rounds = f"{ring.ranks} ranks", f"{len(ring.transfers)} rounds of {chunk}"
     yield text(0, y - 3, ranks, dx=-172, anchor="start", bold=True, size=14, only="wide")
     yield text(0, y + 14, rounds, dx=-172, anchor="start", colour="soft", only="wide")
