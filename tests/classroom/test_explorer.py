@@ -46,7 +46,7 @@ def test_the_three_numbers_are_those_of_a_run(name):
         assert steps.text.startswith(f"{whole.trace.rounds} round")
         assert steps.value == pytest.approx(max(whole.sent[:-1] if name in ("switch", "nvls") else whole.sent))
         assert time.value == pytest.approx(whole.seconds)
-        assert drift.value == np.linalg.norm(total - x.sum(0)) / np.linalg.norm(x.sum(0))
+        assert drift.value == np.linalg.norm(total - x.sum(0), 1) / np.linalg.norm(x.sum(0), 1)
 
 
 @pytest.mark.parametrize("ranks", [1, 2, 6, 7, pytest.param(72, marks=pytest.mark.slow)])

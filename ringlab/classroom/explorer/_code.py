@@ -62,7 +62,7 @@ def code_of(setting: Setting, answers: dict[str, Answer]) -> str:
             lines.append("# Simulating every message of so many ranks can take minutes.")
         lines += [
             "run = rl.run(algorithm, list(x.astype(dtype)), wire='virtual', accumulate=dtype)",
-            "drift = np.linalg.norm(run.outputs[0].astype(float) - x.sum(0)) / np.linalg.norm(x.sum(0))",
+            "drift = abs(run.outputs[0].astype(float) - x.sum(0)).sum() / abs(x.sum(0)).sum()",
             "print(f'drift {100 * drift:.2g}%')",
         ]
     if any("Fraction(" in line for line in lines):

@@ -43,8 +43,9 @@ def _rounded(dtype: str) -> Array:
 
 @functools.lru_cache(1024)
 def error_of(algorithm: Algorithm, ranks: int, dtype: str, scaled: bool = False) -> float:
-    """The norm of rank 0's error over the norm of the exact sum. It includes rounding the inputs to the format.
+    """Rank 0's relative error in the 1-norm, including that of rounding the inputs to the format.
 
+    A handful of outliers would decide the 2-norm of this sample.
     If `scaled`, the gradients are first multiplied by a power of two that leaves room for any partial sum.
     """
     x = _gradients()[:ranks]
@@ -57,7 +58,7 @@ def error_of(algorithm: Algorithm, ranks: int, dtype: str, scaled: bool = False)
             total = SUMS[algorithm.builtin](inputs)
         else:
             total = simulate(algorithm, inputs).outputs[0]
-        return float(np.linalg.norm(total.astype(float) - exact) / np.linalg.norm(exact))
+        return float(np.abs(total.astype(float) - exact).sum() / np.abs(exact).sum())
 
 
 @functools.lru_cache(128)

@@ -5,6 +5,7 @@
 
 import {
   QUANTITIES,
+  bytes,
   costOf,
   count,
   crossingOf,
@@ -13,7 +14,6 @@ import {
   movedTo,
   noun,
   pointsOf,
-  sizeIn,
   speed,
   stopsOf,
   time,
@@ -226,7 +226,7 @@ function subtitle({ data, state }) {
   const link = data.compare ? `; α = ${time(state.alpha)}, 1/β = ${speed(state.rate)}` : "";
   const what = !data.compare && data.schedules[0].name === "ring" ? "Ring all-reduce" : "All-reduce";
   const measured = ratios.length ? ` Dots are measured times: ${spread()} × the prediction.` : "";
-  return `${what} on P = ${count(state.p)} ranks, buffer size S = ${sizeIn(data, state.size)}${link}.${measured}`;
+  return `${what} on P = ${count(state.p)} ranks, buffer size S = ${bytes(state.size)}${link}.${measured}`;
 }
 
 // Gives the scene, with the selected point and the x value at a position.

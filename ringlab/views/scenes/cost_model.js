@@ -25,10 +25,6 @@ const inUnits = (names, smallest) => (x) => {
 export const count = (x) => Math.round(x).toLocaleString("en-US");
 export const time = inUnits(["ns", "µs", "ms", "s"], 1e-9);
 export const bytes = inUnits(["B", "kB", "MB", "GB", "TB", "PB"], 1);
-export function sizeIn({ binary }, x) {
-  const power = Math.min(3, Math.floor(Math.log2(x) / 10));
-  return binary && power > 0 ? `${digits(x / 1024 ** power)} ${"KMG"[power - 1]}iB` : bytes(x);
-}
 export const noun = (name) => (/^(ring|tree|star|torus)$/.test(name) ? name : `${name.replaceAll("_", " ")} all-reduce`);
 export const speed = (rate) => `${bytes(rate)}/s`;
 

@@ -3,7 +3,7 @@
 import { button, onDrag } from "../player/frame.js";
 import { element, html } from "../player/glyphs.js";
 import { BOTTOM, TOP, chartScene, rangeOf } from "./chart.js";
-import { QUANTITIES, costOf, keysOf, nearest, sizeIn, stopsOf, time } from "./cost_model.js";
+import { QUANTITIES, costOf, keysOf, nearest, stopsOf, time } from "./cost_model.js";
 import { everyFrame, menu, mountFigures, playLabel, reducedMotion, write } from "./figures.js";
 import { SPAN } from "./marks.js";
 import { playScenes } from "./scene.js";
@@ -21,8 +21,7 @@ const STEPS = {
 
 // A labelled slider over the stops of one quantity. change(values, fresh) is told whether a new gesture has begun.
 function slider(data, key, change) {
-  const { name } = QUANTITIES[key];
-  const format = key === "size" ? (x) => sizeIn(data, x) : QUANTITIES[key].format;
+  const { name, format } = QUANTITIES[key];
   const stops = data[QUANTITIES[key].stops];
   const input = html("input", { type: "range", min: 0, max: stops.length - 1, "aria-label": name });
   const shown = html("span", {});

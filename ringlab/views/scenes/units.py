@@ -32,13 +32,10 @@ def time_text(seconds: float) -> str:
     return _written(seconds, SECONDS).replace(" us", " µs")
 
 
-def size_text(nbytes: float, binary: bool = False) -> str:
+def size_text(nbytes: float) -> str:
     """The same for bytes.
 
-    >>> size_text(1.2e6), size_text(5e12), size_text(65536, binary=True)
-    ('1.2 MB', '5 TB', '64 KiB')
+    >>> size_text(1.2e6), size_text(5e12)
+    ('1.2 MB', '5 TB')
     """
-    if binary and nbytes >= 1024:
-        power = min(3, (int(nbytes).bit_length() - 1) // 10)
-        return f"{float(f'{nbytes / 1024**power:.3g}'):,g} {'KMG'[power - 1]}iB"
     return _written(nbytes, (("PB", 1e15), ("TB", 1e12), *BYTES))
