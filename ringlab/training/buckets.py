@@ -11,6 +11,7 @@ from typing import NamedTuple
 from ..verdicts import BadInput, given
 from ..verdicts.units import MIB, in_mib
 from ..wires import rounds
+from ._ready_times import ready_fractions
 from .parameters import trainable_parameters
 from .shapes import SHAPES
 
@@ -30,6 +31,8 @@ class Bucket(NamedTuple):
 
 class Plan(list):
     """A list of buckets in the order in which they are sent. `table()` shows them."""
+
+    _ready: dict | None = None  # see `ready_fractions`
 
     def __repr__(self):
         first, last = (in_mib(self[i].nbytes) for i in (0, -1))
@@ -91,7 +94,8 @@ def plan(shapes, cap=None, first=None, itemsize=None, small="first"):
     last = given.choice("small", small, ("first", "last")) == "last"
     buckets, limits = Plan(), {}
     filling: dict = {}  # by dtype, as are the limits
-    for parameter in trainable_parameters(shapes)[:: 1 if last else -1]:
+    parameters = trainable_parameters(shapes)
+    for parameter in parameters[:: 1 if last else -1]:
         dtype = None if itemsize else parameter.dtype
         names, elements = filling.pop(dtype, ([], 0))[:2]
         names.append(parameter.name)
@@ -103,7 +107,10 @@ def plan(shapes, cap=None, first=None, itemsize=None, small="first"):
         else:
             filling[dtype] = names, elements, nbytes
     buckets += [Bucket(tuple(names), elements, nbytes) for names, elements, nbytes in filling.values()]
-    return Plan(bucket._replace(names=bucket.names[::-1]) for bucket in reversed(buckets)) if last else buckets
+    if last:
+        buckets = Plan(bucket._replace(names=bucket.names[::-1]) for bucket in reversed(buckets))
+    buckets._ready = ready_fractions(shapes, parameters)
+    return buckets
 
 
 def ring_seconds(nbytes, ranks, alpha, beta):
@@ -161,10 +168,14 @@ def timeline(buckets, backward, ranks, alpha, beta):
     buckets
         A `Plan`, or the buckets' sizes in bytes.
     backward
-        The duration of the backward pass, in seconds. It produces the bytes of the gradients at a constant rate.
+        The duration of the backward pass, in seconds. It produces the bytes of the gradients at a constant rate,
+        with two exceptions for a `Plan`. If the model's first parameter is tied, it is taken to be an embedding that is
+        also the output layer: its work comes first, although its gradient is ready last. "gpt2-small" follows the
+        times that were measured on a CPU (`rl.numerics.gpt2_record`), scaled to this duration.
     ranks, alpha, beta
         As for `ring_seconds`.
     """
+    fractions = getattr(buckets, "_ready", None)
     buckets = given.several("buckets", buckets, "sizes", 0)
     sizes = [bucket.nbytes if isinstance(bucket, Bucket) else bucket for bucket in buckets]
     sizes = [given.number(f"buckets[{i}]", size, "bytes") for i, size in enumerate(sizes)]
@@ -172,9 +183,12 @@ def timeline(buckets, backward, ranks, alpha, beta):
         raise BadInput("a timeline needs buckets with bytes in them")
     backward = given.number("backward", backward, "seconds")
     free, made, sent = 0, 0, []
-    for nbytes in sizes:
+    for bucket, nbytes in zip(buckets, sizes):
         made += nbytes
-        ready = backward * made / sum(sizes)
+        if fractions and isinstance(bucket, Bucket):
+            ready = backward * max(fractions.get(name, 1) for name in bucket.names)
+        else:
+            ready = backward * made / sum(sizes)
         start = max(ready, free)
         free = start + ring_seconds(nbytes, ranks, alpha, beta)
         sent.append(Sent(nbytes, ready, start, free))
@@ -236,7 +250,7 @@ def drag(shapes, backward, ranks, alpha, beta, limits=LIMITS, first=None, *, tit
     shapes
         The model, in any form that `plan` accepts, such as "gpt2-small".
     backward
-        The duration of the backward pass, in seconds.
+        The duration of the backward pass, in seconds. `timeline` says when each gradient is ready.
     ranks
         The number of ranks in the ring.
     alpha

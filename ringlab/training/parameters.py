@@ -2,14 +2,14 @@
 
 import math
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from numbers import Integral
 from typing import Any
 
 from ..compression.shapes import named_shapes
 from ..verdicts import BadInput, given
 from ..wires.tensors import is_tensor
-from .shapes import SHAPES
+from .shapes import _TIED, SHAPES
 
 NORMALIZATION_BUFFERS = ("running_mean", "running_var", "num_batches_tracked")
 
@@ -21,6 +21,7 @@ class Parameter:
     name: str
     elements: int
     dtype: Any
+    tied: bool = False  # a later layer uses it too
 
 
 def trainable_parameters(model: Any) -> list[Parameter]:
@@ -28,9 +29,13 @@ def trainable_parameters(model: Any) -> list[Parameter]:
     if isinstance(model, str):
         if model not in SHAPES:
             raise BadInput(f"no shapes for {given.shown(model)}", f"there are {', '.join(SHAPES)}")
-        model = SHAPES[model]
-    elif hasattr(model, "named_parameters") and not isinstance(model, type):
-        model = model.named_parameters()
+        first, *others = trainable_parameters(SHAPES[model])
+        return [replace(first, tied=model in _TIED), *others]
+    if hasattr(model, "named_parameters") and not isinstance(model, type):
+        try:
+            model = model.named_parameters(remove_duplicate=False)
+        except TypeError:  # not PyTorch's own method
+            model = model.named_parameters()
     entries = list(model.items()) if isinstance(model, Mapping) else given.several("shapes", model, "arrays", 0)
     _require_initialized(entry[-1] if isinstance(entry, (tuple, list)) and entry else entry for entry in entries)
     shapes = named_shapes(entries)
@@ -46,7 +51,10 @@ def trainable_parameters(model: Any) -> list[Parameter]:
         can_be_tied = is_array and (value is not entry or not detached)  # [array] * 5 means five arrays
         dtype = getattr(value, "dtype", None) if is_array else None
         key = _identity(value, detached) if can_be_tied else position
-        found.setdefault(key, Parameter(name, math.prod(shape), dtype))
+        if key in found:
+            found[key] = replace(found[key], tied=True)
+        else:
+            found[key] = Parameter(name, math.prod(shape), dtype)
     if not found:
         raise BadInput("the model has no trainable parameters", "unfreeze at least one: p.requires_grad_(True)")
     return list(found.values())

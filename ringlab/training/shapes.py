@@ -74,3 +74,4 @@ SHAPES = {
     "gpt2-small": gpt2(width=768, layers=12),
     "gpt2-medium": gpt2(width=1024, layers=24),
 }
+_TIED = ("lstm", "gpt2-small", "gpt2-medium")  # their first parameter, the embedding, is also the output layer

@@ -162,7 +162,8 @@ class Step:
         made = [span.bucket for span in self.spans if span.kind == "backward"]
         if made != list(range(len(self.plan))) * self.ranks:
             return None
-        return model.timeline(self.plan, self.device.seconds, self.ranks, self.network.alpha, self.network.beta)
+        sizes = [bucket.nbytes for bucket in self.plan]  # the device works at a constant rate, whatever the model
+        return model.timeline(sizes, self.device.seconds, self.ranks, self.network.alpha, self.network.beta)
 
     @property
     def slowed(self):
