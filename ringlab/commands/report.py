@@ -16,7 +16,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
-from ..classroom import ledger
+from ..classroom import _cells, ledger
 from ..classroom.grading import asked, cells, editions, statements, submission
 from ..classroom.grading.statements import Statement
 from ..classroom.lab import copies
@@ -143,7 +143,7 @@ def _code(notebook: submission.Notebook, lesson: frozenset[str]) -> list[str]:
         if number in broken:  # the teacher's Python may be able to parse it
             sources.append(_home().sub("~", COMMENT.sub(r"\1", cell.source)))
         else:
-            rows = enumerate(_anonymous(cells.plain(cell.source)), 1)
+            rows = enumerate(_anonymous(_cells.plain(cell.source)), 1)
             kept = ("" if (number, row) in remarks else line for row, line in rows)
             sources.append("\n".join(kept).rstrip())
     return sources
@@ -160,7 +160,7 @@ def _is_unused_text(statement: Statement, used: set[str]) -> bool:
 
 
 def _anonymous(source: str) -> list[str]:
-    """The lines of a cell (as `cells.plain` gives it) without comments, and without the learner's home in its texts."""
+    """The lines of a cell (from `_cells.plain`) without comments, and without the learner's home in its texts."""
     lines, home = source.split("\n"), _home()
     operators: set[tuple[int, int]] = set()
     for token in tokenize.generate_tokens(io.StringIO(source).readline):

@@ -12,7 +12,6 @@ from bank.submissions import SOLVED
 
 import ringlab as rl
 from ringlab.classroom._feedback.example import NO_RESULT, literal
-from ringlab.classroom.exercises._feedback import collecting
 
 pytestmark = pytest.mark.slow
 EXERCISES = sorted({slip.exercise for slip in SLIPS})
@@ -51,12 +50,6 @@ def test_an_exception_gets_its_case_and_a_table(exercise: str) -> None:
     header = re.findall(r"^def .*?:", SOLVED[exercise], re.M)[-1]
     report = check(exercise, f"{header}\n    empty = []\n    return empty[0]\n")._report
     assert report.example.actual is NO_RESULT and report.table
-
-
-@pytest.mark.parametrize("exercise", EXERCISES)
-def test_the_solution_passes_the_small_cases(exercise: str) -> None:
-    with collecting(small=True):
-        assert getattr(rl.exercises, exercise).check.__wrapped__(answer_to(exercise, SOLVED[exercise]))
 
 
 def test_a_deadlock_gets_its_case_and_a_table() -> None:

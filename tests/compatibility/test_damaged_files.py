@@ -18,9 +18,9 @@ import pytest
 import ringlab as rl
 from ringlab.__main__ import main
 from ringlab.backends.mpi import hostfile
-from ringlab.classroom import claims, ledger, progress
+from ringlab.classroom import _cells, claims, ledger, progress
 from ringlab.classroom.audit.formula import Formula
-from ringlab.classroom.grading import cells, spreadsheet, submission
+from ringlab.classroom.grading import spreadsheet, submission
 from ringlab.classroom.lab import copies
 from ringlab.classroom.poll import sending
 from ringlab.faults.recovery import checkpoints
@@ -83,7 +83,7 @@ def use_submission(path):
     with contextlib.suppress(submission.Unreadable, SyntaxError):  # how the grader learns of a bad file or cell
         for notebook in submission.read(path):
             for cell in notebook.cells:
-                cells.plain(cell.source)
+                _cells.plain(cell.source)
 
 
 def use_checkpoint_header(path):

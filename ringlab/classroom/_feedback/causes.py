@@ -37,11 +37,14 @@ class Evidence:
     """The slices of a failed run, in the order of execution with the failing rank first.
 
     `feeding` are the steps that the wrong value depends on, and `working` those that any message or result does.
-    `needs` are the parameters that the result must depend on, and `failure` is what the checker has said.
+    `needs` are the parameters that the result must depend on, and `error` is any exception as Python prints it.
     """
 
-    def __init__(self, execution: Execution, focus: Focus, needs: Sequence[int], failure: str) -> None:
-        self.execution, self.focus, self.failure, self.flow = execution, focus, failure, Dataflow(execution)
+    def __init__(
+        self, execution: Execution, focus: Focus, needs: Sequence[int], error: str, involves_none: bool
+    ) -> None:
+        self.execution, self.focus, self.error, self.flow = execution, focus, error, Dataflow(execution)
+        self.involves_none = involves_none
         self.rank, self.root = execution.ranks[focus.step.rank], focus.step.frame.root
         self.needs = [name for position, name in enumerate(self.root.parameters) if position in needs]
         self.steps = sorted(execution.steps, key=lambda step: step.rank != self.rank.number)
@@ -77,7 +80,7 @@ def _misread(run: Evidence) -> Iterator[Account]:
     failing = run.rank.failing
     for step in [one for one in reversed(run.feeding) if one.rank == failing.rank] if failing else run.feeding:
         for node in (step.node, *step.parts):
-            if note := note_on(node, step, run.failure):
+            if note := note_on(node, step, run.error):
                 yield _cause(step, f"on {line_of(step)}, {note.text}", sentence(note.text), note.fix, note.certain)
 
 
@@ -196,7 +199,7 @@ def _cut_short(run: Evidence) -> Iterator[Account]:
                 text = " ".join([sentence(phrases.loop_count(loop)), *phrases.working(step, names)[:1]])
                 why, fix = "That loop's body never runs on any rank.", "Check whether it should in this case."
                 yield Account(Focus(step), [text], why, fix, is_aside=run.focus.wrong_step)
-    for frame in run.rank.frames[::-1] if "None" in run.failure else ():
+    for frame in run.rank.frames[::-1] if run.involves_none else ():
         caller, last = frame.caller, frame.steps[-1]
         used = caller in run.feeding and not isinstance(caller.node, ast.Expr) if caller else frame is run.root
         if used and frame.returned and not isinstance(last.node, ast.Return) and not frame.is_generator:

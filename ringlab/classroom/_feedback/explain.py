@@ -32,8 +32,10 @@ class Attempt:
 
     Attributes
     ----------
-    error, verdict
-        What ended the run, if it did not return.
+    error, verdict, exception
+        What ended the run, if it did not return. `exception` is the name of its type, where that is known.
+    returned_none
+        Whether the answer returned None in place of a result.
     case, rank, call
         The case that failed, the rank with the wrong value, and which of that rank's calls of the answer made it.
     event
@@ -59,6 +61,8 @@ class Attempt:
     timeout: float
     error: RinglabError | None = None
     verdict: str = ""
+    exception: str = ""
+    returned_none: bool = False
     case: int | None = None
     rank: int = 0
     call: int | None = None
@@ -104,9 +108,11 @@ def _as_judged(attempt: Attempt, printed: str) -> Report:
 
 def _ends_alike(attempt: Attempt, execution: Execution, one_of_several: bool) -> bool:
     """Whether a repeat has raised only what the judged run did, and has not returned where that did not."""
-    said, raised = " ".join(attempt.lines), [rank.error for rank in execution.ranks.values() if rank.error]
+    raised = [rank.error for rank in execution.ranks.values() if rank.error]
     if raised and attempt.verdict not in ("MISMATCH", "EXITED", "NOT_WRITTEN"):
-        return any(error["type"] in said or error["instead"] for error in raised)
+        if attempt.verdict == "EXCEPTION" and not attempt.exception:
+            return True
+        return any(error["type"] == attempt.exception or error["instead"] for error in raised)
     return not (one_of_several and execution.is_complete and attempt.verdict in (*WAITING, "EXCEPTION"))
 
 
@@ -126,9 +132,8 @@ def _explained(attempt: Attempt, execution: Execution, report: Report) -> Report
     with best_effort():
         symptom = _symptom(attempt, execution, rank) or symptom
         if attempt.verdict not in ("STALL", "OVER_BOUND"):
-            failure = " ".join([*attempt.lines, rank.error["text"] if rank.error else ""])
-            failure += " None" * bool(attempt.example and attempt.example.actual is None)
-            cause = find_cause(Evidence(execution, symptom.focus, attempt.needs, failure))
+            error = f"{rank.error['type']}: {rank.error['text']}" if rank.error else ""
+            cause = find_cause(Evidence(execution, symptom.focus, attempt.needs, error, _involves_none(attempt, error)))
     cause = None if cause and cause.sentences[0] in symptom.sentences else cause
     first, *more = attempt.lines
     if symptom.has_symptom:
@@ -152,6 +157,13 @@ def _explained(attempt: Attempt, execution: Execution, report: Report) -> Report
     if cause:
         lines = [*lines, *cause.sentences] if cause.is_aside else [*cause.sentences, *lines]
     return replace(report, lines=lines, table=table, legend=attempt.legend, fix=found.fix, account=found)
+
+
+def _involves_none(attempt: Attempt, error: str) -> bool:
+    """Whether None is in the result, or Python's exception mentions it."""
+    result = attempt.example.actual if attempt.example else ()
+    parts = result if isinstance(result, (list, tuple)) else [result]
+    return attempt.returned_none or "None" in error or any(part is None for part in parts)
 
 
 def _symptom(attempt: Attempt, execution: Execution, rank: Rank) -> Account | None:

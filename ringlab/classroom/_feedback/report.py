@@ -5,6 +5,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from html import escape
+from typing import Self
 
 from ...verdicts.wording import harmless
 from ...views import palette
@@ -20,6 +21,17 @@ RULE = "1px solid rgba(128,128,128,0.25)"
 MONO = "font-family:var(--jp-code-font-family,monospace);font-size:11.5px;background:none;padding:0"
 CELL = f"text-align:left;vertical-align:middle;padding:2px 5px;max-width:none;border-bottom:{RULE}"
 RED = "rgba({},{},{},0.18)".format(*bytes.fromhex(palette.FAILED[1:]))
+
+
+class Lead(str):
+    """The words that open a report's text. In HTML a status banner replaces them, followed by `remark`."""
+
+    remark: str
+
+    def __new__(cls, text: str, remark: str = "") -> Self:
+        lead = super().__new__(cls, text)
+        lead.remark = remark
+        return lead
 
 
 @dataclass(frozen=True)

@@ -5,7 +5,6 @@ last one is the failing case, and `judged` has it repeated and explained.
 """
 
 import contextlib
-import re
 from collections.abc import Iterator, Sequence
 from contextvars import ContextVar
 from dataclasses import dataclass, field, replace
@@ -16,10 +15,8 @@ from ...wires.network import ROUNDS
 from .._feedback.explain import Attempt as Attempt
 from .._feedback.explain import explain
 from .._feedback.report import Report
+from ._failure import Failure
 
-# The verdicts in an outcome's text are for the grader.
-CODE = re.compile(r"\b(DEADLOCK|EXCEPTION|EXITED|KILLED|MISMATCH|STALL|WRONG_RESULT): | \(STALL\)")
-LEAD = re.compile(r"not right yet(, with \d+ ranks)?: ")
 Cases = TypeVar("Cases")
 
 
@@ -45,7 +42,10 @@ def collecting(small: bool = False) -> Iterator[Attempts]:
 
 
 def choose(realistic: Cases, small: Cases) -> Cases:
-    """Return the cases that decide the verdict, or the small ones when a failed check runs again for its report."""
+    """Return the cases that decide the verdict, or the small ones when a failed check runs again for its report.
+
+    This is for the capstone, whose jobs are too large to show, and for showing one exchange of lesson 05's ring.
+    """
     if (attempts := _attempts.get()) is None:
         return realistic
     attempts.has_small = True
@@ -74,15 +74,10 @@ def program_job(watch: Any, program: Any, args: Sequence[Any], ranks: int, netwo
     simulate_program(program, args, ranks, network, watch=watch)
 
 
-def report_on(text: str, attempt: Attempt | None, printed: str) -> Report:
-    """Return the report for the outcome `text`. `printed` is all that the check's runs printed."""
-    lines = CODE.sub(lambda code: "deadlock: " * (code[1] == "DEADLOCK"), text).split("\n")
-    if attempt is None:
-        return Report(lines, printed=printed)
-    lines = [
-        line for line in lines if not line.endswith(("Does it return its answer?", "inputs are unchanged"))
-    ] or lines
-    lead = match[0] if (match := LEAD.match(lines[0])) else ""
-    if error := attempt.error:
-        attempt = replace(attempt, verdict=error.verdict, rank=attempt.rank if error.rank is None else error.rank)
-    return explain(replace(attempt, lines=[lines[0].removeprefix(lead), *lines[1:]], lead=lead), printed)
+def report_on(failure: Failure, attempt: Attempt, printed: str) -> Report:
+    """Return the report on the attempt that failed. `printed` is all that the check's runs printed."""
+    if attempt.error and attempt.error.rank is not None:
+        attempt = replace(attempt, rank=attempt.error.rank)
+    if failure.verdict != "WRONG":
+        attempt = replace(attempt, verdict=failure.verdict, exception=failure.exception[0])
+    return explain(replace(attempt, lines=failure.lines, lead=failure.lead), printed)

@@ -7,8 +7,9 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from .._feedback.example import MAX_DEPTH, MAX_ITEMS, NO_RESULT, Example, literal
+from ._failure import NOT_RIGHT
 from ._feedback import point_to
-from .outcome import Outcome
+from .outcome import Outcome, wrong
 
 
 class Problem(NamedTuple):
@@ -25,12 +26,12 @@ class Problem(NamedTuple):
     argument: int = sys.maxsize  # which argument of the event's call is wrong, if any
     call: int | None = None
 
-    def outcome(self, case: str, prefix: str = "not right yet: ") -> Outcome:
+    def outcome(self, case: str, prefix: str = "", lead: str = NOT_RIGHT) -> Outcome:
         """Return the failed outcome, and give its report this description of the case."""
         example = Example(case, self.expected, self.actual, self.what, self.tolerance)
         event = self.event and (*self.event, self.argument)
         point_to(example=example, rank=self.rank, fix=self.fix, event=event, call=self.call)
-        return Outcome(False, prefix + self.text)
+        return wrong(prefix + self.text, lead)
 
 
 def call_on_ranks(name: str, arguments: Sequence[Mapping[str, Any]]) -> str:

@@ -17,8 +17,10 @@ from ...trace.source import home_of
 from ...verdicts import RinglabError
 from ...verdicts.locations import Line, describe
 from .._feedback.recorder import Stopped
+from ._failure import Diagnosis
 from ._feedback import Attempt, point_to, register
 from .arrays import _as_list
+from .outcome import Outcome, wrong
 from .playing import failure, takes
 
 LARGEST = 10**300  # of whole numbers: beyond, a float is none
@@ -31,6 +33,14 @@ class Raised(NamedTuple):
 
     text: str
     where: str
+    exception: tuple[str, str] = ("", "")
+    place: tuple[int, str] = (0, "")  # the line and its file
+
+    def outcome(self, label: str) -> Outcome:
+        """The Outcome of the call that `label` describes."""
+        told = f"raised {self.text}, at {self.where}"
+        problem = Diagnosis(f"{label} {told}", f"it {told}")
+        return wrong(problem, verdict="EXCEPTION", line=Line(*self.place), exception=self.exception)
 
 
 def ask(function, questions, timeout=10.0):
@@ -69,18 +79,21 @@ def _tell(comm, function, questions):
             answers.append(_told(function(*question)))
         except Exception as error:
             text = "; ".join(describe_exception(error)["instead"]) or error
-            answers.append({"raised": (f"{type(error).__name__}: {text}"[:LONGEST], _where(error, function))})
+            kind, line = type(error).__name__, _own_line(error, function)
+            where = describe(line if line.file else int(line))
+            exception = kind, str(text)[:LONGEST]
+            answers.append({"raised": (f"{kind}: {text}"[:LONGEST], where, exception, (int(line), line.file))})
             break
     return answers
 
 
-def _where(error, function):
+def _own_line(error, function):
     """The last line of the learner's own code that led to an error, and not one of a library; line 0 without any."""
     steps = [(frame.f_code, line) for frame, line in traceback.walk_tb(error.__traceback__)]
     own = [Line(line, code.co_filename, code.co_name) for code, line in steps if is_learners(code.co_filename)]
     if not own:
-        return "line 0"
-    return describe(int(own[-1]) if own[-1].file == (home_of(function) or own[0].file) else own[-1])
+        return Line(0)
+    return Line(own[-1]) if own[-1].file == (home_of(function) or own[0].file) else own[-1]
 
 
 def _told(answer):

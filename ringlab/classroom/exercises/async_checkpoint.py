@@ -6,24 +6,29 @@ from typing import Any
 
 import numpy as np
 
-from ._feedback import choose
+from ._cases import split
 from .arrays import listed
 from .case_checks import Answer, Case, _example_of, _is_close, check_cases, is_vector, returned
 from .outcome import Outcome, judged
 
-QUESTIONS: list[Case] = [(2, 300, 86400), (5, 120, 11000), (0.5, 400, 11000)]
-_SMALL: list[Case] = [(5, 400, 100_000), (5, 2000, 100_000)]
 TOLERANCE = 0.05  # leaves room for a search, and for terms beyond the first order
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
-    """Draw cases for grading, by milestone."""
+    """Draw cases that can flag a graded answer, by milestone."""
 
     def cases(low: float, high: float) -> list[Case]:
         drawn = zip(rng.integers(1, 6, 3).tolist(), rng.integers(40_000, 200_000, 3).tolist())
         return [(pause, round(rng.uniform(low, high) * math.sqrt(2 * pause * mtbf)), mtbf) for pause, mtbf in drawn]
 
     return {"fast storage": cases(0.3, 0.8), "slow storage": cases(1.4, 2)}
+
+
+QUESTIONS: list[Case] = [
+    *((5, 400, 100_000), (5, 2000, 100_000), (2, 300, 86400), (5, 120, 11000), (0.5, 400, 11000)),
+    *((0.25, 3, 20_000), (20, 30, 1_000_000), (5, 1150, 100_000), (5, 850, 100_000)),
+]
+MILESTONES = split(QUESTIONS, "fast storage", lambda pause, write, mtbf: write**2 < 2 * pause * mtbf, "slow storage")
 
 
 @judged
@@ -34,7 +39,7 @@ def check(background_saves: Answer, questions: Sequence[Case] = QUESTIONS) -> Ou
     return check_cases(
         signature,
         background_saves,
-        choose(questions, _SMALL),
+        questions,
         _diagnose,
         success,
         listed(background_saves),

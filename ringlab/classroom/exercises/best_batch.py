@@ -6,24 +6,31 @@ from typing import Any
 
 import numpy as np
 
-from ._feedback import choose
-from .case_checks import Answer, Case, check_cases, is_vector, returned
+from ._cases import seeded, split
+from ._failure import Diagnosis
+from .case_checks import Answer, Case, check_cases, is_vector, returned, returned_but
 from .outcome import Outcome, judged
 
-QUESTIONS: list[Case] = [(4e14, 5e10, 4096, 4e6), (4e14, 5e10, 64, 4e6), (1e15, 2.5e10, 512, 2e6)]
-# The optima stay in the thousands, within the range of a numerical search.
-_SMALL: list[Case] = [(45e3, 5.0, 200, 1e5), (45e3, 5.0, 100, 8e5), (1e5, 5.0, 500, 8e5)]
 TOLERANCE = 0.03  # leaves room for a search
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
-    """Draw cases for grading, by milestone."""
+    """Draw cases that can flag a graded answer, by milestone."""
 
     def cases(low: int, high: int) -> list[Case]:
         drawn = rng.integers((3, 3, low, 2), (9, 7, high, 5), (3, 4)).tolist()
         return [(flops * 1e14, bandwidth * 1e10, gpus, critical * 1e6) for flops, bandwidth, gpus, critical in drawn]
 
     return {"few GPUs": cases(64, 100), "many GPUs": cases(2500, 8000)}
+
+
+# The optima stay in the thousands, within the range of a numerical search.
+QUESTIONS: list[Case] = [
+    *((45e3, 5.0, 200, 1e5), (45e3, 5.0, 100, 8e5), (1e5, 5.0, 500, 8e5)),
+    *((4e14, 5e10, 4096, 4e6), (4e14, 5e10, 64, 4e6), (1e15, 2.5e10, 512, 2e6), (4e14, 5e10, 1200, 4e6)),
+    *seeded(fresh),
+]
+MILESTONES = split(QUESTIONS, "few GPUs", lambda flops, bandwidth, gpus, critical: gpus <= 100, "many GPUs")
 
 
 @judged
@@ -33,7 +40,7 @@ def check(best_tokens: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome
     return check_cases(
         "best_tokens(flops, bandwidth, gpus, critical)",
         best_tokens,
-        choose(questions, _SMALL),
+        questions,
         _diagnose,
         success,
         expected=lambda *case: min(_candidates(*case)),
@@ -55,8 +62,12 @@ def _near(result: Any, value: float) -> bool:
 
 def _diagnose(result: Any, *case: Any) -> str | None:
     if not is_vector([result], 1):
-        return f"{returned(result)}, but the tokens per GPU are one finite number"
-    return None if _near(result, min(_candidates(*case))) else f"{returned(result)}, which is not the best batch"
+        return returned_but(result, "the tokens per GPU are one finite number")
+    return (
+        None
+        if _near(result, min(_candidates(*case)))
+        else Diagnosis(f"{returned(result)}, which is not the best batch", "another batch finishes sooner")
+    )
 
 
 def _mistakes(flops: float, bandwidth: float, gpus: int, critical: float) -> dict[str, float]:

@@ -6,29 +6,14 @@ from typing import Any
 
 import numpy as np
 
-from ._feedback import choose
-from .case_checks import Answer, Case, check_cases, is_vector, returned
+from ._cases import seeded, split
+from ._failure import Diagnosis
+from .case_checks import Answer, Case, check_cases, is_vector, returned, returned_but
 from .outcome import Outcome, judged
-
-QUESTIONS: list[Case] = [
-    ([2, 4, 6, 20], [3, 3, 3, 1], 4),
-    ([1, 3, 8, 9, 14, 16, 21], [6, 2, 5, 1, 4, 3, 2], 2),
-    ([1, 2, 3], [1, 1, 1], 10),
-    ([5], [2], 1),
-]
-_SMALL: list[Case] = [
-    ([10, 20], [8, 3], 4),
-    ([10, 12], [5, 3], 4),
-    ([10, 30], [5, 3], 4),
-    ([10, 12, 25], [6, 5, 3], 4),
-    ([10, 20, 22], [8, 5, 3], 4),
-    ([10, 20, 30], [8, 5, 3], 4),
-    *sorted(QUESTIONS, key=lambda case: len(case[0])),
-]
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
-    """Draw cases for grading, by milestone."""
+    """Draw cases that can flag a graded answer, by milestone."""
 
     def cases(longest: int) -> list[Case]:
         return [
@@ -39,14 +24,26 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
     return {"a fast network": cases(4), "a slow network": cases(12)}
 
 
+QUESTIONS: list[Case] = [
+    *(([10, 20], [8, 3], 4), ([10, 12], [5, 3], 4), ([10, 30], [5, 3], 4), ([5], [2], 1), ([0, 0.5], [1.25, 2], 0.25)),
+    *(([10, 12, 25], [6, 5, 3], 4), ([10, 20, 22], [8, 5, 3], 4), ([10, 20, 30], [8, 5, 3], 4)),
+    *(([1, 2, 3], [1, 1, 1], 10), ([1, 2, 3], [2, 0, 1], 0), ([2, 4, 6, 20], [3, 3, 3, 1], 4)),
+    ([1, 3, 8, 9, 14, 16, 21], [6, 2, 5, 1, 4, 3, 2], 2),
+    ([1000 * i for i in range(1, 11)], [990] * 10, 20),  # best with a bucket for every tensor
+    *seeded(fresh),
+]
+MILESTONES = split(QUESTIONS, "a fast network", lambda _, transfer, latency: max(transfer) < 4, "a slow network")
+
+
 @judged
 def check(least_exposed: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
     """Check that `least_exposed` finds the optimum in each of `questions`."""
     signature, success = "least_exposed(ready, transfer, latency)", "no division into buckets exposes less"
     fix = "A bucket starts once its last tensor is ready and the previous all-reduce has ended. Buckets may differ in "
     fix += "length, and there may be only one."
-    cases = choose(questions, _SMALL)
-    return check_cases(signature, least_exposed, cases, _diagnose, success, expected=_best, mistakes=_mistakes, fix=fix)
+    return check_cases(
+        signature, least_exposed, questions, _diagnose, success, expected=_best, mistakes=_mistakes, fix=fix
+    )
 
 
 def _best(ready: list[int], transfer: list[int], latency: int) -> int:
@@ -58,11 +55,11 @@ def _best(ready: list[int], transfer: list[int], latency: int) -> int:
 
 def _diagnose(result: Any, *case: Any) -> str | None:
     if not is_vector([result], 1):
-        return f"{returned(result)}, but the exposed time is one finite number"
+        return returned_but(result, "the exposed time is one finite number")
     if math.isclose(result, best := _best(*case)):
         return None
     why = "no division is that fast" if result < best else f"one division exposes only {best} ms"
-    return f"{returned(result)}, but {why}"
+    return Diagnosis(f"{returned(result)}, but {why}", why if result < best else "another division exposes less")
 
 
 def _mistakes(ready: list[int], transfer: list[int], latency: int) -> dict[str, int]:

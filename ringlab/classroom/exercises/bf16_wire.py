@@ -12,7 +12,7 @@ from . import reference, ring_sum, stages
 from ._feedback import choose, collecting, point_to
 from ._problems import Problem, as_array, as_data, call_on_ranks, is_stub
 from .case_checks import _example_of, _known_mistake, results_of
-from .outcome import Outcome, judged, not_written
+from .outcome import Outcome, judged, not_written, wrong
 from .stages import Answer
 
 EARLIER = stages.FUNCTIONS[:4]
@@ -31,11 +31,12 @@ _SMALL = (  # a row per rank
     [[257.75, 1.75, 1.75], [1.75, 257.75, 1.75], [1.75, 1.75, 257.75]],  # every message is rounded
 )
 PASSED = "passed: half the bytes, identical replicas, and a bound that holds and is nearly attained"
+MILESTONES: dict[str, tuple[int | None, bool]] = {"ring_bf16": (0, False), "error_bound": (None, True)}
 
 
 def fresh(rng: np.random.Generator) -> dict[str, tuple[int | None, bool]]:
     """The notebook's cases, by milestone: the seed of the ring's inputs, and whether to check the bound."""
-    return {"ring_bf16": (0, False), "error_bound": (None, True)}
+    return MILESTONES
 
 
 @judged
@@ -46,7 +47,7 @@ def check(ring_bf16: Answer, error_bound: Answer, questions: tuple[int | None, b
     seed, with_bound = questions
     if seed is not None and not (outcome := _examine_with_a_ring(ring_bf16, seed)):
         return outcome
-    prefix = "not right yet: " + "ring_bf16 is correct. " * (seed is not None)
+    prefix = "ring_bf16 is correct. " * (seed is not None)
     for scales in choose([SCALES], [_SMALL_SCALES, SCALES]) if with_bound else ():
         cases = [(scales, p) for p in BOUND_RANKS]
         labels = [f"error_bound(magnitude, {p})" for p in BOUND_RANKS]
@@ -56,7 +57,7 @@ def check(ring_bf16: Answer, error_bound: Answer, questions: tuple[int | None, b
             if problem := diagnose(bounds[index], scales, p):
                 fix = "Each rounding that changes a value can cost u A, with u = 2**-8, and all can have the same sign."
                 point_to(case=index, example=example(bounds[index], scales, p), fix=fix)
-                return Outcome(False, f"{prefix}With {p} ranks, {problem}{_known_mistake(_mistakes, cases, bounds)}")
+                return wrong(f"{prefix}With {p} ranks, {problem}{_known_mistake(_mistakes, cases, bounds)}")
     return Outcome(True, PASSED)
 
 
@@ -66,8 +67,10 @@ def _examine_with_a_ring(ring_bf16: Answer, seed: int) -> Outcome:
     # The answer may rely on which chunk a rank completes, and a broken ring does not show which was meant.
     rings = ({"ring_sum": functools.partial(reference.ring_sum, shift=shift)} for shift in range(3))
     first = _examine(ring_bf16, next(rings), seed)
-    others = (_examine(ring_bf16, ring, seed) for ring in rings if "different sums" in first.text)
-    return next(filter(None, others), first)
+    if first or first._failure.verdict != "WRONG":
+        return first
+    with collecting():  # the first run is the one to report
+        return next(filter(None, (_examine(ring_bf16, ring, seed) for ring in rings)), first)
 
 
 def _examine(ring_bf16: Answer, replaced: dict[str, Any], seed: int) -> Outcome:
@@ -78,9 +81,9 @@ def _examine(ring_bf16: Answer, replaced: dict[str, Any], seed: int) -> Outcome:
             point_to(example=Example(_describe(x), x.sum(axis=0), what="sums"))
             return run
         if not any(run.sent) and is_stub(ring_bf16):
-            return not_written("ring_bf16(chunks, rank, send, recv) sends nothing", ring_bf16)
+            return not_written("ring_bf16(chunks, rank, send, recv) sends nothing")
         if problem := _diagnose_ring(run, x, _data_bytes(stages.using(ring_bf16, replaced), x, sum(run.sent))):
-            return problem.outcome(_describe(x), f"not right yet: with {len(x)} ranks, ")
+            return problem.outcome(_describe(x), f"with {len(x)} ranks, ")
     return Outcome(True, PASSED)
 
 
@@ -142,10 +145,10 @@ def _diagnose_ring(run: Any, x: Any, data_bytes: int) -> Problem | None:
         large = bool(magnitude[~finite.all(axis=0)].min() > float(np.finfo(np.float16).max))
         hint = "\nTheir inputs' magnitude exceeds the range of fp16, but not that of bf16."
         return differs("some sums are not finite" + hint * large, ~finite)
-    if (wrong := (error := abs(outputs - exact) / magnitude) > 1.1 * p * U).any():
+    if (inexact := (error := abs(outputs - exact) / magnitude) > 1.1 * p * U).any():
         hint = "That is more than rounding each message to the nearest bf16 number explains."
         hint = hint if any(run.sent) else "No message was sent."
-        return differs(f"an element is off by {error[wrong][0]:.1%} of its inputs' magnitude\n{hint}", wrong)
+        return differs(f"an element is off by {error[inexact][0]:.1%} of its inputs' magnitude\n{hint}", inexact)
     if (outputs != outputs[0]).any():
         text, rounded = "the ranks end with different sums", outputs.astype(ml_dtypes.bfloat16).astype(np.float32)
         if (rounded != rounded[0]).any():

@@ -5,10 +5,12 @@ and that is not in the list itself: it says nothing.
 """
 
 from .._feedback.example import literal
+from ._cases import seeded, split
+from ._failure import Diagnosis
 from ._feedback import point_to
 from .arrays import listed
 from .case_checks import _example_of, results_of
-from .outcome import Outcome, judged
+from .outcome import Outcome, judged, wrong
 
 
 def _ring(ranks, dead):
@@ -27,11 +29,12 @@ CASES = [  # (waiting, to blame, what it is a case of, what to look at)
     ),
     ([(1, 0), (2, 0), (3, 2), (5, 4), (4, 0), (6, 4), (7, 6)], 0, "a tree", "All chains end in the same rank."),
     ([(5, 1)], 1, "one rank that waits", "The first rank of the pair is waiting for the second."),
+    (_ring(3, 2), 2, "a ring of 3", "Any rank can fail, including the last."),
 ]
 
 
 def fresh(rng):
-    """Cases for who grades, by milestone: rings, and trees whose ranks have any numbers."""
+    """Cases that can flag a graded answer, by milestone: rings, and trees whose ranks have any numbers."""
     rings = [(_ring(ranks, dead), dead) for ranks in (5, 9) for dead in [int(rng.integers(ranks))]]
     trees = []
     for ranks in (6, 10, 15):
@@ -41,6 +44,10 @@ def fresh(rng):
     hint = "Follow the chain from any rank to its end."
     known = {"rings": (rings, "a ring"), "trees": (trees, "a tree")}
     return {part: [(*case, name, hint) for case in cases] for part, (cases, name) in known.items()}
+
+
+CASES += seeded(fresh)
+MILESTONES = split(CASES, "rings", lambda waiting, dead, *_: sorted(waiting) == _ring(len(waiting) + 1, dead), "trees")
 
 
 @judged
@@ -53,8 +60,8 @@ def check(blame, questions=CASES):
     for said, (waiting, right, name, hint) in zip(answers, questions):
         if isinstance(said, bool) or said != right:
             point_to(example=example(said, waiting), fix=hint)
-            text = f"not right yet: {name}, {waiting}: you say {literal(said)}, it is rank {right}"
-            return Outcome(False, f"{text}\n{_by(said, waiting)}")
+            text = f"{name}, {waiting}: you say {literal(said)}, it is rank {right}"
+            return wrong(Diagnosis(f"{text}\n{_by(said, waiting)}", _by(said, waiting)))
     return Outcome(True, f"passed: found in {len(questions)} of {len(questions)} stalls, in rings and trees")
 
 

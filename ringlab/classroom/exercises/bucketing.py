@@ -36,11 +36,12 @@ _SMALL: list[_Case] = [
     (2, [[(2,), (1,)], [(2, 1, 2)], [(2,), (1,)]], True),
 ]
 PASSED = "passed: the buckets are as full as the cap allows, and each takes one nonblocking all-reduce"
+MILESTONES: dict[str, Questions] = {"make_buckets": (GROUPINGS, ()), "start_bucket": ((), SHAPES)}
 
 
 def fresh(rng: np.random.Generator) -> dict[str, Questions]:
     """The notebook's cases, by milestone."""
-    return {"make_buckets": (GROUPINGS, ()), "start_bucket": ((), SHAPES)}
+    return MILESTONES
 
 
 @judged
@@ -91,7 +92,7 @@ def _examine_start(start_bucket: Answer, cases: Sequence[_Case]) -> Outcome:
             text = "the call blocks\nOnly `finish` may wait for the all-reduce."
             problem = Problem(text, 0, round(waited / stages.NETWORK.alpha), "rounds waited before `finish`", call=0)
         if problem:
-            outcome = problem.outcome(_example(*case).call, f"not right yet: in `start_bucket` on {case[0]} ranks, ")
+            outcome = problem.outcome(_example(*case).call, f"in `start_bucket` on {case[0]} ranks, ")
             stub = "start_bucket(comm, grads, algorithm) gives None"
             return not_written(stub, start_bucket) if problem.actual is None and problem.what == "result" else outcome
     return Outcome(True, PASSED)

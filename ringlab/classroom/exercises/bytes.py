@@ -11,6 +11,8 @@ import numpy as np
 from ...algorithms import ring_allreduce
 from ...algorithms.chunks import Chunks, bounds
 from .._feedback.example import Example, call_of
+from ._cases import split
+from ._failure import Diagnosis
 from .case_checks import check_cases, returned
 from .outcome import judged
 
@@ -31,11 +33,12 @@ def usual():
     """All (n, p, rank), the lesson's first, a single rank last."""
     every = [(n, p, rank) for p in (*RANKS[1:], RANKS[0]) for n in ELEMENTS for rank in range(p)]
     first = [(FIRST[0], FIRST[1], rank) for rank in range(FIRST[1])]
+    every += [(1000, 13, rank) for rank in range(13)]
     return [*first, *(question for question in every if question not in first)]
 
 
 def fresh(rng):
-    """Questions for who grades, by milestone: every rank of each ring."""
+    """Questions that can flag a graded answer, by milestone: every rank of each ring."""
 
     def rings(lengths):
         return [(int(n), p, rank) for p in range(2, 13) for n in lengths(p) for rank in range(p)]
@@ -44,6 +47,9 @@ def fresh(rng):
         "equal chunks": rings(lambda p: p * rng.integers(1, 90, 3)),
         "chunks of any length": [*rings(lambda p: rng.integers(0, 900, 5)), (int(rng.integers(1, 900)), 1, 0)],
     }
+
+
+MILESTONES = split(usual(), "equal chunks", lambda n, p, rank: p > 1 and n % p == 0, "chunks of any length")
 
 
 @judged
@@ -67,7 +73,9 @@ def _example(said, n, p, rank):
 
 
 def _diagnose(said, *question):
-    return (said is True or said != counted(*question)) and f"{returned(said)}, but the ring sends {counted(*question)}"
+    return (said is True or said != counted(*question)) and Diagnosis(
+        f"{returned(said)}, but the ring sends {counted(*question)}"
+    )
 
 
 def _mistakes(n, p, rank):

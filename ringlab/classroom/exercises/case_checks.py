@@ -6,9 +6,10 @@ from typing import Any
 import numpy as np
 
 from .._feedback.example import NO_RESULT, Example, call_of, literal
+from ._failure import Diagnosis
 from ._feedback import point_to
 from .asking import Raised, ask
-from .outcome import Failed, Outcome, not_written
+from .outcome import Failed, Outcome, not_written, wrong
 
 Case = tuple[Any, ...]
 Answer = Callable[..., Any]
@@ -55,7 +56,7 @@ def _in_turn(
         if isinstance(result, Raised):
             point_to(example=example and example(NO_RESULT, *cases[index]))
             label = labels[index] if labels else _call_of(signature, cases[index])
-            raise Failed(Outcome(False, f"not right yet: {label} raised {result.text}, at {result.where}"))
+            raise Failed(result.outcome(label))
         yield result
     point_to(case=None)  # whatever is found later is not about the last case
 
@@ -136,7 +137,7 @@ def check_cases(
     labels
         What to call each case, instead of the call with its arguments.
     **facts
-        Passed to `point_to` when a result is wrong, such as a folded hint as `fix`.
+        Passed to `point_to` when a result is wrong, such as a reminder as `fix`.
     """
     example = example or (expected and _example_of(signature, expected))
     results = ask(call or answer, cases)
@@ -146,16 +147,24 @@ def check_cases(
                 point_to(**facts, **({"example": example(result, *cases[index])} if example else {}))
                 label = labels[index] if labels else _call_of(signature, cases[index])
                 known = _known_mistake(mistakes, [cases[index], *cases], [result, *results], same) if mistakes else ""
-                return Outcome(False, f"not right yet: {label} {problem}{known}")
+                text = f"{label} {problem}{known}"
+                if example and isinstance(problem, Diagnosis):
+                    text = Diagnosis(text, problem.brief + known)
+                return wrong(text)
     except Failed as failed:
         return failed.outcome
     return Outcome(True, f"passed: {success}")
 
 
-def returned(result: object, hint: str = "") -> str:
+def returned(result: object, hint: str = "") -> Diagnosis:
     """Describe a wrong result, with any hint on the next line."""
     text = literal(result)
-    return f"returned {text[:MAX_SHOWN]}{'...' * (len(text) > MAX_SHOWN)}\n{hint}".rstrip()
+    return Diagnosis(f"returned {text[:MAX_SHOWN]}{'...' * (len(text) > MAX_SHOWN)}\n{hint}".rstrip(), hint)
+
+
+def returned_but(result: object, objection: str) -> Diagnosis:
+    """Describe a wrong result, with an objection that can also stand alone."""
+    return Diagnosis(f"{returned(result)}, but {objection}", objection)
 
 
 def is_vector(result: object, length: int) -> bool:

@@ -3,27 +3,31 @@
 Judged against the virtual wire, which runs a real ring: with Fractions both are exact.
 """
 
+import functools
 from fractions import Fraction
 
 import numpy as np
 
 from ...runs.run import run
 from ...wires.network import Network
-from ._feedback import choose, point_to
-from .case_checks import _example_of, _is_close, check_cases, is_vector, returned
+from ._cases import split
+from ._failure import Diagnosis
+from ._feedback import point_to
+from .case_checks import _example_of, _is_close, check_cases, is_vector, returned, returned_but
 from .outcome import judged
 
 # ranks, bytes, microseconds per message, nanoseconds per byte; whole numbers of elements per chunk
 CASES = [
+    *((p, 40 * p, 10 * 10**6, 5 * 10**9) for p in (4, 3, 7, 2, 1)),  # whole seconds
     (4, 64, 1, 1),
     *((p, 8 * p * k, 7, 3) for p in (1, 2, 3, 5, 8, 9) for k in (1, 50)),
     (4, 320, 0, 2),
     (4, 320, 5, 0),
 ]
-_SMALL = [(p, 40 * p, 10 * 10**6, 5 * 10**9) for p in (4, 3, 7, 2, 1)]  # whole seconds
 FEW = "The latency is paid in every round."
 
 
+@functools.cache
 def on_the_wire(p, nbytes, alpha, beta):
     """Seconds of a ring of `p` virtual ranks, to the last digit."""
     network = Network(Fraction(alpha, 10**6), Fraction(beta, 10**9))
@@ -31,12 +35,15 @@ def on_the_wire(p, nbytes, alpha, beta):
 
 
 def fresh(rng):
-    """Cases for who grades, by milestone."""
+    """Cases that can flag a graded answer, by milestone."""
 
     def cases(ranks):
         return [(p, 8 * p * int(rng.integers(2, 60)), *map(int, rng.integers(1, 30, 2))) for p in ranks]
 
     return {"4 ranks": cases([4] * 3), "any number of ranks": cases([2, 3, 6, 11, 12, 1])}
+
+
+MILESTONES = split(CASES, "4 ranks", lambda p, *_: p == 4, "any number of ranks")
 
 
 @judged
@@ -45,21 +52,21 @@ def check(cost, questions=CASES):
 
     questions: other CASES.
     """
-    cases = {(*case[:2], case[2] / 1e6, case[3] / 1e9): case for case in choose(questions, _SMALL)}
+    cases = {(*case[:2], case[2] / 1e6, case[3] / 1e9): case for case in questions}
 
     def expected(*question):
         return float(on_the_wire(*cases[question]))
 
     def diagnose(said, *question):
         if not is_vector([said], 1):
-            return f"{returned(said)}, but it should return seconds"
+            return returned_but(said, "it should return seconds")
         if _is_close(said, right := expected(*question), rtol=1e-6, atol=1e-15):
             return None
         point_to(needs=range(4) if right and all(question) else ())
-        return f"{returned(said)}, but the ring takes {right:.6g} seconds"
+        return Diagnosis(f"{returned(said)}, but the ring takes {right:.6g} seconds")
 
     return check_cases(
-        f"cost{next(iter(cases))}",
+        "cost(p, nbytes, alpha, beta)",
         cost,
         list(cases),
         diagnose,

@@ -12,7 +12,7 @@ from .case_checks import Answer, check_cases, is_vector, returned
 from .outcome import Outcome, judged
 
 MAY_USE = ("ringlab.run",)  # searching is a fair way to find a counterexample
-RANKS = (4, 5, 8, 13)
+RANKS = (4, 5, 6, 7, 8, 13, 16)
 LARGEST = 1e30  # so that no sum overflows
 
 

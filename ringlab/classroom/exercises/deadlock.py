@@ -11,6 +11,7 @@ import numpy as np
 
 from ...algorithms.chunks import Chunks
 from ...programs.launch import launch
+from ...ranks.supervision.reports import UNCHANGED
 from ...runs.run import run
 from ...trace import source
 from ...trace._values import snapshot
@@ -20,13 +21,15 @@ from ...wires._keywords import with_keywords
 from ...wires.network import ROUNDS, Network
 from .._feedback import recorder
 from .._feedback.example import Example, Words, literal
+from ._failure import Diagnosis
 from ._feedback import Attempt, choose, point_to, program_job, register
 from .arrays import _as_list
 from .asking import _told
 from .outcome import Failed, Outcome, judged, not_written
-from .playing import takes
+from .playing import ended_by, takes
 
 RANKS = range(2, 10)
+MILESTONES = {"even rings": RANKS[::2], "odd rings": RANKS[1::2]}
 AS_IT_IS = "An exchange sends `x` to the right and returns what arrives from the left, both unchanged."
 RENDEZVOUS = Network(alpha=1, beta=0, eager=0)
 
@@ -115,7 +118,7 @@ def _in_turns(x, rank, p, send, recv):
 
 
 def fresh(rng):
-    """Numbers of ranks for who grades, by milestone."""
+    """Numbers of ranks that can flag a graded answer, by milestone."""
     return {"even rings": [2, 4, int(rng.choice([6, 8, 10]))], "odd rings": [3, 5, int(rng.choice([7, 9, 11]))]}
 
 
@@ -128,13 +131,14 @@ def check(cured_ring, questions=RANKS):
         try:
             problem = _exchange_problem(exchange, p) if alone else _ring_problem(cured_ring, p)
         except Deadlock as stuck:
-            point_to(error=stuck, fix="A synchronous send returns only when its receiver calls `recv` for it.")
+            point_to(fix="A synchronous send returns only when its receiver calls `recv` for it.")
             sending = sum(wait.sending for wait in stuck.waits)
             call = "send" if sending == p else "recv" if len(stuck.waits) - sending == p else ""
             problem = stuck.lines[0] + f"\nEvery rank is blocked in `{call}`." * bool(call)
+            return ended_by(stuck, f"P = {p}: {problem}", lead="")
         except RinglabError as error:
-            point_to(error=error)
-            problem = f"{error.verdict}: " + "\n".join(error.lines[:3])
+            told = "\n".join(line for line in error.lines[:3] if not line.startswith(UNCHANGED))
+            return ended_by(error, Diagnosis(f"P = {p}: {error.verdict}: {told}", f"P = {p}: {told}"), lead="")
         if problem:
             return Outcome(False, f"P = {p}: {problem}")
     return Outcome(True, "passed: no deadlock for P = 2 to 9, and no more than 2 sub-rounds per round (3 for odd P)")
@@ -148,7 +152,7 @@ def _ring_problem(ring, p):
         if network is RENDEZVOUS:
             break
         if not any(done.messages):
-            raise Failed(not_written(f"0 of {2 * p * (p - 1)} messages with {p} ranks", ring))
+            raise Failed(not_written(f"0 of {2 * p * (p - 1)} messages with {p} ranks"))
         if done.verdict is not None:
             _first_wrong(case, [np.sum(inputs, axis=0)] * p, done.outputs)
             return f"wrong result, even with buffered sends: {done.words}"

@@ -6,28 +6,39 @@ from typing import Any
 import numpy as np
 
 from .._feedback.example import literal
+from ._cases import seeded, split
+from ._failure import Diagnosis
 from .arrays import listed
 from .case_checks import Answer, Case, _is_close, check_cases, is_vector, returned
 from .outcome import Outcome, judged
 
-QUESTIONS: list[Case] = [
-    ([1, 2], [[4, 0], [0, -8]], [10, 30]),
-    ([1, 2], [[4, 0], None, [0, -8]], [10, 60, 30]),
-    ([1, 2], [[4, 0], [0, -8], None, [-3, 1], [9, 5], [2, 7]], [10, 30, 50, 5, 40, 15]),
-    ([1, 2], [None, None], [10, 30]),
-    ([1, 2], [[0, 0], None], [0, 30]),
-]
-
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
-    """Draw cases for grading, by milestone."""
+    """Draw cases that can flag a graded answer, by milestone."""
 
     def case(missing: int) -> Case:
         weights, *updates = rng.integers(-9, 10, (6, 3)).tolist()
         replies = [None if r < missing else updates[r] for r in rng.permutation(5)]
         return weights, replies, rng.integers(1, 500, 5).tolist()
 
-    return {"all clients reply": [case(0), case(0)], "dropouts": [case(1), case(3), case(5), QUESTIONS[-1]]}
+    return {"all clients reply": [case(0), case(0)], "dropouts": [case(1), case(3), case(5)]}
+
+
+QUESTIONS: list[Case] = [
+    ([1, 2], [[4, 0], [0, -8]], [10, 30]),
+    ([1, 2], [[4, 0], None, [0, -8]], [10, 60, 30]),
+    ([1, 2], [None, [4, -4], [0, -8]], [60, 10, 30]),
+    ([1, 2], [[0, 0], [4, -8]], [10, 30]),
+    ([1, 2], [[4, 6], [0, -8]], [0, 30]),
+    ([1, 2], [[4, 6], [4, 6], [0, -8]], [10, 20, 10]),
+    ([0.5], [[-0.25]], [1]),
+    ([1, 2], [None, None], [10, 30]),
+    ([1, 2], [[0, 0], None], [0, 30]),
+    ([1, 2], [None, [4, 6]], [30, 0]),
+    ([1, 2], [[4, 0], [0, -8], None, [-3, 1], [9, 5], [2, 7]], [10, 30, 50, 5, 40, 15]),
+    *seeded(fresh),
+]
+MILESTONES = split(QUESTIONS, "all clients reply", lambda _, updates, counts: None not in updates, "dropouts")
 
 
 @judged
@@ -78,4 +89,6 @@ def _diagnose(result: Any, weights: list[int], updates: list[list[int] | None], 
     if not is_vector(result, len(weights)):
         return returned(result, "The result must be an array of finite numbers with the shape of `weights`.")
     model = _model(weights, updates, counts)
-    return None if _is_close(result, model, 1e-5, 1e-8) else f"{returned(result)} instead of {literal(model)}"
+    return (
+        None if _is_close(result, model, 1e-5, 1e-8) else Diagnosis(f"{returned(result)} instead of {literal(model)}")
+    )

@@ -6,15 +6,14 @@ Judged on times that a model made, where the truth is known, and on the publishe
 from ...timing.fit import fit_allreduce
 from ...timing.nccl import A100, read_nccl
 from .._feedback.example import literal
-from ._feedback import choose
+from ._failure import Diagnosis
 from .arrays import listed
-from .case_checks import _example_of, _is_close, check_cases, is_vector, returned
+from .case_checks import _example_of, _is_close, check_cases, is_vector, returned, returned_but
 from .outcome import judged
 
 RANKS = 8
 TRUTH = (5e-6, 1 / 100e9)
 EXACT_SIZES = [1000.0 * 4**k for k in range(10)]
-_SMALL = [([8.0, 16.0, 40.0], [112.0, 154.0, 280.0]), ([8.0, 8.0, 24.0], [70.0, 140.0, 140.0])]  # on a line, and not
 _TOLERANCE = 2e-3
 
 
@@ -30,33 +29,44 @@ def model(truth):
 
 
 def fresh(rng):
-    """Questions for who grades, by milestone."""
+    """Questions that can flag a graded answer, by milestone."""
     truths = [(1e-6 * int(rng.integers(2, 50)), 1e-11 * int(rng.integers(1, 50))) for _ in range(2)]
     return {"times of a model": truths, "the A100s": [None]}
 
 
+_ON_A_LINE, _NOISY = ([8.0, 16.0, 40.0], [112.0, 154.0, 280.0]), ([8.0, 8.0, 24.0], [70.0, 140.0, 140.0])
+QUESTIONS = (_ON_A_LINE, _NOISY, TRUTH, None)
+MILESTONES = {"times of a model": QUESTIONS[::2], "noisy times": QUESTIONS[1::2]}
+
+
 @judged
-def check(fit, questions=(TRUTH, None)):
+def check(fit, questions=QUESTIONS):
     """An Outcome: whether `fit(nbytes, seconds)` finds alpha and beta, of a model and of the A100s.
 
-    questions: each the truth behind a model's times, or None for the A100s.
+    questions: each the lists (bytes, seconds), the truth behind a model's times, or None for the A100s.
     """
-    asked = [table() if truth is None else model(truth) for truth in questions]
+    asked = [_points(question) for question in questions]
     return check_cases(
         "fit(nbytes, seconds)",
         fit,
-        choose(asked, _SMALL),
+        asked,
         _diagnose,
         "the A100s fit a latency of 4.0 µs and a bandwidth of 210.6 GB/s, to within 36%",
         listed(fit),
         example=_example_of("fit(nbytes, seconds)", _best, what="alpha and beta", tolerance=_TOLERANCE),
         mistakes=_mistakes,
         same=_close,
-        labels=choose(["on synthetic times it" if truth else "on the A100s it" for truth in questions], ()),
+        labels=["on synthetic times it" if truth else "on the A100s it" for truth in questions],
         needs=(0, 1),
         fix="On 8 ranks, the time is `14 * (alpha + beta * nbytes / 8)`. The relative error of a point is its error "
         "divided by its measured time.",
     )
+
+
+def _points(question):
+    if question is None:
+        return table()
+    return question if isinstance(question[0], list) else model(question)
 
 
 def _best(nbytes, seconds, *, relative=True):
@@ -69,8 +79,10 @@ def _close(said, right):
 
 def _diagnose(said, *points):
     if not is_vector(said, 2):
-        return f"{returned(said)}, but it should return two numbers: (alpha, beta)"
-    return not _close(said, right := _best(*points)) and f"{returned(said)}, but the best fit is {literal(right)}"
+        return returned_but(said, "it should return two numbers: (alpha, beta)")
+    return not _close(said, right := _best(*points)) and Diagnosis(
+        f"{returned(said)}, but the best fit is {literal(right)}", "the result is not the best fit"
+    )
 
 
 def _mistakes(*points):

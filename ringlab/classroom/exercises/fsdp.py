@@ -6,28 +6,14 @@ from collections.abc import Callable, Sequence
 import numpy as np
 
 from .._feedback.example import literal
-from ._feedback import choose
-from .case_checks import _example_of, check_cases
+from ._cases import seeded, split
+from ._failure import Diagnosis
+from .case_checks import _example_of, check_cases, returned_but
 from .outcome import Outcome, judged
 
 Shapes = Sequence[tuple[int, ...]]
 Question = tuple[Shapes, int, bool]
 PARAMETER_BYTES, GRADIENT_BYTES = 2, 4
-QUESTIONS: list[Question] = [
-    ([(8, 4)], 4, True),
-    ([(8, 4), (8,)], 2, False),
-    ([(10, 64), (10,)], 4, True),
-    ([(5, 3, 3, 3), (1,), (7, 5)], 3, False),
-    ([(6, 6)], 1, True),
-]
-_SMALL: list[Question] = [
-    ([(8, 5)], 4, True),
-    ([(8, 5)], 4, False),
-    ([(8, 5), (4,)], 4, True),
-    ([(5, 10)], 4, True),
-    ([(4, 5, 2), (1,)], 3, False),
-    ([(8, 5)], 1, True),
-]
 
 
 def sent_bytes(shapes: Shapes, p: int, reshard: bool) -> int:
@@ -37,7 +23,7 @@ def sent_bytes(shapes: Shapes, p: int, reshard: bool) -> int:
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Question]]:
-    """Draw the questions for grading, grouped by milestone."""
+    """Draw the questions that can flag a graded answer, grouped by milestone."""
 
     def draw(padded: bool, reshard: bool) -> Question:
         p, rows, columns, depth = rng.integers(2, 40, 4).tolist()
@@ -46,6 +32,15 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Question]]:
 
     milestones = {"even shards": False, "padded shards": True}
     return {name: [draw(padded, reshard) for reshard in (True, False) * 2] for name, padded in milestones.items()}
+
+
+QUESTIONS: list[Question] = [
+    *(([(8, 5)], 4, True), ([(8, 5)], 4, False), ([(5, 10)], 4, True), ([(4, 5, 2), (1,)], 3, False)),
+    *(([(8, 5)], 1, True), ([(8, 5), (4,), (4,)], 4, True), ([(8, 4), (8,)], 2, False), ([(10, 64), (10,)], 4, True)),
+    ([(5, 3, 3, 3), (1,), (7, 5)], 3, False),
+    *seeded(fresh),
+]
+MILESTONES = split(QUESTIONS, "even shards", lambda shapes, p, _: not any(s[0] % p for s in shapes), "padded shards")
 
 
 @judged
@@ -59,21 +54,30 @@ def check(fsdp_bytes: Callable[..., object], questions: list[Question] = QUESTIO
     questions
         The arguments to try.
     """
-    cases, success = choose(questions, _SMALL), "your byte counts match FSDP2, padding included"
+    success = "your byte counts match FSDP2, padding included"
     example = _example_of("fsdp_bytes(shapes, p, reshard)", sent_bytes)
     fix = (
         "A rank sends p - 1 padded shards per collective: 2 bytes per element in an all-gather, 4 in a reduce-scatter."
     )
     return check_cases(
-        f"fsdp_bytes{cases[0]}", fsdp_bytes, cases, _diagnose, success, example=example, mistakes=_mistakes, fix=fix
+        f"fsdp_bytes{questions[0]}",
+        fsdp_bytes,
+        questions,
+        _diagnose,
+        success,
+        example=example,
+        mistakes=_mistakes,
+        fix=fix,
     )
 
 
 def _diagnose(answer: object, shapes: Shapes, p: int, reshard: bool) -> str | None:
     if isinstance(answer, bool) or not isinstance(answer, (int, float)):
-        return "should return a number of bytes"
+        return returned_but(answer, "it should return a number of bytes")
     expected = sent_bytes(shapes, p, reshard)
-    return None if math.isclose(answer, expected) else f"gives {literal(answer)}, but a rank sends {expected}"
+    return (
+        None if math.isclose(answer, expected) else Diagnosis(f"gives {literal(answer)}, but a rank sends {expected}")
+    )
 
 
 def _mistakes(shapes: Shapes, p: int, reshard: bool) -> dict[str, float]:

@@ -9,9 +9,11 @@ import numpy as np
 
 from ...runs.run import run
 from .._feedback.example import Example, call_of
+from ._cases import split
+from ._failure import Diagnosis
 from ._feedback import point_to
 from .arrays import listed
-from .case_checks import check_cases, is_vector, returned
+from .case_checks import check_cases, is_vector, returned_but
 from .outcome import Outcome, judged
 from .playing import takes
 
@@ -32,12 +34,16 @@ def _traced(p: int) -> list[Any]:
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Question]]:
-    """Draw the questions for grading, grouped by milestone."""
+    """Draw the questions that can flag a graded answer, grouped by milestone."""
     questions = _questions([3, int(rng.integers(6, 10))])
     return {
         "reduce-scatter": [(p, rank, chunk, k) for p, rank, chunk, k in questions if k < p - 1],
         "all-gather": [(p, rank, chunk, k) for p, rank, chunk, k in questions if k >= p - 1],
     }
+
+
+QUESTIONS = _questions([4, 2, 3, 5, 7])
+MILESTONES = split(QUESTIONS, "reduce-scatter", lambda p, rank, chunk, k: k < p - 1, "all-gather")
 
 
 @judged
@@ -49,9 +55,9 @@ def check(contributors: Callable[..., object], questions: list[Question] | None 
     contributors
         A function of `(p, rank, chunk, k)` that returns the ranks whose data is in that chunk after round `k`.
     questions
-        The arguments to try. By default, every chunk, rank and round for 2 to 5 ranks.
+        The arguments to try. By default, every chunk, rank and round for 2 to 5 and 7 ranks.
     """
-    questions = questions or _questions([4, 2, 3, 5])
+    questions = questions or QUESTIONS
     refused: Outcome | None = takes(contributors, "p", "rank", "chunk", "k")
     if refused is not None:
         return refused
@@ -70,12 +76,14 @@ def _example(answer: Any, p: int, rank: int, chunk: int, k: int) -> Example:
 
 def _diagnose(answer: Any, p: int, rank: int, chunk: int, k: int) -> str | None:
     if not _are_ranks(answer):
-        return f"{returned(answer)}, but should return a set or list of ranks"
+        return returned_but(answer, "it should return a set or list of ranks")
     expected = sorted(_traced(p)[k][rank][chunk])
     if sorted(answer) == expected:
         return None
     point_to(fix=_hint(expected, p))
-    return f"gives {sorted(answer)[:20]}, but the trace has {expected}"
+    return Diagnosis(
+        f"gives {sorted(answer)[:20]}, but the trace has {expected}", "the trace has other ranks in this chunk"
+    )
 
 
 def _hint(expected: list[int], p: int) -> str:

@@ -7,16 +7,14 @@ from typing import Any
 import numpy as np
 
 from .._feedback.example import literal
-from ._feedback import choose, point_to
+from ._cases import split
+from ._feedback import point_to
 from .case_checks import Answer, Case, check_cases, returned
 from .outcome import Outcome, judged
 
-QUESTIONS: list[Case] = [(60, 1.6e8, 0, 0.1), (60, 1.6e8, 900, 0.1), (5, 3e7, 120, 0.02)]
-_SMALL: list[Case] = [(50, 4_000_000, 0, 0.1), (50, 4_000_000, 300, 0.13), (50, 300_000_000, 300, 0.13)]
-
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
-    """Draw cases for grading, by milestone."""
+    """Draw cases that can flag a graded answer, by milestone."""
 
     def cases(restarts: list[int]) -> list[Case]:
         return [(int(rng.integers(5, 100)), 1e7 * int(rng.integers(5, 30)), restart, 0.08) for restart in restarts]
@@ -24,12 +22,19 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
     return {"instant restarts": cases([0, 0, 0]), "slow restarts": cases(rng.integers(300, 2000, 3).tolist())}
 
 
+QUESTIONS: list[Case] = [
+    *((50, 4_000_000, 0, 0.1), (50, 4_000_000, 300, 0.13), (0.5, 1_000_000, 600, 0.3), (5, 3e7, 120, 0.02)),
+    *((60, 1.6e8, 0, 0.1), (60, 1.6e8, 900, 0.1), (50, 300_000_000, 300, 0.13), (10, 2.9e8, 0, 0.09)),
+]
+MILESTONES = split(QUESTIONS, "instant restarts", lambda cost, life, restart, _: restart == 0, "slow restarts")
+
+
 @judged
 def check(max_nodes: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
     """Check that a job of `max_nodes` nodes wastes its budget, to within 1%, in each of `questions`."""
     success = "each job just meets its budget"
     signature = "max_nodes(cost, life, restart, budget)"
-    return check_cases(signature, max_nodes, choose(questions, _SMALL), _diagnose, success, expected=_largest)
+    return check_cases(signature, max_nodes, questions, _diagnose, success, expected=_largest)
 
 
 def _largest(cost: float, life: float, restart: float, budget: float) -> int:

@@ -6,21 +6,16 @@ from typing import Any
 
 import numpy as np
 
+from ._cases import seeded, split
 from .arrays import listed
 from .case_checks import Answer, Case, check_cases, returned
 from .outcome import Outcome, judged
 
-QUESTIONS: list[Case] = [
-    ([[2, 1], [0]], [2, 1, 0]),
-    ([[2, 1], [0]], [1, 2, 0]),
-    ([[3, 2], [1], [0]], [1, 3, 0, 2]),
-    ([[5], [4, 3], [2], [1, 0]], [2, 5, 0, 3, 4, 1]),
-]
 _UNORDERED = "Your result equals launching each bucket when it is complete, without waiting for those before it."
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
-    """Draw cases for grading, by milestone."""
+    """Draw cases that can flag a graded answer, by milestone."""
     backward = np.arange(12)[::-1]
     cuts = [np.sort(rng.choice(range(1, 12), 4, replace=False)) for _ in range(6)]
     plans = [[part.tolist() for part in np.split(backward, at)] for at in cuts]
@@ -28,6 +23,21 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
         "gradients in order": [(plan, backward.tolist()) for plan in plans],
         "gradients in any order": [(plan, rng.permutation(12).tolist()) for plan in plans],
     }
+
+
+QUESTIONS: list[Case] = [
+    ([[2, 1], [0]], [2, 1, 0]),
+    ([[2, 1], [0]], [1, 2, 0]),
+    ([[0]], [0]),
+    ([[2, 1, 0]], [2, 0, 1]),
+    ([[3, 2], [1], [0]], [1, 3, 0, 2]),
+    ([[3], [2], [1], [0]], [0, 1, 2, 3]),
+    ([[5], [4, 3], [2], [1, 0]], [2, 5, 0, 3, 4, 1]),
+    *seeded(fresh),
+]
+MILESTONES = split(
+    QUESTIONS, "gradients in order", lambda _, ready: ready == sorted(ready)[::-1], "gradients in any order"
+)
 
 
 @judged

@@ -6,28 +6,34 @@ from typing import Any
 
 import numpy as np
 
+from ._cases import seeded, split
 from .arrays import listed
 from .case_checks import Answer, Case, check_cases, is_vector, returned
 from .outcome import Outcome, judged
 
-QUESTIONS: list[Case] = [
-    ([(8, 8), (8, 8)], [[9, 7, 5, 1], [6, 2, 1, 1]], 64),
-    ([(60, 40), (10, 10)], [[9, 2, 1], [7, 6, 5, 1]], 100),
-    ([(30, 30), (10, 10)], [[10, 1], [4, 4, 4]], 60),
-    ([(50, 50), (20, 10), (12, 8)], [[10, 1], [6, 2], [3, 1]], 100),
-    ([(8, 8)], [[3, 2]], 15),
-]
-
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
-    """Draw cases for grading, by milestone."""
+    """Draw cases that can flag a graded answer, by milestone."""
 
     def case(shapes: list[Any]) -> Case:
         spectra = np.sort(rng.integers(1, 30, (4, 5)))[:, ::-1].tolist()
         return [tuple(shape) for shape in shapes], spectra, int(rng.integers(100, 400))
 
     unequal = [case(rng.integers(6, 60, (4, 2)).tolist()) for _ in range(12)]
-    return {"equal shapes": [case([(12, 20)] * 4) for _ in range(3)], "unequal shapes": unequal + QUESTIONS[2:]}
+    return {"equal shapes": [case([(12, 20)] * 4) for _ in range(3)], "unequal shapes": unequal}
+
+
+QUESTIONS: list[Case] = [
+    ([(8, 8), (8, 8)], [[9, 7, 5, 1], [6, 2, 1, 1]], 64),
+    *(([(8, 8)], [[3, 2]], budget) for budget in (15, 0, 100)),
+    ([(8, 8), (8, 8)], [[0.5, 0.25, 0], [0.75, 0.125]], 48),
+    ([(60, 40), (10, 10)], [[9, 2, 1], [7, 6, 5, 1]], 100),
+    ([(30, 30), (10, 10)], [[10, 1], [4, 4, 4]], 60),
+    ([(50, 50), (20, 10), (12, 8)], [[10, 1], [6, 2], [3, 1]], 100),
+    ([(6, 7), (40, 30)], [[9000, 8000, 7000, 6000, 5000, 4000], [3000, 2000]], 150),
+    *seeded(fresh),
+]
+MILESTONES = split(QUESTIONS, "equal shapes", lambda shapes, *_: len(set(shapes)) == 1, "unequal shapes")
 
 
 @judged

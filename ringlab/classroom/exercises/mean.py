@@ -12,19 +12,13 @@ import numpy as np
 from ...ranks.reduction import numbers
 from ...verdicts.wording import listed
 from .._feedback.example import NO_RESULT, Example, Words, literal
-from ._feedback import choose, point_to
+from ._failure import Diagnosis
+from ._feedback import point_to
 from ._steps import at_division, at_result, at_sum
-from .outcome import Outcome, judged, not_written
+from .outcome import Outcome, judged, not_written, wrong
 from .playing import play, takes
 
-COUNTS: dict = {  # per number of ranks: how many samples each rank has, case by case; the lesson's own case first
-    2: [(3, 1)],
-    4: [(3, 1, 4, 2), (3, 0, 1, 1), (2, 2, 2, 2)],
-    3: [(1, 0, 5)],
-    1: [(3,)],
-}
 LENGTH = 6
-_SMALL = [(len(counts), [counts]) for counts in ((3, 2), (1, 5, 4), (3, 0, 2), (3,))]
 
 
 def samples(count, rank):
@@ -38,6 +32,10 @@ def samples(count, rank):
 
 def _small_samples(count, rank):
     return np.tile([(2, 0.5), (10, 4.5), (5, 8)][rank], (count, 1))
+
+
+def _signed_samples(count, rank):
+    return np.tile([(0.0, 0.0, 0.0), (-6.0, 6.0, 0.0), (-2.0, -8.0, 0.0)][rank], (count, 1))
 
 
 def _grads(counts, rows_of):
@@ -65,7 +63,7 @@ def _case(comm, weighted_mean, counts, rows_of=samples):
 
 
 def fresh(rng):
-    """COUNTS for who grades, by milestone."""
+    """Cases that can flag a graded answer, by milestone."""
 
     def counts(ranks, cases):
         return [tuple(rng.integers(1, 9, ranks).tolist()) for _ in range(cases)]
@@ -78,48 +76,48 @@ def fresh(rng):
     }
 
 
+CASES = [  # each rank's number of samples, and the samples' gradients
+    *((counts, _small_samples) for counts in ((3, 2), (1, 5, 4), (3, 0, 2), (3,), (2, 2), (0, 1, 0))),
+    ((2, 1, 3), _signed_samples),
+    *((counts, samples) for counts in ((3, 1), (2, 2, 2, 2), (3, 1, 4, 2), (300, 0, 1, 7, 0))),
+]
+MILESTONES = {
+    "as many samples everywhere": [case for case in CASES if len(set(case[0])) == 1],
+    "unequal numbers of samples": [case for case in CASES if len(set(case[0])) > 1 and 0 not in case[0]],
+    "a rank without samples": [case for case in CASES if 0 in case[0]],
+}
+
+
 @judged
 def check(weighted_mean, questions=None):
     """An Outcome: whether `weighted_mean(comm, grad, count)` is the mean over all ranks' samples, on every rank.
 
-    questions: other COUNTS.
+    questions: other CASES, or a dict from a number of ranks to lists of their counts.
     """
-    wrong = takes(weighted_mean, "comm", "grad", "count")
-    if wrong is not None:
-        return wrong
-    rows_of, runs = choose((samples, (questions or COUNTS).items()), (_small_samples, _SMALL))
-    for ranks, cases in runs:
-        played = play(weighted_mean, ranks, [(counts, rows_of) for counts in cases], _case)
-        if len(cases) == 1:
-            point_to(example=_example(cases[0], rows_of))
+    refused = takes(weighted_mean, "comm", "grad", "count")
+    if refused is not None:
+        return refused
+    if isinstance(questions, dict):
+        questions = [(counts, samples) for cases in questions.values() for counts in cases]
+    for counts, rows_of in questions or CASES:
+        ranks, example = len(counts), _example(counts, rows_of)
+        played = play(weighted_mean, ranks, [(counts, rows_of)], _case, wire=None if rows_of is samples else "virtual")
+        point_to(example=example)
         if isinstance(played, Outcome):
             return played
-        returned, sent = played
-        if returned[0][0] is None:
-            point_to(case=0)
+        results, sent = [result for (result,) in played[0]], played[1]
+        if results[0] is None and counts[0]:
             return not_written("weighted_mean(comm, grad, count) gives None", weighted_mean)
-        for number, counts in enumerate(cases):
-            for rank in sorted(range(ranks), key=lambda rank: not counts[rank]):
-                point_to(rank=rank)
-                outcome = _compare(returned[rank][number], counts, rank, rows_of)
-                if outcome is not None:
-                    point_to(
-                        case=number, needs=(0, 1, 2), example=_example(counts, rows_of, returned[rank][number], rank)
-                    )
-                    return outcome
-        allowed = 2 * (ranks - 1) * (rows_of(1, 0).size + 1) * 8 * len(cases)
+        for rank in sorted(range(ranks), key=lambda rank: not counts[rank]):
+            point_to(rank=rank)
+            outcome = _compare(results[rank], counts, rank, rows_of)
+            if outcome is not None:
+                point_to(needs=(0, 1, 2), example=_example(counts, rows_of, results[rank], rank))
+                return outcome
+        allowed = 2 * (ranks - 1) * (rows_of(1, 0).size + 1) * 8
         if sent > allowed:
             text = f"correct, but {ranks} ranks send {sent} bytes in total and the limit is {allowed}"
-            point_to(
-                case=0,
-                rank=0,
-                example=Example(
-                    _example(cases[0], rows_of).call,
-                    Words(f"at most {allowed // len(cases)}"),
-                    sent // len(cases),
-                    "bytes sent",
-                ),
-            )
+            point_to(rank=0, example=Example(example.call, Words(f"at most {allowed}"), sent, "bytes sent"))
             return Outcome(False, f"{text}\nOne all-reduce is enough: the gradient plus one extra number.")
     return Outcome(True, "passed: equal to one process with all samples, even when a rank has none")
 
@@ -128,17 +126,19 @@ def _compare(found, counts, rank, rows_of):
     """The Outcome of a wrong answer on a rank, or None."""
     grads = np.nan_to_num(_grads(counts, rows_of))
     wanted = sum(count * grad for count, grad in zip(counts, grads)) / sum(counts)
-    where = f"not right yet: when the ranks have {listed(counts)} samples, rank {rank}"
+    where = f"when the ranks have {listed(counts)} samples, rank {rank}"
     if isinstance(found, str) or found is None or np.shape(found) != wanted.shape:
         kind = found if isinstance(found, str) else "None" if found is None else f"an array of shape {np.shape(found)}"
         point_to(locate=at_result)
-        return Outcome(False, f"{where} gives {kind} instead of {len(wanted)} numbers")
+        return wrong(f"{where} gives {kind} instead of {len(wanted)} numbers")
     if np.allclose(found, wanted, rtol=1e-12, atol=1e-12):
         return None
     at = int(np.argmin(np.isclose(found, wanted, rtol=1e-12, atol=1e-12)))
     text = f"{where} gets {found[at]:.6g} in element {at}, but a single process computes {wanted[at]:.6g}"
     hint = _decompose(found, wanted, grads, counts, rank)
-    return Outcome(False, f"{text}\n{hint}" if hint else text)
+    return wrong(
+        Diagnosis(f"{text}\n{hint}".rstrip(), f"rank {rank} does not get the mean over all samples\n{hint}".rstrip())
+    )
 
 
 def _decompose(found, wanted, grads, counts, rank):
@@ -152,12 +152,14 @@ def _decompose(found, wanted, grads, counts, rank):
         return "Every element is 0."
     if np.array_equal(found, np.floor(wanted)):
         return "That is the right mean rounded down, as `//` or an integer dtype does."
+    weighted, unweighted = "the sum over all samples", "the sum of the ranks' means, none weighted by its `count`,"
+    weighted_late = "the sum of the ranks' means, multiplied only afterwards by this rank's `count`,"
     numerators = {
-        "the sum over all samples": wanted * total,
-        "the sum of the ranks' means, none weighted by its `count`,": sum(grads),
+        weighted: wanted * total,
+        unweighted: sum(grads),
         "this rank's own gradient, without the other ranks',": grads[rank],
         "this rank's own `grad * count`, without the other ranks',": grads[rank] * own,
-        "the sum of the ranks' means, multiplied only afterwards by this rank's `count`,": sum(grads) * own,
+        weighted_late: sum(grads) * own,
     }
     denominators = {
         "divided by the total number of samples": total,
@@ -169,9 +171,9 @@ def _decompose(found, wanted, grads, counts, rank):
     }
     for (top, numerator), (bottom, denominator) in itertools.product(numerators.items(), denominators.items()):
         if denominator and np.any(found) and np.allclose(found, numerator / denominator):
-            if top.startswith("the sum of"):
+            if top in (unweighted, weighted_late):
                 point_to(locate=at_sum, fix="Each rank has to contribute its `grad` times its `count` to the sum.")
-            elif top.startswith("the sum over"):
+            elif top is weighted:
                 point_to(locate=division)
             return f"That equals {top} {bottom}."
     if found[0] and np.allclose(found * (divisor := total * wanted[0] / found[0]), total * wanted):

@@ -9,11 +9,12 @@ from ...training.gossip import graph_of, run
 from ...training.gossip.graphs import mixing, rounds_to
 from ...verdicts import BadInput, given
 from .._feedback.example import NO_RESULT, Example, Words, call_of, literal
+from ._failure import Diagnosis
 from ._feedback import point_to
 from ._problems import is_stub
 from .arrays import listed
 from .asking import Raised, ask
-from .outcome import Outcome, judged, not_written
+from .outcome import Outcome, judged, not_written, wrong
 
 RANKS, NEIGHBOURS, MOST = 16, 4, 20
 
@@ -43,13 +44,13 @@ def check(links, questions=RANKS):
         return graph
     crowded = max(range(ranks), key=lambda rank: len(graph.neighbours[rank]))
     if len(graph.neighbours[crowded]) > NEIGHBOURS:
-        text = f"not right yet: rank {crowded} has {len(graph.neighbours[crowded])} neighbours"
+        text = f"rank {crowded} has {len(graph.neighbours[crowded])} neighbours"
         neighbours = literal(sorted(graph.neighbours[crowded]))
-        return Outcome(False, f"{text}: {neighbours}\nFour are allowed, and a link counts for both of its ranks.")
+        return wrong(f"{text}: {neighbours}\nFour are allowed, and a link counts for both of its ranks.")
     if rounds_to(graph) > most:
-        text = f"not right yet: it takes {rounds_to(graph)} rounds, and {most} are allowed"
+        text = f"it takes {rounds_to(graph)} rounds, and {most} are allowed"
         gap = 1 - np.sort(abs(np.linalg.eigvalsh(mixing(graph))))[-2]
-        return Outcome(False, f"{text}\nThe spectral gap is {gap:.3g}, and must exceed {1 - 1e-3 ** (1 / most):.3g}.")
+        return wrong(f"{text}\nThe spectral gap is {gap:.3g}, and must exceed {1 - 1e-3 ** (1 / most):.3g}.")
     _, vectors = np.linalg.eigh(mixing(graph))  # the slowest start is one of its columns
     rounds = max(run("neighbours", graph, most, vectors[:, i]).rounds_to() or 0 for i in (0, -2))
     torus = " and a torus of 4 x 4 takes 14" * (ranks == RANKS)
@@ -64,22 +65,24 @@ def _point_to_links(case, answers, wanted, **arguments):
 def graph_from(said, links, ranks, *more):
     """The Graph of a learner's links, or the Outcome that says why they make none."""
     called = f"links({', '.join(map(str, (ranks, *more)))})"
+
+    def refused(problem):
+        return wrong(Diagnosis(f"{called} {problem}", f"it {problem}"))
+
     if isinstance(said, Raised):
-        return Outcome(False, f"not right yet: {called} raised {said.text}, at {said.where}")
+        return said.outcome(called)
     if said is None or (said == [] and is_stub(links)):
         return not_written(f"{called} gives {said}", links)
-    form = f"not right yet: {called} must return a list of pairs of ranks 0 to {ranks - 1}"
+    form = f"must return a list of pairs of ranks 0 to {ranks - 1}"
     if not isinstance(said, list):
-        return Outcome(False, form)
+        return refused(form)
     for pair in said:
         if not isinstance(pair, list) or [type(rank) is int and 0 <= rank < ranks for rank in pair] != [True, True]:
-            return Outcome(False, f"{form}\nIt contains {literal(pair)}.")
+            return refused(f"{form}\nIt contains {literal(pair)}.")
     missing = sorted(set(range(ranks)) - {rank for pair in said for rank in pair})
     if missing:
-        return Outcome(
-            False, f"not right yet: {called} leaves rank {missing[0]} without a link\nThe graph must be connected."
-        )
+        return refused(f"leaves rank {missing[0]} without a link\nThe graph must be connected.")
     try:
         return graph_of(said)
     except BadInput as error:
-        return Outcome(False, f"not right yet: {called}: {error.lines[0]}")
+        return wrong(Diagnosis(f"{called}: {error.lines[0]}", error.lines[0]))

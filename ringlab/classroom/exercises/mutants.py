@@ -1,6 +1,7 @@
 """`looks_correct(allreduce)`: a test that accepts correct all-reduces and rejects subtly broken ones."""
 
 import functools
+import random
 from collections.abc import Callable, Sequence
 from typing import Any
 
@@ -9,7 +10,7 @@ import numpy as np
 from .._feedback.example import Example, literal
 from ._feedback import point_to
 from .case_checks import Answer, results_of
-from .outcome import Outcome, judged
+from .outcome import Outcome, judged, wrong
 
 Rows = Any  # an array with one row per rank
 
@@ -64,15 +65,15 @@ def check(looks_correct: Answer) -> Outcome:
     call = functools.partial(_verdict, looks_correct)
     cases = [(name,) for name in names]
     verdicts = dict(zip(names, results_of("looks_correct(allreduce)", looks_correct, cases, call, labels, _example)))
-    if wrong := [name for name in names if (verdicts[name] is True) != (name in CORRECT)]:
-        name = wrong[0]
+    if misjudged := [name for name in names if (verdicts[name] is True) != (name in CORRECT)]:
+        name = misjudged[0]
         point_to(case=names.index(name), example=_example(verdicts[name], name))
         if name in CORRECT:
             hint = "\nIt accepts another order of addition, whose sums can differ in the last bits."
-            text = f"not right yet: your test does not return True for a correct all-reduce that {name}"
-            return Outcome(False, text + hint * any(verdicts[other] is True for other in CORRECT))
-        text = f"not right yet: your test catches {len(BROKEN) - len(wrong)} of {len(BROKEN)} broken all-reduces"
-        return Outcome(False, f"{text}\nIt accepts one that {name}.")
+            text = f"your test does not return True for a correct all-reduce that {name}"
+            return wrong(text + hint * any(verdicts[other] is True for other in CORRECT))
+        text = f"your test catches {len(BROKEN) - len(misjudged)} of {len(BROKEN)} broken all-reduces"
+        return wrong(f"{text}\nIt accepts one that {name}.")
     return Outcome(True, f"passed: it accepts {len(CORRECT)} correct all-reduces and rejects {len(BROKEN)} broken ones")
 
 
@@ -108,6 +109,8 @@ def _accepts(looks_correct: Answer, function: Callable[[Rows, Rows], Any]) -> bo
         outputs, previous = function(x, previous), x
         return list(np.broadcast_to(outputs, x.shape).copy())
 
+    random.seed(0)  # a test that draws from a global generator gets the same verdict every time
+    np.random.seed(0)  # noqa: NPY002
     try:
         verdict = looks_correct(allreduce)
     except AssertionError:

@@ -7,21 +7,26 @@ from ...training.gossip import run
 from ...verdicts import Deadlock
 from ...wires.network import Network
 from .._feedback.example import Words
+from ._cases import seeded, split
+from ._failure import Diagnosis
 from .arrays import listed
 from .asking import ask
 from .mixing import _point_to_links, graph_from
-from .outcome import Outcome, judged
-
-CASES = ((4, [3]), (4, [1, 2, 3]), (6, [0, 2, 4]), (8, [0, 1, 2, 3, 4, 6, 7]))
+from .outcome import Outcome, judged, wrong
 
 
 def fresh(rng):
-    """CASES for who grades, by milestone."""
+    """CASES that can flag a graded answer, by milestone."""
 
     def behind(ranks, count):
         return ranks, sorted(rng.permutation(ranks)[:count].tolist())
 
     return {"one behind a NAT": [behind(6, 1), behind(9, 1)], "most behind one": [behind(7, 5), behind(10, 9)]}
+
+
+CASES = [(4, [3]), (4, [1, 2, 3]), (2, [0]), (3, []), (6, [0, 2, 4]), (5, [3, 0, 2, 1]), (8, [0, 1, 2, 3, 4, 6, 7])]
+CASES += seeded(fresh)
+MILESTONES = split(CASES, "one behind a NAT", lambda ranks, nat: len(nat) == 1, "any number behind one")
 
 
 @judged
@@ -40,8 +45,8 @@ def check(links, questions=CASES):
         try:
             run("neighbours", graph, 3, network=Network(1, 0, nat=tuple(nat)))
         except Deadlock:
-            text = f"not right yet: links({ranks}, {nat}): both ends of a link are behind NAT"
-            return Outcome(False, f"{text}\nOf the two ranks in {shut}, neither can accept a connection.")
+            text = f"both ends of a link are behind NAT\nOf the two ranks in {shut}, neither can accept a connection."
+            return wrong(Diagnosis(f"links({ranks}, {nat}): {text}", text))
     return Outcome(
         True, f"passed: gossip ran on all {len(questions)} networks, with no incoming connection through NAT"
     )

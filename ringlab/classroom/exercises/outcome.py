@@ -14,12 +14,14 @@ from ...verdicts.wording import harmless
 from ...views.widgets.stills import paragraphs
 from .. import ledger
 from .._feedback.repeat import capturing_prints
+from .._feedback.report import Report
+from ..judge.hinting import remember_exercise
 from ..judge.status import Status, banner
 from . import _feedback
+from ._failure import NOT_RIGHT, Diagnosis, Failure
 
 STUB = "not written yet"  # how the text of an exercise begins that nobody has tried
 MAX_TEXT = 4000  # characters
-ERRORS = re.compile(r"\w+Error\b|STALL|KILLED|EXITED")  # a small case may end so only if the judged one did
 
 
 class Outcome:
@@ -36,6 +38,12 @@ class Outcome:
 
     def __init__(self, passed, text):
         self.passed, self.text, self._report = bool(passed), harmless(text, MAX_TEXT), None
+        # `wrong` replaces this. A teacher's own checker has only the text with which to mark a stub.
+        self._failure = Failure("NOT_WRITTEN" if self.text.startswith(STUB) else "WRONG", "", self.text.split("\n"))
+
+    @property
+    def _attempted(self) -> bool:
+        return bool(self.passed or self._failure.verdict != "NOT_WRITTEN")
 
     def __bool__(self):
         return self.passed
@@ -46,7 +54,7 @@ class Outcome:
     def _repr_html_(self):
         """The status, and the text with a paragraph per line and names from the code set as code."""
         lines = (re.sub("`(.+?)`", r"<code>\1</code>", escape(line)) for line in self.text.split("\n"))
-        status: Status = "passed" if self.passed else "not attempted" if self.text.startswith(STUB) else "failed"
+        status: Status = "passed" if self.passed else "failed" if self._attempted else "not attempted"
         if self._report and (self._report.lead or self._report.details() or repr(self) != self.text):
             return banner(status, self._report.lead) + self._report.html()
         return banner(status) + paragraphs(*lines)
@@ -60,12 +68,21 @@ class Failed(Exception):
         self.outcome = outcome
 
 
-def not_written(what: str, function: object) -> Outcome:
-    """The Outcome of a stub; where `function` has been written and gives None all the same, it lost its `return`."""
+def wrong(problem: str, lead: str = NOT_RIGHT, **facts: Any) -> Outcome:
+    """Return the outcome of an answer that has this problem. `facts` are further fields of `Failure`."""
+    outcome = Outcome(False, lead + problem)
+    brief = problem.brief if isinstance(problem, Diagnosis) else problem
+    outcome._failure = Failure(lead=lead, lines=harmless(brief, MAX_TEXT).split("\n"), **facts)
+    return outcome
+
+
+def not_written(what: str, function: object = None) -> Outcome:
+    """The Outcome of a stub. Pass the `function` if it gave None: one that has a body has lost its `return`."""
     code = getattr(function, "__code__", None)
-    if what.endswith("None") and code is not None and len(code.co_code) > len((lambda: None).__code__.co_code):
-        return Outcome(False, f"not right yet: {what}\nDoes it return its answer?")
-    return Outcome(False, f"{STUB}: {what}")
+    if code is not None and len(code.co_code) > len((lambda: None).__code__.co_code):
+        _feedback.point_to(returned_none=True)
+        return wrong(Diagnosis(f"{what}\nDoes it return its answer?", what))
+    return wrong(what, f"{STUB}: ", verdict="NOT_WRITTEN")
 
 
 def _run(check: Callable[[], Any], small: bool = False, known: Any = ()) -> tuple[Any, _feedback.Attempts, str]:
@@ -77,6 +94,22 @@ def _run(check: Callable[[], Any], small: bool = False, known: Any = ()) -> tupl
         except Failed as failed:
             outcome = failed.outcome
     return outcome, attempts, printed.getvalue()
+
+
+def _report(outcome: Outcome, attempts: _feedback.Attempts, printed: str, run: Callable[..., Any]) -> Report:
+    """Return the report on an outcome. A small case stands in for the judged one unless it fails in a new way."""
+    if outcome or not outcome._attempted or attempts.last is None:
+        return Report(outcome.text.split("\n"), printed=printed)
+    failure = outcome._failure
+    if attempts.has_small and failure.verdict != "STALL":
+        small, again, its_prints = run(small=True, known=attempts.known)
+        if not small and again.last and _crash(small._failure) in ("", _crash(failure)):
+            return _feedback.report_on(small._failure, again.last, its_prints)
+    return _feedback.report_on(failure, attempts.last, printed)
+
+
+def _crash(failure: Failure) -> str:
+    return failure.verdict if failure.verdict in ("STALL", "KILLED", "EXITED") else failure.exception[0]
 
 
 def _has_own_cases(check, answer, options):
@@ -95,13 +128,13 @@ def judged(check: Function) -> Function:
         with single_world().keeping():
             outcome, attempts, printed = run()
             if isinstance(outcome, Outcome) and not is_grading():
-                text, failing = outcome.text, None if outcome or outcome.text.startswith(STUB) else attempts.last
-                if failing and attempts.has_small and "STALL" not in text:
-                    small, again, its_prints = run(small=True, known=attempts.known)
-                    if not small and set(ERRORS.findall(small.text)) <= set(ERRORS.findall(text)):
-                        text, failing, printed = small.text, again.last, its_prints
-                outcome._report = _feedback.report_on(text, failing, printed)
-        if (outcome or not repr(outcome).startswith(STUB)) and _has_own_cases(check, answer, options):
+                outcome._report = _report(outcome, attempts, printed, run)
+        if isinstance(outcome, Outcome):
+            attempted = outcome._attempted
+            remember_exercise(outcome.passed, attempted, outcome._report)
+        else:
+            attempted = outcome.verdict != "NOT_WRITTEN"
+        if attempted and _has_own_cases(check, answer, options):
             ledger.keep("exercises", check.__module__.rpartition(".")[2], bool(outcome))
         return outcome
 

@@ -33,11 +33,12 @@ _SMALL: list[_Case] = [
     (2, [(2, 2), (1,), (1,), (1,), (2,)], 3, FAST, True),
     (2, [(1,), (2,)], 10, FAST, True),
 ]
+MILESTONES: dict[str, tuple[int, int]] = {"overlap": (4, 3)}
 
 
 def fresh(rng: np.random.Generator) -> dict[str, tuple[int, int]]:
     """The notebook's cases."""
-    return {"overlap": (4, 3)}
+    return MILESTONES
 
 
 @judged
@@ -47,7 +48,7 @@ def check(ring_sum: Answer | None = None, sum_gradients: Any = None, questions: 
     stages.require_own(sum_gradients)
     answer = stages.using(sum_gradients, stages.replacements(sum_gradients, BUILDS_ON))
     outcome = _examine(answer, choose(_cases(*questions), _SMALL))
-    if outcome.text == "stub":
+    if not outcome._attempted:
         return not_written("sum_gradients(comm, grads, sizes, cap, algorithm) gives None", sum_gradients)
     return outcome
 
@@ -75,7 +76,7 @@ def _examine(sum_gradients: Answer, cases: Sequence[_Case]) -> Outcome:
         buckets = reference.make_buckets([math.prod(shape) for shape in shapes], cap)
         if problem := next((Problem(*one) for one in run if one), None) or _diagnose_times(run, buckets, latency):
             outcome = problem.outcome(_describe(*case))
-            return Outcome(False, "stub") if problem.actual is None and problem.rank == 0 else outcome
+            return not_written("it gives None") if problem.actual is None and problem.rank == 0 else outcome
     return Outcome(True, "passed: every bucket starts the moment it is complete, and the backward pass never waits")
 
 

@@ -6,6 +6,7 @@ import numpy as np
 
 from ...runs.arguments import resolve
 from ...runs.warm import single_world
+from ...verdicts._autograders import is_grading
 from ...verdicts.door import door
 from .. import ledger
 from ..judge.checking import Check
@@ -18,7 +19,7 @@ TIMEOUT, GRADING_TIMEOUT = 5.0, 20.0  # seconds; a grade must not depend on how 
 
 
 def fresh(rng: np.random.Generator) -> dict[str, int]:
-    """Draw the seed of the test data for grading."""
+    """Draw the seed of the test data that can flag a graded answer."""
     return {"the ring": int(rng.integers(2**32))}
 
 
@@ -38,7 +39,7 @@ def check(my_ring: Callable[..., object], questions: int | None = None) -> Verdi
     # `rl.check` itself would record the result under the function's name, which is lesson 03's exercise.
     function = resolve(my_ring, plain=False)
     judged = Check(function, RANKS, at_most="ring", seed=questions)
-    timeout = TIMEOUT if questions is None else GRADING_TIMEOUT
+    timeout = TIMEOUT if questions is None and not is_grading() else GRADING_TIMEOUT
     with single_world().keeping():
         judged.judge(timeout=timeout + getattr(function, "startup_seconds", 0.0))
         verdict: Verdict = remembered(tell(judged, record=questions is None))

@@ -7,22 +7,15 @@ from typing import Any
 
 import numpy as np
 
-from ._feedback import choose, point_to
-from .case_checks import Answer, Case, check_cases, is_vector, returned
+from ._cases import seeded, split
+from ._failure import Diagnosis
+from ._feedback import point_to
+from .case_checks import Answer, Case, check_cases, is_vector, returned, returned_but
 from .outcome import Outcome, judged
-
-QUESTIONS: list[Case] = [
-    ([400, 40, 80, 40, 120, 200, 40], 4, 100),
-    ([80, 800, 40, 40, 40], 8, 200),
-    ([160, 240, 80], 2, 1000),
-    ([40, 40, 40, 40, 40, 40], 4, 80),
-    ([40, 200, 160, 40], 4, 40),
-]
-_SMALL: list[Case] = [([20, 80, 40, 60], 4, 50), ([40, 60], 4, 50), *sorted(QUESTIONS, key=lambda case: len(case[0]))]
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
-    """Draw cases for grading, by milestone."""
+    """Draw cases that can flag a graded answer, by milestone."""
 
     def cases(low: int, high: int) -> list[Case]:
         return [((40 * rng.integers(1, 12, 9)).tolist(), p, 40 * int(rng.integers(low, high))) for p in (2, 4, 8)]
@@ -30,12 +23,21 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
     return {"a bucket per layer": cases(1, 2), "larger buckets": cases(8, 20)}
 
 
+QUESTIONS: list[Case] = [
+    *(([20, 80, 40, 60], 4, 50), ([40, 60], 4, 50), ([60], 3, 50), ([160, 240, 80], 2, 1000)),
+    *(([40, 200, 160, 40], 4, 40), ([90, 60, 30], 3, 1), ([30, 60, 90], 3, 30), ([80, 800, 40, 40, 40], 8, 200)),
+    *(([40, 40, 40, 40, 40, 40], 4, 80), ([400, 40, 80, 40, 120, 200, 40], 4, 100)),
+    *seeded(fresh),
+]
+MILESTONES = split(QUESTIONS, "a bucket per layer", lambda layers, _, cap: min(layers) >= cap, "larger buckets")
+
+
 @judged
 def check(peak_bytes: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
     """Check the peak that `peak_bytes` returns in each of `questions`."""
     success = "overlap keeps a second bucket in memory, however many ranks there are"
-    signature, cases = "peak_bytes(layers, ranks, cap)", choose(questions, _SMALL)
-    return check_cases(signature, peak_bytes, cases, _diagnose, success, expected=_peak, mistakes=_mistakes)
+    signature = "peak_bytes(layers, ranks, cap)"
+    return check_cases(signature, peak_bytes, questions, _diagnose, success, expected=_peak, mistakes=_mistakes)
 
 
 def _buckets(layers: list[int], cap: int) -> list[int]:
@@ -57,12 +59,13 @@ def _peak(layers: list[int], ranks: int, cap: int) -> float:
 
 def _diagnose(result: Any, layers: list[int], ranks: int, cap: int) -> str | None:
     if not is_vector([result], 1):
-        return f"{returned(result)}, but the peak in bytes is one finite number"
+        return returned_but(result, "the peak in bytes is one finite number")
     if math.isclose(result, peak := _peak(layers, ranks, cap)):
         return None
     buckets = f"the buckets hold {_buckets(layers[::-1], cap)} bytes, in the order in which they fill"
     point_to(needs=(0, 1), fix=f"In this case the shards take {sum(layers) / ranks:g} bytes, and {buckets}.")
-    return f"{returned(result)}, which is too {'low' if result < peak else 'high'}"
+    direction = "low" if result < peak else "high"
+    return Diagnosis(f"{returned(result)}, which is too {direction}", f"the peak is too {direction}")
 
 
 def _mistakes(layers: list[int], ranks: int, cap: int) -> dict[str, float]:

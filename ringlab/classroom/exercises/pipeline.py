@@ -12,21 +12,21 @@ import numpy as np
 
 from ...verdicts import given
 from .._feedback.example import NO_RESULT, Example, Words, call_of
-from ._feedback import choose, point_to
+from ._cases import split
+from ._failure import Diagnosis
+from ._feedback import point_to
 from .arrays import listed
 from .asking import Raised, ask
-from .outcome import Outcome, judged, not_written
+from .outcome import Outcome, judged, not_written, wrong
 from .playing import takes
 
 Case = tuple[int, int, int]  # stages, microbatches, limit
 
-CASES = ((4, 8, 2), (4, 8, 3), (2, 3, 1), (3, 2, 5), (1, 3, 2), (6, 13, 4))
-_SMALL = ((2, 2, 1), (2, 4, 2), (2, 3, 2), (2, 2, 3), (3, 4, 2), (3, 5, 3), (1, 3, 2))
 MILLISECONDS = {"F": 10, "B": 20}
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
-    """New cases for grading, by milestone."""
+    """New cases that can flag a graded answer, by milestone."""
 
     def case(remainder: int) -> Case:
         limit, waves, extra = rng.integers(2, 6, size=3).tolist()
@@ -35,30 +35,35 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
     return {"the limit divides m": [case(0) for _ in range(3)], "any m": [case(1) for _ in range(3)]}
 
 
+CASES = (
+    *((2, 2, 1), (2, 4, 2), (2, 3, 2), (2, 2, 3), (3, 1, 1), (3, 4, 2), (3, 5, 3), (1, 3, 2), (3, 2, 5)),
+    *((4, 8, 2), (4, 8, 3), (7, 3, 1), (3, 11, 7), (6, 13, 4), (9, 20, 5)),
+)
+MILESTONES = split(CASES, "the limit divides m", lambda p, m, limit: m % limit == 0, "any m")
+
+
 @judged
 def check(limited_schedule: Callable[..., Any], questions: Sequence[Case] = CASES) -> Outcome:
     """Simulate the schedule on several pipelines, and check its completeness, memory and time."""
     refused: Outcome | None = takes(limited_schedule, "stage", "p", "m", "limit")
     if refused is not None:
         return refused
-    questions = choose(questions, _SMALL)
     answers = ask(listed(limited_schedule), [(stage, *case) for case in questions for stage in range(case[0])])
     if isinstance(answers, Outcome):
         return answers
     first = 0
     for p, m, limit in questions:
-        orders, prefix = answers[first : first + p], f"not right yet: with p={p}, m={m} and limit={limit}, "
+        orders, prefix = answers[first : first + p], f"with p={p}, m={m} and limit={limit}, "
         for stage, order in enumerate(orders):
             if text := _stage_problem(order, m, limit):
                 call = call_of("limited_schedule", stage=stage, p=p, m=m, limit=limit)
                 wanted = Words(f"Fi and later Bi, once for each i < {m}, holding at most {limit} at a time")
                 point_to(case=first + stage, example=Example(call, wanted, _shown(order)))
-                stub = "limited_schedule(stage, p, m, limit) gives None"
-                return (
-                    not_written(stub, limited_schedule)
-                    if answers[0] is None
-                    else Outcome(False, f"{prefix}stage {stage} {text}")
-                )
+                if answers[0] is None:
+                    return not_written("limited_schedule(stage, p, m, limit) gives None", limited_schedule)
+                if isinstance(order, Raised):
+                    return order.outcome(f"{prefix}stage {stage}")
+                return wrong(Diagnosis(f"{prefix}stage {stage} {text}", f"stage {stage} {text}"))
         if text := _pipeline_problem(orders, m, limit):
             call = f"`limited_schedule(stage, p={p}, m={m}, limit={limit})` for every stage."
             call += " A forward pass takes {F} ms, and a backward pass {B} ms.".format(**MILLISECONDS)
@@ -66,7 +71,7 @@ def check(limited_schedule: Callable[..., Any], questions: Sequence[Case] = CASE
             point_to(
                 case=first, example=Example(call, Words(f"schedules that end within {_bound(p, m, limit)} ms"), actual)
             )
-            return Outcome(False, prefix + text)
+            return wrong(Diagnosis(prefix + text, text))
         first += p
     return Outcome(True, f"passed: within the memory limit and the time bound on {len(questions)} pipelines")
 
@@ -87,8 +92,6 @@ def _bound(p: int, m: int, limit: int) -> int:
 
 
 def _stage_problem(order: Any, m: int, limit: int) -> str | None:
-    if isinstance(order, Raised):
-        return f"raised {order.text}, at {order.where}"
     passes, form = (
         [[kind, i] for kind in "FB" for i in range(m)],
         f'A schedule is a list of `("F", i)` and `("B", i)` for i < {m}.',

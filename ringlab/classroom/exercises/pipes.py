@@ -15,15 +15,18 @@ import numpy as np
 from ...ranks.worker.failures import describe_exception
 from ...trace._values import shown, snapshot
 from ...verdicts import RinglabError
+from ...verdicts.locations import Line
 from ...verdicts.wording import listed, plural
 from .._feedback import recorder, waits
 from .._feedback.example import NO_RESULT, Example, Words, literal
 from .._feedback.phrases import in_a_list
 from .._feedback.repeat import rank_of_thread, run_job, this_thread
 from . import _steps
+from ._cases import split
+from ._failure import Diagnosis
 from ._feedback import Attempt, point_to, register
 from ._pipe_ends import await_senders, inheriting_ranks, noting
-from .outcome import Outcome, judged, not_written
+from .outcome import Outcome, judged, not_written, wrong
 from .playing import failure, takes
 
 Lengths = tuple[int, ...]  # the number of elements on each rank
@@ -32,16 +35,21 @@ MAY_USE = ("threading", "concurrent", "multiprocess")
 TIMEOUT = 10.0  # seconds
 QUIET = 0.5  # seconds for which a run that has timed out is repeated
 LARGE = 150_000  # float64 elements: more than a pipe buffers
-CASES: list[Lengths] = [(2, 1, 3, 2), (1, 2), (3, 0, 1, 0, 2), (4,), (LARGE, LARGE + 1, LARGE + 2)]
+_SIGNED: dict[Lengths, list[list[float]]] = {(3, 2, 4): [[5, 0, -1], [0, 0], [-2, 5, 5, 0]]}  # inputs, by their lengths
 RETURNED_NONE = "ring_allgather(x, rank, p, right, left) gives None"
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Lengths]]:
-    """Draw the cases for grading, grouped by milestone."""
+    """Draw the cases that can flag a graded answer, grouped by milestone."""
     return {
         "small arrays": [*(tuple(rng.integers(1, 9, p).tolist()) for p in (6, 3, 1)), (2, 0, 1, 0)],
         "large arrays": [tuple((LARGE + rng.integers(0, 99, p)).tolist()) for p in (3, 4)],
     }
+
+
+CASES: list[Lengths] = [(2, 1, 3, 2), (1, 2), (3, 0, 1, 0, 2), (4,), (0, 2, 0), (0, 0), *_SIGNED, (1, 2, 1, 3, 1, 1, 2)]
+CASES += [(LARGE, LARGE + 1, LARGE + 2), (LARGE + 1, LARGE)]
+MILESTONES = split(CASES, "small arrays", lambda *lengths: max(lengths) < LARGE, "large arrays")
 
 
 @judged
@@ -59,7 +67,7 @@ def check(ring_allgather: Callable[..., object], questions: list[Lengths] | None
     if refused is not None:
         return refused
     for lengths in questions or CASES:
-        case, ranks = f"not right yet: with array lengths {lengths},", len(lengths)
+        case, ranks = f"with array lengths {lengths},", len(lengths)
         register(Attempt(_run_ring, [(ring_allgather, lengths)], ranks, TIMEOUT, needs=(0, 1, 3, 4), unit="round"))
         try:
             ending = run_job(_run_ring, (ring_allgather, lengths), ranks, TIMEOUT)["value"]
@@ -71,27 +79,36 @@ def check(ring_allgather: Callable[..., object], questions: list[Lengths] | None
             fix = "Send and receive at the same time, as `sendrecv` does with its thread."
             point_to(fix=fix * (max(lengths) >= LARGE))
             hint = "\nThese arrays do not fit in a pipe's buffer, so a send waits until its receiver reads it."
-            return Outcome(False, f"{case} the ranks timed out (STALL){hint * (max(lengths) >= LARGE)}")
+            hint *= max(lengths) >= LARGE
+            problem = Diagnosis(f"{case} the ranks timed out (STALL){hint}", f"the ranks timed out{hint}")
+            return wrong(problem, verdict="STALL")
         if ending["raised"] or ending["wrong"]:
             point_to(example=_example(lengths, *([] if ending["raised"] else min(ending["wrong"]))))
         if ending["raised"]:
-            rank, text = ending["raised"]
-            if ending["in a thread"] and text.startswith("EOFError"):
+            rank, kind, message, line, file = ending["raised"]
+            text = f"{kind}{': ' * bool(message)}{message}, at line {line}"
+            starved = kind == "EOFError"
+            if ending["in a thread"] and starved:
                 point_to(rank=rank, locate=waits.explain_receive)
                 failed = f"A thread raised {ending['in a thread']}, so rank {rank} waits for a message in vain."
-                return Outcome(False, f"{case} a thread has failed\n{failed}")
+                return wrong(f"{case} a thread has failed\n{failed}", verdict="EXCEPTION")
             misplaced = functools.partial(_steps.at_store, ending["received"][rank]) if 0 not in lengths else None
             point_to(
                 rank=rank,
-                locate=waits.explain_receive if "EOFError" in text else misplaced if "NoneType" in text else None,
+                locate=waits.explain_receive if starved else misplaced if "NoneType" in message else None,
             )
-            waiting = f"\nRank {rank} waits for more messages than are sent to it." * text.startswith("EOFError")
-            return Outcome(False, f"{case} rank {rank} raised {text}{waiting}")
+            waiting = f"\nRank {rank} waits for more messages than are sent to it." * starved
+            return wrong(
+                f"{case} rank {rank} raised {text}{waiting}",
+                verdict="EXCEPTION",
+                line=Line(line, file),
+                exception=(kind, message),
+            )
         if ending["results"][0] == "None":
             stub: Outcome = not_written(RETURNED_NONE, ring_allgather)
             return stub
         if mistake := _first_mistake(ending["results"], ending["received"], lengths):
-            return Outcome(False, f"{case} {mistake}")
+            return wrong(Diagnosis(f"{case} {mistake}", mistake))
     return Outcome(True, "passed: every rank gets all the arrays in rank order, including empty and large ones")
 
 
@@ -155,6 +172,8 @@ def _first_mistake(results: list[Any], received: list[list[int | None]], lengths
 
 def _inputs(lengths: Lengths) -> list[Any]:
     """Numbers that show their rank: 10.1, 10.2 on rank 1. Long arrays get random digits, so that all bits matter."""
+    if given := _SIGNED.get(tuple(lengths)):
+        return [np.array(x, float) for x in given]
     rng = np.random.default_rng(lengths)
     tails = [np.arange(1, n + 1) / 10 if n < 10 else rng.random(n) for n in lengths]
     return [10.0 * rank + tail for rank, tail in enumerate(tails)]
@@ -192,8 +211,8 @@ def _run_ring(watch: Callable[[int], None], function: Callable[..., object], len
     readers, writers = zip(*[multiprocess.Pipe(duplex=False) for _ in range(p)])
     results: list[Any] = [None] * p
     received: list[list[int | None]] = [[] for _ in range(p)]
-    wrong: list[tuple[int, Any]] = []
-    errors: list[tuple[int, str]] = []
+    incorrect: list[tuple[int, Any]] = []
+    errors: list[tuple[int, str, str, int, str]] = []  # rank, type, message, line and file
     has_ended = [threading.Event() for _ in range(p)]
 
     def participate(rank: int) -> None:
@@ -205,13 +224,13 @@ def _run_ring(watch: Callable[[int], None], function: Callable[..., object], len
             results[rank] = owners = _owners(result, inputs)
             if owners is not None:
                 numbers = isinstance(owners, list) and result.dtype.kind in "iuf"
-                wrong.append((rank, result if numbers else shown(snapshot(result))))
+                incorrect.append((rank, result if numbers else shown(snapshot(result))))
         except recorder.Stopped:
             return
         except BaseException as error:
             told = describe_exception(error)
             text = "; ".join(told["instead"]) or told["text"]
-            errors.append((rank, f"{told['type']}{': ' * bool(text)}{text}, at line {told['line']}"))
+            errors.append((rank, told["type"], text, told["line"], told["file"]))
         has_ended[rank].set()
         await_senders(rank, receiver_ended := has_ended[(rank + 1) % p])
         if not receiver_ended.is_set():
@@ -232,12 +251,10 @@ def _run_ring(watch: Callable[[int], None], function: Callable[..., object], len
         for thread in threads:
             thread.join(QUIET / p if stuck else None)
     threading.excepthook = hook
-    first = min(
-        errors, key=lambda error: (error[1].startswith("EOFError"), len(received[error[0]]), error[0]), default=None
-    )
+    first = min(errors, key=lambda error: (error[1] == "EOFError", len(received[error[0]]), error[0]), default=None)
     return {
         "results": results,
-        "wrong": wrong,
+        "wrong": incorrect,
         "received": received,
         "raised": first,
         "in a thread": min(in_threads, default=""),

@@ -1,28 +1,20 @@
 """`plan(sizes, cap, first)`: the assignment of gradients to buckets, as in PyTorch's DDP.
 
 sizes: bytes of each array in forward order. The answer is the list of the buckets' bytes in the order in which they are
-sent. Judged against `ringlab.training.buckets.plan` on small lists, where every rule shows, and on real networks.
+sent. Judged on small lists, where every rule shows, and on real networks.
 """
 
 import math
 
 from ...training.buckets import SHAPES
-from ...training.buckets import plan as ours
 from ...verdicts.units import MIB
-from ._feedback import choose
+from ._cases import seeded, split
+from ._failure import Diagnosis
 from .arrays import listed
-from .case_checks import _call_of, check_cases, is_vector, returned
+from .case_checks import _call_of, check_cases, is_vector, returned, returned_but
 from .outcome import judged
 from .playing import takes
 
-SMALL = [
-    ([400, 80, 120, 4], 200, 100),
-    ([10, 20, 30], 25, 25),
-    ([5, 5, 5, 5, 5, 5], 10, 5),
-    ([100], 1000, 10),
-    ([8, 1000, 8], 16, 8),
-]
-_BY_HAND = [([5, 40, 30, 20, 10], 60, 25), *SMALL, ([5, 50, 20, 15, 25, 40, 30, 10], 60, 10)]
 NETWORKS = ("digits", "resnet18", "gpt2-small", "gpt2-medium")
 
 
@@ -32,12 +24,18 @@ def sizes_of(name):
 
 
 def wanted(sizes, cap, first):
-    """What `ringlab.training.buckets.plan` says, in bytes."""
-    return [bucket.nbytes for bucket in ours(sizes, cap, first, itemsize=1)]
+    """The bytes in each bucket. Unlike in `ringlab.training.buckets.plan`, `first` may exceed `cap`."""
+    buckets, held = [], 0
+    for size in reversed(sizes):
+        held += size
+        if held >= (cap if buckets else first):
+            buckets.append(held)
+            held = 0
+    return [*buckets, held] if held else buckets
 
 
 def fresh(rng):
-    """Lists for who grades, by milestone; {} are the networks."""
+    """Lists that can flag a graded answer, by milestone; {} are the networks."""
 
     def lists(size):
         return [
@@ -47,6 +45,15 @@ def fresh(rng):
     return {"small lists": lists(5), "long lists": lists(200), "real networks": []}
 
 
+SMALL = [
+    *(([5, 40, 30, 20, 10], 60, 25), ([400, 80, 120, 4], 200, 100), ([10, 20, 30], 25, 25), ([100], 1000, 10)),
+    *(([3, 4], 20, 10), ([10, 10, 10], 10, 20), ([1, 8, 1000, 8], 16, 8), ([5, 5, 5, 5, 5, 5], 10, 5)),
+    ([5, 50, 20, 15, 25, 40, 30, 10], 60, 10),
+    *seeded(fresh),
+]
+MILESTONES = split(SMALL, "small lists", lambda sizes, *_: len(sizes) < 10, "long lists") | {"real networks": []}
+
+
 @judged
 def check(plan, questions=SMALL):
     """An Outcome: whether `plan(sizes, cap, first)` makes DDP's buckets. questions: other lists than SMALL."""
@@ -54,17 +61,16 @@ def check(plan, questions=SMALL):
     if refused is not None:
         return refused
     signature = "plan_buckets(sizes, cap, first)"
-    lists, networks = choose((questions, NETWORKS), (_BY_HAND, ()))
     return check_cases(
         signature,
         plan,
-        [*lists, *((sizes_of(name), 25 * MIB, MIB) for name in networks)],
+        [*questions, *((sizes_of(name), 25 * MIB, MIB) for name in NETWORKS)],
         _diagnose,
         "GPT-2 small has 13 buckets, and the last holds 168.3 MiB",
         listed(plan),
         expected=wanted,
         mistakes=_mistakes,
-        labels=[*(_call_of(signature, case) for case in lists), *(f"the plan of {name}" for name in networks)],
+        labels=[*(_call_of(signature, case) for case in questions), *(f"the plan of {name}" for name in NETWORKS)],
         fix="Buckets fill from the last tensor to the first. Each begins empty, and closes once it has reached its "
         "limit or no tensor is left.",
     )
@@ -74,9 +80,9 @@ def _diagnose(said, *case):
     if said == (right := wanted(*case)):
         return None
     if not isinstance(said, list) or not is_vector(said, len(said)):
-        return f"{returned(said)}, but must return a list of sizes in bytes, one number per bucket"
+        return returned_but(said, "it must return a list of sizes in bytes, one number per bucket")
     if len(right) <= 8:
-        return f"{returned(said)}, DDP makes {right}"
+        return Diagnosis(f"{returned(said)}, DDP makes {right}", "DDP makes other buckets")
     if len(said) != len(right):
         return f"has {len(said)} buckets, DDP makes {len(right)}"
     place = next(i for i in range(len(right)) if said[i] != right[i])

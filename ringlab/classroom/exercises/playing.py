@@ -5,8 +5,10 @@ import inspect
 from ...programs.launch import launch
 from ...ranks.supervision.reports import UNCHANGED
 from ...verdicts import RinglabError
+from .._feedback.report import Lead
+from ._failure import NOT_RIGHT, Diagnosis, exception_of, line_of
 from ._feedback import Attempt, point_to, program_job, register
-from .outcome import Outcome
+from .outcome import Outcome, wrong
 
 
 def play(function, ranks, cases, play_case, timeout=10.0, example=None, wire=None):
@@ -24,12 +26,20 @@ def play(function, ranks, cases, play_case, timeout=10.0, example=None, wire=Non
 
 
 def failure(error, ranks=None, example=None):
-    """The Outcome of a run of an answer that ended in an error. The grader reads the verdict from its text."""
-    point_to(error=error)
+    """The Outcome of a run of an answer that ended in an error."""
     if example:
         point_to(example=example(error.rank or 0), rank=error.rank or 0)
     lines = [line for line in error.lines[:3] if not line.startswith(UNCHANGED)]
-    return Outcome(False, f"not right yet{f', with {ranks} ranks' * bool(ranks)}: {error.verdict}: " + "\n".join(lines))
+    told = "\n".join(lines)
+    brief = f"deadlock: {told}" if error.verdict == "DEADLOCK" else told
+    lead = Lead(f"not right yet, with {ranks} ranks: ", f" with {ranks} ranks") if ranks else NOT_RIGHT
+    return ended_by(error, Diagnosis(f"{error.verdict}: {told}", brief), lead)
+
+
+def ended_by(error: RinglabError, problem: str, lead: str = NOT_RIGHT) -> Outcome:
+    """The Outcome of a run that ended in an error, in a checker's own words."""
+    point_to(error=error)
+    return wrong(problem, lead, verdict=error.verdict, line=line_of(error), exception=exception_of(error))
 
 
 def _play(comm, function, cases, play_case):
@@ -54,5 +64,5 @@ def takes(function, *names):
     except TypeError:
         name = getattr(function, "__name__", "your function")
         call = f"{name}({', '.join(names)})"
-        return Outcome(False, f"not right yet: it is called as {call} and does not take that argument list")
+        return wrong(f"it is called as {call} and does not take that argument list", wrong_signature=True)
     return None

@@ -1,6 +1,6 @@
 """`safe_mean(grads)`: the mean of float16 gradients sent as float16, without overflow or underflow.
 
-Judged with 64 and 16 ranks on elements of 2000 (64 of them are more than float16 holds) and of a millionth (a 64th of
+Judged with 1 to 64 ranks on elements of 2000 (64 of them are more than float16 holds) and of a millionth (a 64th of
 it is less than float16 holds), side by side in one gradient with elements that differ between the ranks. The
 all-reduces that it makes are watched: they must travel in float16, and their inputs and results show where an element
 was lost.
@@ -16,7 +16,8 @@ import numpy as np
 from ...ranks import progress
 from ...runs import run
 from .._feedback.example import NO_RESULT, Example, Words, literal
-from ._feedback import choose
+from ._cases import split
+from ._failure import Diagnosis
 from .case_checks import check_cases
 from .outcome import judged
 from .playing import takes
@@ -26,12 +27,6 @@ VALUES = (2000.0, 1.0, 1e-6, -3e-5, 0.0)
 CLOSE = {2000.0: 0.01, 1.0: 0.01, 1e-6: 0.4, 3e-5: 0.05, 0.0: 0.01}  # relative; a millionth has 4 bits in float16
 _LARGEST = "fp16's largest number is 65,504"
 _NEGATIVE = (-VALUES[0], *VALUES[1:])  # the largest magnitude is not the largest value
-_SMALL = [  # ranks, and the elements: a value that all ranks hold, or one for each
-    (64, (2000.0, 1.0, 1e-6), True),
-    (16, (1.0, tuple(range(0, 32, 2)), (-3, 1) * 8), True),
-    (16, VALUES, True),
-    (16, _NEGATIVE, True),
-]
 
 
 def gradients(ranks, values=VALUES):
@@ -47,7 +42,7 @@ def gradients(ranks, values=VALUES):
 
 
 def fresh(rng):
-    """Cases for who grades, by milestone: the same sizes, which float16 can just hold, in another order and sign."""
+    """Cases that can flag a graded answer: the same sizes, which float16 can just hold, in another order and sign."""
 
     def case(ranks):
         return ranks, tuple((rng.permutation(VALUES) * rng.choice([-1, 1], len(VALUES))).tolist())
@@ -55,8 +50,23 @@ def fresh(rng):
     return {f"{ranks} ranks": [case(ranks)] for ranks in sorted(RANKS)}
 
 
+QUESTIONS = [  # ranks and elements; with True, each element is a value that all ranks hold, or one for each rank
+    (4, (1.0, (0, 2, 4, 6), (-3, 1, -3, 1)), True),
+    (6, (1.0, (0, 2, 4, 6, 8, 40)), True),
+    (1, VALUES, True),
+    (3, _NEGATIVE, True),
+    (2, (0.0, 0.0), True),
+    (11, (1.0, tuple(range(0, 22, 2))), True),
+    (64, (2000.0, 1.0, 1e-6), True),
+    (16, VALUES),
+    (37, _NEGATIVE),
+    (64, VALUES),
+]
+MILESTONES = split(QUESTIONS, "16 ranks", lambda ranks, *_: ranks == 16, "any number up to 64")
+
+
 @judged
-def check(safe_mean, questions=((RANKS[0], VALUES), (RANKS[1], _NEGATIVE))):
+def check(safe_mean, questions=QUESTIONS):
     """An Outcome: whether `safe_mean(grads)` gives the mean, over a wire of float16.
 
     questions: other (ranks, VALUES).
@@ -64,18 +74,23 @@ def check(safe_mean, questions=((RANKS[0], VALUES), (RANKS[1], _NEGATIVE))):
     refused = takes(safe_mean, "grads")
     if refused is not None:
         return refused
-    cases = choose(questions, _SMALL)
     return check_cases(
         "safe_mean(grads)",
         safe_mean,
-        cases,
-        lambda problem, *_: "it returns None" if problem is None else problem and problem[0],
+        questions,
+        _diagnose,
         "no overflow and no underflow, with float16 on the wire",
         functools.partial(_problem, safe_mean),
         example=_example,
-        labels=[f"{ranks} ranks:" for ranks, *_ in cases],
+        labels=[f"{ranks} ranks:" for ranks, *_ in questions],
         fix=f"Every partial sum is sent, so it must fit: {_LARGEST}, and its smallest positive one is 6e-08.",
     )
+
+
+def _diagnose(problem, *case):
+    if problem is None:
+        return "it returns None"
+    return problem and Diagnosis(problem[0], problem[0])
 
 
 def _inputs(ranks, values, small=False):
@@ -171,7 +186,7 @@ def _problem(function, *case):
             return "\n".join(filter(None, lines)), f"element {at}", expected, f"`{float(mean[at]):.4g}`"
     if wide:
         return f"an {wire}", "format on the wire", "float16", wide
-    if not seen:
+    if not seen and len(rows) > 1 and original.any():  # otherwise there is nothing to add
         return "the mean is correct, but no all-reduce was seen", "calls of rl.run", "at least 1", "0"
     if np.array_equal(grads, original):
         return []
@@ -214,7 +229,7 @@ def _cause(original, mean, at, seen):
             return f"The element was lost before it was summed: rank 0 gave the all-reduce {passed[0]:.2g}{rounded}."
     ordinary = abs(exact) > 0.1  # elements that no reasonable scaling loses
     ratios = mean.astype(float)[ordinary] / exact[ordinary]
-    if np.allclose(ratios, ratio := np.median(ratios), rtol=0.01) and abs(ratio - 1) > 0.01:
+    if ordinary.any() and np.allclose(ratios, ratio := np.median(ratios), rtol=0.01) and abs(ratio - 1) > 0.01:
         return f"Apart from tiny elements, your results are {ratio:.3g} times the mean."
     if np.ptp(original[:, at]):  # the first wrong element, and those that are alike come first
         return "Your result is right wherever all ranks hold the same value."

@@ -9,14 +9,14 @@ import functools
 import numpy as np
 
 from .._feedback.example import NO_RESULT, Example, call_of, literal
-from ._feedback import choose, point_to
+from ._feedback import point_to
 from ._problems import Mistakes, as_array, as_data, has_shape
-from .outcome import Outcome, judged, not_written
+from .outcome import Outcome, judged, not_written, wrong
 from .playing import play, takes, two
 
-VALUES = (7.0, 1.0, 4.0, 0.0, 13.0)  # with mean 5
-_SMALL = (20.0, 2.0, 8.0, 40.0, 100.0)
+VALUES = (7.0, -11.0, 4.0, 0.0, -25.0)  # with mean -5
 ROUNDS = 60
+CASES = [((20.0, 2.0, 8.0, 40.0, 100.0), 1), (VALUES, 1), (VALUES, ROUNDS)]  # each rank's value, and the rounds
 ESTIMATE = "The value and the weight are halved, sent and added alike. They are divided only to read off the estimate."
 
 
@@ -40,21 +40,21 @@ def _sources(k, rank):
 
 
 def fresh(rng):
-    """VALUES for who grades."""
+    """VALUES that can flag a graded answer."""
     values = rng.integers(0, 40, len(VALUES)).astype(float)
     return {"five ranks that call one way": (*values[1:].tolist(), float(values[1:].max()) + 3)}
 
 
 @judged
-def check(push_sum_step, questions=VALUES):
+def check(push_sum_step, questions=None):
     """An Outcome: whether nothing is lost in any round, and all ranks come to the mean. questions: other VALUES."""
     names = ("value", "weight", "send", "recv", "to", "sources")
     refused = takes(push_sum_step, *names)
     if refused is not None:
         return refused
-    values, wire = choose((questions, None), (_SMALL, "virtual"))
-    start = np.array([(value, 1.0) for value in values])
-    for rounds in choose([ROUNDS], [1, ROUNDS]):
+    for values, rounds in CASES if questions is None else [(questions, ROUNDS)]:
+        start = np.array([(value, 1.0) for value in values])
+        wire = "virtual" if rounds == 1 else None
         example = functools.partial(_example, start, 0) if rounds == 1 else functools.partial(_whole_run, values)
         played = play(push_sum_step, len(values), [(values, rounds)], _case, example=example, wire=wire)
         if isinstance(played, Outcome):
@@ -65,7 +65,7 @@ def check(push_sum_step, questions=VALUES):
             point_to(call=k, rank=rank, example=_example(np.array(held[k]), k, rank, held[k + 1][rank]), fix=ESTIMATE)
             if held[1][0] is None:
                 return not_written("push_sum_step(value, weight, ...) gives None", push_sum_step)
-            return Outcome(False, f"not right yet: {text}")
+            return wrong(text)
     return Outcome(
         True, f"passed: the sums are conserved for {ROUNDS} rounds, and all {len(values)} ranks reach the mean"
     )

@@ -8,7 +8,8 @@ import numpy as np
 from ...numerics import normals
 from ...runs.run import run
 from .._feedback.example import Example
-from ._feedback import choose, point_to
+from ._failure import Diagnosis
+from ._feedback import point_to
 from .arrays import listed
 from .case_checks import check_cases, is_vector, returned
 from .outcome import judged
@@ -21,8 +22,9 @@ def cases():
     lossy = run("ring", inputs, wire="virtual", wire_dtype="float16", adopt=False).outputs
     around = run("pass_around", huge, wire="virtual").outputs
     return [
+        *_BY_HAND,
         (around, [1], "the pass-around of 1e8, -1e8 and 1", "Rank 0 and rank 2 hold 0, rank 1 holds 1."),
-        *_variations(normals(7, 40).astype(np.float32)),
+        *_variations(normals(7, 2000).astype(np.float32)),
         (lossy, [1, 2, 3], "a lossy wire whose owners keep their exact copy", "There all ranks differ from rank 0."),
     ]
 
@@ -32,17 +34,23 @@ def _variations(x):
     last[-1] = np.nextafter(last[-1], np.float32(9))
     swapped[[1, 2]] = swapped[[2, 1]]
     plus[1], zero[1], hole[1] = 0.0, -0.0, np.nan
+    payload = hole.copy()
+    payload.view(np.uint32)[1] += 1
     return [
         ([x, x.copy(), x.copy()], [], "three equal replicas", "No rank differs from rank 0 here."),
         ([x, swapped, swapped], [1, 2], "two elements swapped", "A rank differs if any element differs from rank 0's."),
+        ([x], [], "a single rank", "No rank differs from rank 0 here."),
+        ([x, -x, x.copy(), -x], [1, 3], "opposite signs", "Each rank is compared with rank 0."),
         ([x, x.copy(), x.copy(), last], [3], "one last bit", "A difference of one ulp counts."),
         ([hole, hole.copy()], [], "NaN in the same place", "NaN == NaN is false, even when the bits are identical."),
         ([plus, plus.copy(), zero], [2], "0 and -0", "0 == -0 is true, but the bits differ."),
+        ([hole, plus, x], [1, 2], "NaN and a number", "NaN has other bits than any number."),
+        ([hole, payload], [1], "two different NaNs", "Many bit patterns mean NaN, and these two are not the same."),
     ]
 
 
 def fresh(rng):
-    """Cases for who grades, by milestone: one number changed on some ranks."""
+    """Cases that can flag a graded answer, by milestone: one number changed on some ranks."""
 
     def case(change, name, count=2):
         outputs = [rng.permutation(np.arange(1, 60)).astype(np.float32)] * int(rng.integers(4, 9))
@@ -66,13 +74,17 @@ def fresh(rng):
     }
 
 
+_BY_HAND = _variations(np.array([5, 6, 7], np.float32))
+MILESTONES = {"other numbers": _BY_HAND[:4], "one last bit": _BY_HAND[4:5], "zeros and NaN": _BY_HAND[5:]}
+
+
 @judged
 def check(drifted, questions=None):
     """An Outcome: whether `drifted(outputs)` finds the ranks whose replica is not that of rank 0.
 
     questions: others than those of `cases`.
     """
-    every = choose(questions, _variations(np.array([5, 6, 7], np.float32))) or cases()
+    every = questions or cases()
     about = {id(outputs): (right, hint) for outputs, right, _, hint in every}
     return check_cases(
         "drifted(outputs)",
@@ -91,7 +103,7 @@ def _diagnose(said, right, hint):
     if is_vector(said, len(right)) and sorted(said) == sorted(right):
         return None
     point_to(fix=hint)
-    return f"{returned(said)}, but the ranks that differ are {right}"
+    return Diagnosis(f"{returned(said)}, but the ranks that differ are {right}")
 
 
 def _call(outputs):

@@ -18,6 +18,7 @@ from ...verdicts.wording import plural
 from .._feedback import recorder
 from .._feedback.example import Example, Words, literal
 from . import overlap, stages
+from ._failure import NOT_RIGHT
 from ._feedback import choose, point_to
 from ._problems import Mistakes, Problem, as_data
 from .outcome import Failed, Outcome, judged, not_written
@@ -71,11 +72,12 @@ JOBS = (
     Job(6, ((2, 9), (4,), (4,)), cap=5, steps=4, batch_size=18, save_every=2, learning_rate=0.3, momentum=0.9),
 )
 _SMALL = tuple(Job(3, ((3,), (2,)), 3, steps, 4, 2, 0.1, 0.5, small=True) for steps in (1, 2, 3, 5))
+MILESTONES: dict[str, tuple[int, bool]] = {"training": (0, False), "resuming": (0, True)}
 
 
 def fresh(rng: np.random.Generator) -> dict[str, tuple[int, bool]]:
     """The notebook's cases, without and with resuming."""
-    return {"training": (0, False), "resuming": (0, True)}
+    return MILESTONES
 
 
 @judged
@@ -266,7 +268,7 @@ def _diagnose_communication(run: Any, job: Job) -> Problem | None:
 
 def _check_checkpoints(run: Any, train: Answer, job: Job, warm_up: int, start: int = 0, origin: Any = None) -> None:
     """Resume from each checkpoint of a run that began at step `start` from `origin`, and check when they were taken."""
-    lead, ranks, positions, again = "not right yet: this job trains correctly, but ", len(run) - 1, [], []
+    lead, ranks, positions, again = "this job trains correctly, but ", len(run) - 1, [], []
 
     def wrong_saves(problem: Problem) -> Failed:
         stages.simulate(_train, len(run), train, job, origin)  # the report shows the latest run
@@ -284,7 +286,10 @@ def _check_checkpoints(run: Any, train: Answer, job: Job, warm_up: int, start: i
             where = (
                 f"on resuming {'again ' * bool(start)}with {plural(ranks, 'rank')} from the checkpoint saved {when}, "
             )
-            raise Failed(problem.outcome(_describe(job, ranks, checkpoint), lead + where))
+            outcome = problem.outcome(_describe(job, ranks, checkpoint), lead + where)
+            if isinstance(resumed, Outcome):
+                outcome._failure = replace(resumed._failure, lead=NOT_RIGHT, lines=outcome._failure.lines)
+            raise Failed(outcome)
         positions.append(first)
         again += [(resumed, first, checkpoint)] * (first > start)
     due = list(range(start + job.save_every, job.steps + 1, job.save_every))
@@ -302,7 +307,7 @@ def _check_checkpoints(run: Any, train: Answer, job: Job, warm_up: int, start: i
 def _diagnose_resumed(run: Any, job: Job, done: int, warm_up: int) -> tuple[int, Problem | None]:
     """Return the batch at which a resumed run continues, and what is wrong with the run."""
     if isinstance(run, Outcome):
-        return done, Problem(f"it fails: {run.text.partition(': ')[2]}", job.weights(), what="weights")
+        return done, Problem("it fails: " + "\n".join(run._failure.lines), job.weights(), what="weights")
     if problem := _diagnose_shape(run, job):
         return done, problem
     batches, steps, rank = job.data()[0], [_steps(log)[warm_up:] for log in run], _differing_rank(run, job.weights())

@@ -8,19 +8,20 @@ import numpy as np
 from numpy.typing import NDArray
 
 from .._feedback.example import NO_RESULT, Example
-from ._feedback import choose, point_to
+from ._cases import split
+from ._failure import Diagnosis
+from ._feedback import point_to
 from ._problems import as_array, as_data, call_on_ranks, has_shape
 from .case_checks import Answer
-from .outcome import Outcome, judged, not_written
+from .outcome import Outcome, judged, not_written, wrong
 from .playing import play, takes, two
 
 SPARE = -1
-QUESTIONS = [[7, 7, 7, SPARE], [SPARE, 7, 7, 7], [7, 8, 7, SPARE], [SPARE, 7, 8, 8], [SPARE, SPARE, SPARE, 0]]
-QUESTIONS += [[8, 7, SPARE, 7], [7, SPARE, 8, 7], [7, 7, SPARE, 7, 8]]  # every rank is once the only one ahead
+EARLY = 10  # before this step, the weights are few enough to read
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[list[int]]]:
-    """Draw the step of each rank for grading, by milestone."""
+    """Draw the step of each rank that can flag a graded answer, by milestone."""
 
     def cases(*offsets: int) -> list[list[int]]:
         steps = [SPARE, *(int(rng.integers(1, 999)) + np.array(offsets)).tolist()]
@@ -29,32 +30,35 @@ def fresh(rng: np.random.Generator) -> dict[str, list[list[int]]]:
     return {"survivors agree": cases(0, 0, 0), "some are ahead": cases(1, 0, 1) + cases(0, 1, 0, 0)}
 
 
+QUESTIONS = [
+    *([7, 7, 7, SPARE], [SPARE, 7, 7, 7], [7, 8, 7, SPARE], [SPARE, 7, 8, 8], [SPARE, SPARE, SPARE, 0]),
+    *([8, 7, SPARE, 7], [7, SPARE, 8, 7], [7, 7, SPARE, 7, 8]),  # every rank is once the only one ahead
+    *([3], [0, 1], [5, 5, 5], [300, SPARE, 300, 300], [SPARE, 70_000, 70_001, 70_001, SPARE, 70_001]),
+]
+MILESTONES = split(QUESTIONS, "survivors agree", lambda *steps: len({*steps} - {SPARE}) == 1, "some are ahead")
+
+
 @judged
 def check(resync: Answer, questions: Sequence[Sequence[int]] = QUESTIONS) -> Outcome:
     """Check that every rank returns the highest step and exactly its weights. A question has each rank's step."""
     refused: Outcome | None = takes(resync, "comm", "step", "w")
     if refused is not None:
         return refused
-    small = choose(False, True)
-    groups = [[steps for steps in questions if len(steps) == ranks] for ranks in dict.fromkeys(map(len, questions))]
-    for cases in [[steps] for steps in questions] if small else groups:
-        example = functools.partial(_example, cases[0], small) if len(cases) == 1 else None
-        wire = "virtual" if small else None
-        played = play(resync, len(cases[0]), [(steps, small) for steps in cases], _call, example=example, wire=wire)
+    for steps in questions:
+        small = max(steps) < EARLY
+        example = functools.partial(_example, steps, small)
+        played = play(resync, len(steps), [(steps, small)], _call, example=example, wire="virtual" if small else None)
         if isinstance(played, Outcome):
             return played
-        for index, (steps, results) in enumerate(zip(cases, zip(*played[0]))):
-            for rank, result in enumerate(results):
-                if problem := _diagnose(result, steps, small):
-                    fix = (
-                        "Any rank may be the one that is ahead, or several may be. All need a copy of the state of one."
-                    )
-                    point_to(case=index, rank=rank, example=_example(steps, small, rank, result), fix=fix)
-                    if all(one is None for one in results):
-                        return not_written("resync(comm, step, w) gives None", resync)
-                    return Outcome(
-                        False, f"not right yet: with the ranks at steps {list(steps)}, rank {rank} {problem}"
-                    )
+        results = [result for (result,) in played[0]]
+        for rank, result in enumerate(results):
+            if problem := _diagnose(result, steps, small):
+                fix = "Any rank may be the one that is ahead, or several may be. All need a copy of the state of one."
+                point_to(rank=rank, example=example(rank, result), fix=fix)
+                if all(one is None for one in results):
+                    return not_written("resync(comm, step, w) gives None", resync)
+                text = f"rank {rank} {problem}"
+                return wrong(Diagnosis(f"with the ranks at steps {list(steps)}, {text}", text))
     return Outcome(True, "passed: every rank continues from the newest step, with identical weights")
 
 

@@ -12,14 +12,16 @@ from ...algorithms.chunks import bounds
 from ...ranks.reduction import numbers
 from ...verdicts import BadInput
 from .._feedback.example import NO_RESULT, Example, Words, literal
-from ._feedback import choose, point_to
-from .outcome import Outcome, judged, not_written
+from ._cases import split
+from ._failure import NOT_RIGHT, Diagnosis
+from ._feedback import point_to
+from .outcome import Outcome, judged, not_written, wrong
 from .playing import play, takes, two
 
 TWO = "return two things: params, state"
 NOT_SUMMED = "That equals updating each shard with only one rank's gradient."
-RATE, MOMENTUM, STEPS, LENGTHS = 0.1, 0.9, 3, {4: 24, 3: 10, 2: 7}
-_SMALL = {2: 4, 3: 4, 4: 8}
+RATE, MOMENTUM, STEPS = 0.1, 0.9, 3
+FEW = 4  # so many weights are round numbers
 
 
 def gradient(rank, step, length):
@@ -28,7 +30,7 @@ def gradient(rank, step, length):
 
 
 def _start(length):
-    return choose(np.arange(length) / 8, 10.0 * np.arange(1, length + 1))
+    return 10.0 * np.arange(1, length + 1) if length <= FEW else np.arange(length) / 8 - 0.5
 
 
 def expected(ranks, length):
@@ -76,30 +78,35 @@ def _size(state):
 
 
 def fresh(rng):
-    """LENGTHS for who grades, by milestone."""
+    """Cases that can flag a graded answer, by milestone."""
     return {
         "equal parts": {ranks: ranks * int(rng.integers(3, 9)) for ranks in (2, 4)},
         "parts of any length": {ranks: ranks * int(rng.integers(3, 9)) + 1 for ranks in (3, 5)},
     }
 
 
+CASES = [(2, 4), (3, 4), (1, 3), (4, 3), (2, 7), (5, 11), (4, 24)]  # ranks and weights
+MILESTONES = split(CASES, "equal parts", lambda ranks, length: length % ranks == 0, "parts of any length")
+
+
 @judged
 def check(sharded_step, questions=None):
     """An Outcome: the right weights on every rank, a P-th of the state, the bytes of one all-reduce.
 
-    questions: other LENGTHS.
+    questions: other CASES, or a dict from ranks to weights.
     """
-    wrong = takes(sharded_step, "comm", "params", "grad", "state")
-    if wrong is not None:
-        return wrong
-    for ranks, length in choose(questions or LENGTHS, _SMALL).items():
-        played = play(sharded_step, ranks, [(_start(length),)], _case, wire=choose(None, "virtual"))
+    refused = takes(sharded_step, "comm", "params", "grad", "state")
+    if refused is not None:
+        return refused
+    cases = questions or CASES
+    for ranks, length in cases.items() if isinstance(cases, dict) else cases:
+        played = play(sharded_step, ranks, [(_start(length),)], _case, wire="virtual" if length <= FEW else None)
         if isinstance(played, Outcome):
             last = expected(ranks, length)[-1]
             point_to(example=Example(_inputs(ranks, length, STEPS - 1), last, what=f"params after step {STEPS - 1}"))
             return played
         returned, sent = played
-        answers = [cases[0] for cases in returned]
+        answers = [answer for (answer,) in returned]
         outcome = _judge(answers, sent, ranks, length)
         if answers[0][0] is None:
             return not_written("sharded_step(comm, params, grad, state) gives None", sharded_step)
@@ -118,13 +125,13 @@ def _inputs(ranks, length, last):
 
 
 def _judge(answers, sent, ranks, length):
-    def failed(text, step, rank, right, actual, what):
+    def failed(text, step, rank, right, actual, what, lead=""):
         fix = "Each rank updates its own shard of the velocity and the weights, between a reduce-scatter of the "
         fix += "gradients and an all-gather of the weights."
         point_to(
             rank=rank, call=step, fix=fix, example=Example(_inputs(ranks, length, step), right, actual, what, 1e-12)
         )
-        return Outcome(False, text)
+        return wrong(text, lead)
 
     wanted, where, shard = expected(ranks, length), f"{ranks} ranks, {length} weights", -(-length // ranks)
     calls = list(itertools.product(range(STEPS), range(ranks)))
@@ -136,12 +143,12 @@ def _judge(answers, sent, ranks, length):
             text += "\nThat is the length of one shard." * (length // ranks <= params.size <= shard)
         elif not (right := np.isclose(params, wanted[step], rtol=1e-12, atol=1e-12)).all():
             text = f"{ranks} ranks, step {step}, rank {rank}: weight {(i := right.argmin())} is {params[i]:.13g}"
-            text += f", not {wanted[step][i]:.13g}"
-            text += "\nThe weights were right after step 0." if step else _known_mistake(answers, ranks, length)
+            hint = "\nThe weights were right after step 0." if step else _known_mistake(answers, ranks, length)
+            text = Diagnosis(f"{text}, not {wanted[step][i]:.13g}{hint}", f"the weights differ from DDP's{hint}")
         else:
             continue
         what = f"params on rank {rank} after step {step}"
-        return failed(f"not right yet: {text}", step, rank, wanted[step], params, what)
+        return failed(text, step, rank, wanted[step], params, what, NOT_RIGHT)
     for step, rank in calls:
         if (size := answers[rank][step][1]) > shard:
             text = f"the weights are right, but with {where} a rank keeps a state of {size} numbers"

@@ -7,16 +7,13 @@ from typing import Any
 import numpy as np
 
 from .._feedback.example import Example
-from ._feedback import choose
+from ._cases import split
 from ._problems import Mistakes, Problem, as_array, call_on_ranks, compare_outputs
 from .outcome import Outcome, judged, not_written
 from .playing import play, takes
 
-Case = tuple[int, int, int, float]  # ranks, window, seed, and the scale of the queries
+Case = tuple[int, int, int | None, float]  # ranks, window, seed, and the scale of the queries
 TOKENS, WIDTH = 4, 6  # per rank
-CASES = ((2, 3, 0, 1.0), (4, 5, 1, 1.0), (4, 6, 2, 1.0), (3, 1, 3, 1.0), (4, 40, 4, 1.0), (3, 7, 5, 1000.0))
-# Ranks of 3 tokens, window, and the scale of the queries. At scale 0, an output is the mean of the visible values.
-_SMALL = ((2, 2, 0), (2, 1, 0), (3, 5, 0), (3, 4, 0), (4, 20, 0), (2, 2, 1), (3, 5, 1), (2, 2, 1000))
 _RULE = (
     "The mask depends on positions in the whole sequence, and an output is `a` divided by the sum of the weights. "
     "`merge` gives NaN for a query that has not seen any key yet."
@@ -24,7 +21,7 @@ _RULE = (
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
-    """New cases for grading, by milestone."""
+    """New cases that can flag a graded answer, by milestone."""
     windows = {"short windows": (1, 3, 5), "long windows": (6, 9, 40)}
     return {
         name: [
@@ -35,23 +32,36 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
     }
 
 
+# Without a seed, a rank has 3 tokens of round numbers. At scale 0, an output is the mean of the visible values.
+CASES: list[Case] = [
+    *((ranks, window, None, 0) for ranks, window in ((2, 2), (2, 1), (1, 2), (3, 5), (3, 4), (4, 20))),
+    *((2, 2, None, 1), (3, 5, None, 1), (5, 11, None, 1), (2, 2, None, 1000)),
+    *((2, 3, 0, 1.0), (4, 5, 1, 1.0), (4, 6, 2, 1.0), (3, 1, 3, 1.0), (4, 40, 4, 1.0), (3, 7, 5, 1000.0)),
+]
+MILESTONES = split(CASES, "short windows", lambda ranks, window, *_: window <= 4, "long windows")
+
+
 @judged
 def check(window_attention: Callable[..., Any], questions: Sequence[Case] = CASES) -> Outcome:
     """Check the outputs against one process, and the bytes against the blocks that each rank needs."""
     refused: Outcome | None = takes(window_attention, "comm", "Q", "K", "V", "window")
     if refused is not None:
         return refused
-    small, mistakes = choose(False, True), Mistakes()
-    for qkv, window in (_small_case(*one) for one in _SMALL) if small else (_case(*one) for one in questions):
+    mistakes = Mistakes()
+    for ranks, window, seed, scale in questions:
+        small = seed is None
+        qkv = _small_case(ranks, scale) if seed is None else _case(ranks, seed, scale)
         (_, ranks, tokens, width), example = qkv.shape, functools.partial(_example, qkv, window)
-        played = play(window_attention, ranks, [(qkv, window)], _call, example=example, wire=choose(None, "virtual"))
+        played = play(
+            window_attention, ranks, [(qkv, window)], _call, example=example, wire="virtual" if small else None
+        )
         if isinstance(played, Outcome):
             return played
         outputs, sent = [output for (output,) in played[0]], played[1]
         where = f"with {ranks} ranks of {tokens} tokens and a window of {window}, "
         mistakes.add(outputs, _mistakes, qkv, window)
         if problem := compare_outputs(outputs, _attention(qkv, window), mistakes, _RULE):
-            outcome = problem.outcome(example(0).call, f"not right yet: {where}")
+            outcome = problem.outcome(example(0).call, where)
             stub = "window_attention(comm, Q, K, V, window) gives None"
             return not_written(stub, window_attention) if all(output is None for output in outputs) else outcome
         blocks, size = [min(rank, -(-(window - 1) // tokens)) for rank in range(ranks)], 16 * tokens * width
@@ -61,20 +71,20 @@ def check(window_attention: Callable[..., Any], questions: Sequence[Case] = CASE
             fix = "A rank needs a block only if the window of its first token reaches back into it."
             call = f"`window_attention` {where}where a block of `K` and `V` has {size} bytes."
             return Problem(text, sum(blocks) * size, sent, "bytes sent by all ranks", fix=fix).outcome(
-                call, f"correct, but {where}"
+                call, f"correct, but {where}", lead=""
             )
     return Outcome(True, "passed: the outputs match one process, and blocks go only to the ranks that need them")
 
 
-def _case(ranks: int, window: int, seed: int, scale: float) -> tuple[Any, int]:
+def _case(ranks: int, seed: int, scale: float) -> Any:
     qkv = np.random.default_rng(seed).standard_normal((3, ranks, TOKENS, WIDTH))
     qkv[0] *= scale
-    return qkv, window
+    return qkv
 
 
-def _small_case(ranks: int, window: int, scale: float) -> tuple[Any, int]:
+def _small_case(ranks: int, scale: float) -> Any:
     i = np.arange(3.0 * ranks).reshape(ranks, 3, 1)
-    return np.array([scale * (1 + i % 2), i % 4, 10 + 5 * i * (i + 1)]), window
+    return np.array([scale * (1 + i % 2), i % 4, 10 + 5 * i * (i + 1)])
 
 
 def _call(comm: Any, window_attention: Callable[..., Any], qkv: Any, window: int) -> Any:

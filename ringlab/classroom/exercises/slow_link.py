@@ -9,39 +9,47 @@ from statistics import median
 
 from ...numerics.seeded import random_bits
 from .._feedback.example import Example, literal
+from ._cases import split
+from ._failure import Diagnosis
 from ._feedback import point_to
 from .arrays import listed
 from .case_checks import results_of
-from .outcome import Outcome, judged
+from .outcome import Outcome, judged, wrong
 from .playing import takes
 
 PER_HOST, TURNS = 4, 5
 INSIDE, BETWEEN, SICK, LATE = 10, 100, 4, 900  # microseconds, times as long, microseconds
-CASES = (  # hosts, the slow link, the one that is late once, seed
+CASES = (  # hosts, the slow link, the one that is late once, seed, and any other constants of `samples`
     (2, (5, 6), (1, 2), 1),
     (3, (0, 1), (9, 10), 2),
     (4, (11, 12), (5, 6), 3),
     (2, (2, 3), (7, 0), 4),
     (4, (13, 14), (3, 4), 5),
+    (2, (3, 4), (0, 1), 6),  # one of only two links between hosts
+    (2, (7, 0), (3, 4), 7, 40, 120),
+    (2, (1, 2), (4, 5), 8, 3, 400),
+    (2, (6, 7), (6, 7), 9, 30, 90, 12),  # slower than the links between hosts
+    (3, (4, 5), (0, 1), 10, 200, 5000, 2.5),
+    (5, (19, 0), (9, 10), 11, 5, 20, 2.5),
 )
 
 
-def samples(hosts=2, sick=(1, 2), late=(5, 6), seed=0):
+def samples(hosts=2, sick=(1, 2), late=(5, 6), seed=0, inside=INSIDE, between=BETWEEN, slowdown=SICK):
     """The times of a ring's links through so many hosts: `sick` is slow every time, `late` once."""
     ranks = PER_HOST * hosts
     links = [(rank, (rank + 1) % ranks) for rank in range(ranks)]
     found = {}
     for link, draws in zip(links, random_bits(seed, (ranks, TURNS)).tolist()):
-        usual = BETWEEN if link[0] // PER_HOST != link[1] // PER_HOST else INSIDE
-        usual *= SICK if link == sick else 1
+        usual = between if link[0] // PER_HOST != link[1] // PER_HOST else inside
+        usual *= slowdown if link == sick else 1
         found[link] = [round(usual * (1 + draw % 1000 / 5000)) for draw in draws]
         if link == late:
-            found[link][seed % TURNS] = LATE
+            found[link][seed % TURNS] = LATE * between // BETWEEN
     return found
 
 
 def fresh(rng):
-    """Questions for who grades, by milestone."""
+    """Questions that can flag a graded answer, by milestone."""
 
     def case(end):
         hosts = int(rng.integers(2, 5))
@@ -53,9 +61,12 @@ def fresh(rng):
     return {"a link inside a host": inside, "a link between hosts": [case(PER_HOST - 1) for _ in range(3)]}
 
 
+MILESTONES = split(CASES, "a link inside a host", lambda hosts, sick, *_: sick[1] % PER_HOST, "a link between hosts")
+
+
 @judged
 def check(find_slow_link, questions=CASES):
-    """An Outcome: whether the slow link is found in clusters of 8 to 16 ranks, be it inside a host or between two."""
+    """An Outcome: whether the slow link is found in clusters of 8 to 20 ranks, be it inside a host or between two."""
     refused = takes(find_slow_link, "samples")
     if refused is not None:
         return refused
@@ -77,7 +88,7 @@ def check(find_slow_link, questions=CASES):
                 "The slow link is slower in every timing than the others of its kind: within a host, or between hosts."
             )
             point_to(example=example(said, cluster), fix=fix)
-            return Outcome(False, _wrong(said, sick, cluster, where))
+            return wrong(_wrong(said, sick, cluster, where))
     return Outcome(True, f"passed: found the slow link in {len(clusters)} of {len(clusters)} new clusters")
 
 
@@ -91,13 +102,14 @@ def _wrong(said, sick, cluster, where):
             if back
             else "The links are the keys of `samples`."
         )
-        return (
-            f"not right yet: with {where} your function returns {literal(said)}, which is not one of the links\n{hint}"
-        )
+        text = f"with {where} your function returns {literal(said)}, which is not one of the links\n{hint}"
+        return Diagnosis(text, f"the result is not one of the links\n{hint}")
     times = cluster[link]
-    text = f"not right yet: with {where} your function returns {link}, which took {', '.join(map(str, times))} us"
-    if max(times) == LATE:
-        return f"{text}\nOnly one of its messages was delayed."
-    if median(times) >= BETWEEN:
-        return f"{text}\nThat is normal for a link between hosts."
-    return f"{text}\nThat is normal for a link within a host."
+    if max(times) > 2 * median(times):
+        hint = "Only one of its messages was delayed."
+    elif link[1] % PER_HOST == 0:
+        hint = "That is normal for a link between hosts."
+    else:
+        hint = "That is normal for a link within a host."
+    took = f"took {', '.join(map(str, times))} us\n{hint}"
+    return Diagnosis(f"with {where} your function returns {link}, which {took}", f"your link {took}")

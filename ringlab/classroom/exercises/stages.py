@@ -21,18 +21,13 @@ from .._feedback import recorder
 from . import reference
 from ._feedback import Attempt, known, program_job, register
 from ._problems import Problem, as_data
-from .outcome import Failed, Outcome
+from .outcome import Failed, Outcome, wrong
 from .playing import failure
 
 Answer = Callable[..., Any]
 NETWORK = Network(alpha=1e-3, beta=0.0)
 TIMEOUT = 10.0
 FUNCTIONS = ("ring_sum", "make_buckets", "start_bucket", "sum_gradients", "ring_bf16")  # in the order of the stages
-
-
-def wrong(problem: str) -> Outcome:
-    """Return the outcome of a wrong answer."""
-    return Outcome(False, f"not right yet: {problem}")
 
 
 def simulate(program: Answer, ranks: int, *args: Any, network: Any = NETWORK) -> Any:
@@ -58,7 +53,8 @@ def may_use(earlier: Sequence[str]) -> list[str]:
 
 def borrowed(name: str) -> Outcome:
     """Return the outcome of a stage that ringlab's own code has solved."""
-    return Outcome(False, f"Borrowed: it uses ringlab's own {name}\nThis stage earns no credit, but later ones can.")
+    text = f"it uses ringlab's own {name}\nThis stage earns no credit, but later ones can."
+    return wrong(text, "Borrowed: ", verdict="BORROWED")
 
 
 def require_own(*answers: Answer | None) -> None:

@@ -13,7 +13,9 @@ import numpy as np
 
 from ...algorithms import parameter_server_allreduce
 from ...runs.run import run
-from .case_checks import _example_of, _is_close, check_cases, is_vector, returned
+from ._cases import split
+from ._failure import Diagnosis
+from .case_checks import _example_of, _is_close, check_cases, is_vector, returned, returned_but
 from .outcome import judged
 
 FIRST = (8, 2)  # the lesson's own case, and one that tells most wrong answers apart
@@ -40,11 +42,14 @@ def counted(p, k):
 
 
 def fresh(rng):
-    """Questions for who grades, by milestone."""
+    """Questions that can flag a graded answer, by milestone."""
     shares = [(p, k) for p in range(2, 17) for k in range(2, p + 1) if p % k == 0]
     chosen = rng.choice(len(shares), 8, replace=False)
     stars = [(int(p), 1) for p in rng.choice(range(2, 17), 4, replace=False)]
     return {"one server": stars, "many servers": [*(shares[i] for i in chosen), (1, 1)]}
+
+
+MILESTONES = split(usual(), "one server", lambda p, k: k == 1 < p, "many servers")
 
 
 @judged
@@ -92,9 +97,12 @@ def _near(said, value):
 def _diagnose(said, p, k):
     into, out = map(float, counted(p, k))
     if not is_vector([said], 1):
-        return f"{returned(said)}, but should return a multiple of S"
+        return returned_but(said, "it should return a multiple of S")
     counts = f"{into:.4g} S in and {out:.4g} S out, {into + out:.4g} S in all"
-    return not _near(said, into + out) and f"says {said:.4g} S, but a run counts {counts}"
+    if _near(said, into + out):
+        return None
+    brief = f"a run counts {into:.4g} S in and {out:.4g} S out"
+    return Diagnosis(f"says {said:.4g} S, but a run counts {counts}", brief)
 
 
 def _mistakes(p, k):

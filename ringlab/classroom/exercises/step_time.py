@@ -7,6 +7,7 @@ import numpy as np
 from ...programs.launch import launch
 from ...wires.network import Network
 from . import bucketing, reference, stages
+from ._failure import Diagnosis
 from ._feedback import choose, point_to
 from .case_checks import _example_of, check_cases
 from .outcome import Outcome, judged
@@ -29,11 +30,12 @@ _RULE = (
     "A bucket starts when its last gradient is ready and the previous bucket is done. Its all-reduce takes 2(p - 1) "
     "rounds, each of one chunk, and the step ends with the last bucket."
 )
+MILESTONES: dict[str, tuple[int, int]] = {"step time": (4, 600)}
 
 
 def fresh(rng: np.random.Generator) -> dict[str, tuple[int, int]]:
     """The notebook's cases."""
-    return {"step time": (4, 600)}
+    return MILESTONES
 
 
 def _cases(p: int, n: int) -> list[tuple[Any, ...]]:
@@ -94,7 +96,8 @@ def _diagnose(predicted: Any, *case: Any) -> str | None:
         for size, call in zip(stages.bucket_sizes(sizes, cap), run.trace.collectives)
     )
     text = f"predicts {predicted:.6g} s, but the step takes {run.seconds:.6g} s"
-    return f"{text}\nThe simulation reduces the buckets {reference.make_buckets(sizes, cap)}: {spans}."
+    schedule = f"The simulation reduces the buckets {reference.make_buckets(sizes, cap)}: {spans}."
+    return Diagnosis(f"{text}\n{schedule}", schedule)
 
 
 def _simulate(

@@ -12,18 +12,17 @@ import numpy as np
 from numpy.typing import NDArray
 
 from .._feedback.example import Example
-from ._feedback import choose
+from ._cases import split
 from ._problems import Mistakes, Problem, as_array, call_on_ranks, has_shape
 from .outcome import Outcome, judged, not_written
 from .playing import play, takes, two
 
 Array = NDArray[np.float64]
-Case = tuple[int, int, int]  # ranks, batch size, seed
+Case = tuple[int, int, int | None]  # ranks, batch size, and a seed or None for `_ROUND_NUMBERS`
 
-CASES = ((2, 3, 0), (4, 6, 1), (3, 2, 2))
 FEATURES, HIDDEN_PER_RANK = 5, 7
 _NAMES = ("X", "A", "C", "B", "b", "dY")
-_SMALL = (  # X, dY, and each rank's A, C and B
+_ROUND_NUMBERS = (  # by batch size: X, dY, and each rank's A, C and B
     (
         [[1, 2]],
         [[3, 1]],
@@ -41,9 +40,13 @@ _SMALL = (  # X, dY, and each rank's A, C and B
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
-    """New cases for grading, by milestone."""
+    """New cases that can flag a graded answer, by milestone."""
     sizes = {"two ranks": (2,), "more ranks": (3, 4)}
     return {name: [(t, int(rng.integers(2, 5)), int(rng.integers(10**6))) for t in sizes[name]] for name in sizes}
+
+
+CASES: list[Case] = [(3, 1, None), (2, 2, None), (1, 2, None), (2, 3, 0), (4, 6, 1), (3, 2, 2)]
+MILESTONES = split(CASES, "two ranks", lambda ranks, *_: ranks == 2, "any number of ranks")
 
 
 @judged
@@ -52,29 +55,32 @@ def check(gated_block: Callable[..., Any], questions: Sequence[Case] = CASES) ->
     refused: Outcome | None = takes(gated_block, "comm", "X", "A", "C", "B", "b", "dY")
     if refused is not None:
         return refused
-    small = ([[np.array(one, float) for one in (x, *own, [100, 200], dy)] for own in ranks] for x, dy, ranks in _SMALL)
     mistakes = Mistakes(), Mistakes()
-    for shards in choose((_shards(*case) for case in questions), small):
-        ranks, example = len(shards), functools.partial(_example, shards)
-        played = play(gated_block, ranks, [(shards,)], _call, example=example, wire=choose(None, "virtual"))
+    for ranks, batch, seed in questions:
+        shards = _shards(ranks, batch, seed)
+        example = functools.partial(_example, shards)
+        played = play(gated_block, ranks, [(shards,)], _call, example=example, wire="virtual" if seed is None else None)
         if isinstance(played, Outcome):
             return played
         answers, sent = [answer for (answer,) in played[0]], played[1]
         if problem := _diagnose(answers, shards, mistakes):
-            outcome = problem.outcome(example(0).call, f"not right yet: on rank {problem.rank} of {ranks}, ")
+            outcome = problem.outcome(example(0).call, f"on rank {problem.rank} of {ranks}, ")
             stub = "gated_block(comm, X, A, C, B, b, dY) gives None"
             return not_written(stub, gated_block) if all(answer is None for answer in answers) else outcome
         if sent > (budget := 4 * (ranks - 1) * shards[0][0].nbytes):
             text = f"{ranks} ranks send {sent:,} bytes, where two all-reduces send {budget:,}"
             fix = "A rank can add its own terms first, so that `Y` and `dX` take one all-reduce each."
             return Problem(text, budget, sent, "bytes sent by all ranks", fix=fix).outcome(
-                example(0).call, "correct, but "
+                example(0).call, "correct, but ", lead=""
             )
     return Outcome(True, "passed: Y and dX match the unsplit block on every rank, with the bytes of two all-reduces")
 
 
-def _shards(ranks: int, batch: int, seed: int) -> list[list[Array]]:
+def _shards(ranks: int, batch: int, seed: int | None) -> list[list[Array]]:
     """The arguments of each rank."""
+    if seed is None:
+        inputs, upstream, weights = _ROUND_NUMBERS[batch - 1]
+        return [[np.array(one, float) for one in (inputs, *own, [100, 200], upstream)] for own in weights[:ranks]]
     normal = np.random.default_rng(seed).standard_normal
     x, dy, bias, shape = (
         normal((batch, FEATURES)),

@@ -7,15 +7,12 @@ import numpy as np
 from numpy.typing import NDArray
 
 from .._feedback.example import Example, literal
-from ._feedback import choose, point_to
+from ._cases import split
+from ._feedback import point_to
 from .arrays import listed
-from .case_checks import Answer, Case, check_cases, returned
+from .case_checks import Answer, Case, check_cases, returned, returned_but
 from .outcome import Outcome, judged
 
-QUESTIONS: list[Case] = [("float32", 16, 0), ("float16", 16, 1), ("float32", 100, 2), ("float32", 3, 3)]
-_SMALL: list[Case] = [  # the exact sum and one other element
-    (dtype, p, 0, other) for p in (4, 12) for dtype in ("float16", "float32") for other in (6, 1, 2, 3, 4, 5, 7, 8)
-]
 FORMAT = "The unit roundoff u depends on the dtype."
 
 
@@ -27,11 +24,24 @@ class _Element(NamedTuple):
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
-    """Draw cases for grading, by milestone: a dtype, a number of ranks and a seed."""
+    """Draw cases that can flag a graded answer, by milestone: a dtype, a number of ranks and a seed."""
     return {
         dtype: [(dtype, int(rng.integers(3, most)), int(rng.integers(2**30))) for _ in range(3)]
         for dtype, most in (("float32", 200), ("float16", 17))
     }
+
+
+QUESTIONS: list[Case] = [  # dtype, ranks and seed; a fourth item selects one element to go with the exact sum
+    *(
+        (dtype, p, 0, other)
+        for p in (4, 12)
+        for dtype in ("float16", "float32")
+        for other in (6, 1, 2, 3, 4, 5, *range(7, 14))
+    ),
+    *((dtype, 2, 0, other) for dtype in ("float16", "float32") for other in (6, 2, 7)),
+    *(("float32", 3, 3), ("float32", 16, 0), ("float16", 16, 1), ("float32", 100, 2)),
+]
+MILESTONES = split(QUESTIONS, "float32", lambda dtype, *_: dtype == "float32", "float16")
 
 
 @judged
@@ -41,11 +51,10 @@ def check(wrong_elements: Answer, questions: Sequence[Case] = QUESTIONS) -> Outc
     def call(*case: Any) -> Any:
         return listed(wrong_elements)(*_arguments(*case))
 
-    cases = choose(questions, _SMALL)
     signature = "wrong_elements(total, terms)"
     success = "accepts the worst rounding errors, and finds faults at every scale"
-    labels = [f"wrong_elements for {p} ranks in {dtype}" for dtype, p, *_ in cases]
-    return check_cases(signature, wrong_elements, cases, _diagnose, success, call, example=_example, labels=labels)
+    labels = [f"wrong_elements for {p} ranks in {dtype}" for dtype, p, *_ in questions]
+    return check_cases(signature, wrong_elements, questions, _diagnose, success, call, example=_example, labels=labels)
 
 
 def _arguments(dtype: str, *case: Any) -> tuple[NDArray[Any], NDArray[Any]]:
@@ -66,8 +75,10 @@ def _elements(dtype: str, p: int, seed: int, other: int = 0) -> list[_Element]:
     """Correct and faulty sums of p terms, in random order, or only the first and `other`. Each exposes one weakness."""
     rng, u = np.random.default_rng(seed), float(np.finfo(dtype).eps) / 2
     plain = np.arange(p, 0.0, -1) if other else rng.integers(16, 32, p) / 16  # these add exactly in any order
-    small, ties, cancelling = plain / 1024, np.array([1, *[u] * (p - 2), 0]), np.zeros(p)
-    cancelling[:3] = 1024, 1024 * u, -1024
+    small, ties, cancelling = plain / 1024, np.array([1, u, *[u] * (p - 3), 0])[:p], np.zeros(p)
+    cancelling[:3] = (1024, 1024 * u, -1024)[:p]
+    similar = np.r_[1, 1 + u * 2.0 ** np.floor(np.log2(np.arange(2, p + 1)))]  # each partial sum is rounded down
+    minute = -plain * (2.0**-40 if dtype == "float32" else 2.0**-6)
     late = np.zeros(p)  # the large terms are on the last ranks, so rank 0's magnitude says nothing about them
     late[[0, -2, -1]] = 1024 * u, 1024, -1024
     deep = "is a correct sum: added in rank order, each small term is rounded away."
@@ -83,6 +94,11 @@ def _elements(dtype: str, p: int, seed: int, other: int = 0) -> list[_Element]:
         _Element(plain, plain[1:].sum(), True, "lacks one rank's term."),
         _Element(small, small.sum() * (1 + 5.5 * (p - 1) * u), True, tiny),
         _Element(plain, np.nan, True, "is NaN, which is neither greater nor less than any bound."),
+        _Element(similar, p, False, "is a correct sum: added in rank order, every partial sum is rounded down."),
+        _Element(-similar, -p, False, "is a correct sum: added in rank order, every partial sum is rounded up."),
+        _Element(plain, np.inf, True, "is infinite, although the sum cannot overflow."),
+        _Element(minute, minute.sum() * (1 + 5.5 * (p - 1) * u), True, tiny),
+        _Element(np.zeros(p), 2.0**-14, True, "is not zero, although all its terms are."),
     ]
     return [elements[index] for index in ((0, other) if other else rng.permutation(len(elements)))]
 
@@ -96,7 +112,7 @@ def _misjudged(result: Any, elements: list[_Element]) -> list[int] | None:
 def _diagnose(result: Any, *case: Any) -> str | None:
     misjudged = _misjudged(result, elements := _elements(*case))
     if misjudged is None:
-        return f"{returned(result)}, which is not a list of indices into `total`"
+        return returned_but(result, "the result is not a list of indices into `total`")
     if not misjudged:
         return None
     if len(misjudged) == len(elements):

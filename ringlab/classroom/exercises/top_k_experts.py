@@ -8,22 +8,28 @@ import numpy as np
 
 from ...verdicts.wording import plural
 from .._feedback.example import Example
-from ._feedback import choose
+from ._cases import split
 from ._problems import Mistakes, Problem, as_array, call_on_ranks, compare_outputs
 from .outcome import Outcome, judged, not_written
 from .playing import play, takes
 
-Case = tuple[int, int, int, int, int]  # ranks, experts per rank, experts in use, k, seed
+Case = tuple[int, int, int, int, int | None]  # ranks, experts per rank, experts in use, k, seed
 TOKENS, WIDTH = 6, 256  # per rank; wide, so that choices and gates add little to the bytes
-CASES = ((2, 1, 2, 1, 0), (2, 2, 4, 3, 1), (4, 3, 12, 3, 2), (3, 2, 3, 2, 3))  # in the last, a rank gets no token
-_SMALL = ((2, 1, 2, 1), (2, 2, 4, 2), (2, 3, 6, 3), (3, 2, 3, 2))
 _RULE = "Each gate multiplies its expert's output, and a token's row is the sum of these products over all ranks."
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
-    """New cases for grading, by milestone."""
+    """New cases that can flag a graded answer, by milestone."""
     shapes = {"one expert per rank": [(4, 1, 4, 2)], "several experts per rank": [(3, 3, 9, 4), (4, 2, 5, 3)]}
     return {name: [(*shape, int(rng.integers(10**6))) for shape in shapes[name]] for name in shapes}
+
+
+# Without a seed, a rank has 3 tokens of round numbers. With 3 experts in use on 3 ranks, one rank gets no token.
+CASES: list[Case] = [
+    *((2, 1, 2, 1, None), (2, 2, 4, 2, None), (2, 3, 6, 3, None), (3, 2, 3, 2, None), (1, 2, 2, 2, None)),
+    *((5, 1, 5, 4, None), (2, 1, 2, 1, 0), (2, 2, 4, 3, 1), (4, 3, 12, 3, 2), (3, 2, 3, 2, 3)),
+]
+MILESTONES = split(CASES, "one expert per rank", lambda ranks, experts, *_: experts == 1, "several experts per rank")
 
 
 @judged
@@ -32,18 +38,20 @@ def check(top_k_layer: Callable[..., Any], questions: Sequence[Case] = CASES) ->
     refused: Outcome | None = takes(top_k_layer, "comm", "X", "choices", "gates", "experts")
     if refused is not None:
         return refused
-    small, mistakes = choose(False, True), Mistakes()
-    for case in (_small_case(*one) for one in _SMALL) if small else (_case(*one) for one in questions):
+    mistakes = Mistakes()
+    for ranks, m, used, k, seed in questions:
+        small = seed is None
+        case = _small_case(ranks, m, used, k) if seed is None else _case(ranks, m, used, k, seed)
         x, choices, gates, m = case
-        ranks, example = len(x), partial(_example, *case)
-        played = play(top_k_layer, ranks, [case], _call, example=example, wire=choose(None, "virtual"))
+        example = partial(_example, *case)
+        played = play(top_k_layer, ranks, [case], _call, example=example, wire="virtual" if small else None)
         if isinstance(played, Outcome):
             return played
         outputs, sent = [output for (output,) in played[0]], played[1]
         where = f"with {ranks} ranks, {plural(m, 'expert')} per rank and k = {choices.shape[-1]}, "
         mistakes.add(outputs, _mistakes, *case)
         if problem := compare_outputs(outputs, _layer(x, choices, gates), mistakes, _RULE):
-            outcome = problem.outcome(example(0).call, f"not right yet: {where}")
+            outcome = problem.outcome(example(0).call, where)
             stub = "top_k_layer(comm, X, choices, gates, experts) gives None"
             return not_written(stub, top_k_layer) if all(output is None for output in outputs) else outcome
         trips = sum(len(set(row) - {rank}) for rank in range(ranks) for row in (choices[rank] // m).tolist())
@@ -52,13 +60,14 @@ def check(top_k_layer: Callable[..., Any], questions: Sequence[Case] = CASES) ->
             fix = "A token travels once to each other rank that has one of its experts, and one sum comes back."
             call = call_on_ranks("top_k_layer", [{"len(experts)": m, "choices": own} for own in choices])
             problem = Problem(text, 2 * trips, sent // (8 * WIDTH), "vectors sent by all ranks", fix=fix)
-            return problem.outcome(call, f"correct, but {where}")
+            return problem.outcome(call, f"correct, but {where}", lead="")
     return Outcome(True, "passed: the outputs match one process, and no token visits a rank twice")
 
 
 def _case(ranks: int, m: int, used: int, k: int, seed: int) -> tuple[Any, Any, Any, int]:
     rng = np.random.default_rng(seed)
     x, gates = rng.standard_normal((ranks, TOKENS, WIDTH)), rng.random((ranks, TOKENS, k))
+    x[:, 0], x[:, -1] = 0, x[:, -2]  # a token may be zero, or equal to another
     return x, rng.random((ranks, TOKENS, used)).argsort()[..., :k], gates, m
 
 

@@ -12,14 +12,13 @@ import numpy as np
 from ...algorithms import torus_allreduce
 from ...runs.simulate import simulate
 from ...wires.network import Network
-from ._feedback import choose, point_to
-from .case_checks import _example_of, check_cases, returned
+from ._cases import split
+from ._failure import Diagnosis
+from ._feedback import point_to
+from .case_checks import _example_of, check_cases, returned, returned_but
 from .outcome import Outcome, judged
 
 Case = tuple[int, int, int, float, float]  # rows, columns, bytes, alpha, beta
-CASES = [(rows, columns, 9600, 2e-6, 1e-9) for rows, columns in ((2, 4), (4, 4), (5, 3), (1, 6), (3, 1), (1, 1))]
-CASES += [(3, 2, 480, 7e-6, 3e-9)]
-_SMALL = [(rows, columns, 480, 10.0, 5.0) for rows, columns in ((3, 4), (6, 2), (2, 2), (1, 4), (3, 1), (1, 1))]
 
 
 def simulated_seconds(rows: int, columns: int, nbytes: int, alpha: float, beta: float) -> float:
@@ -30,13 +29,21 @@ def simulated_seconds(rows: int, columns: int, nbytes: int, alpha: float, beta: 
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
-    """Draw unseen cases for grading, by milestone."""
+    """Draw unseen cases that can flag a graded answer, by milestone."""
 
     def case(rows: int, columns: int) -> Case:
         elements, alpha, beta = rng.integers(2, 40, 3).tolist()
         return rows, columns, 8 * rows * columns * elements, alpha / 1e6, beta / 1e9
 
     return {"square grids": [case(3, 3), case(5, 5)], "any grid": [case(2, 7), case(6, 3), case(1, 5)]}
+
+
+CASES = [
+    *((rows, columns, 480, 10.0, 5.0) for rows, columns in ((3, 4), (6, 2), (2, 2), (1, 4), (3, 1), (1, 1))),
+    *((3, 2, 480, 0.0, 3e-9), (3, 2, 480, 7e-6, 0.0)),
+    *((rows, columns, 9600, 2e-6, 1e-9) for rows, columns in ((2, 4), (4, 4), (5, 3), (1, 6))),
+]
+MILESTONES = split(CASES, "square grids", lambda rows, columns, *_: rows == columns > 1, "any grid")
 
 
 @judged
@@ -50,13 +57,12 @@ def check(torus_cost: Callable[..., float | None], questions: Sequence[Case] = C
     questions
         The arguments to try.
     """
-    cases = choose(questions, _SMALL)
     return check_cases(
-        f"torus_cost{cases[0]}",
+        "torus_cost(rows, columns, nbytes, alpha, beta)",
         torus_cost,
-        cases,
+        questions,
         _diagnose,
-        f"your formula matches simulated runs on {len(cases)} grids",
+        f"your formula matches simulated runs on {len(questions)} grids",
         example=_example_of("torus_cost(rows, columns, nbytes, alpha, beta)", simulated_seconds),
         mistakes=_mistakes,
         fix="Each phase takes its number of rounds times the time of one message. A row has `columns` ranks.",
@@ -65,12 +71,12 @@ def check(torus_cost: Callable[..., float | None], questions: Sequence[Case] = C
 
 def _diagnose(answer: object, *case: Any) -> str | None:
     if isinstance(answer, bool) or not isinstance(answer, (int, float)):
-        return f"{returned(answer)}, but it should return a number of seconds"
+        return returned_but(answer, "it should return a number of seconds")
     expected = simulated_seconds(*case)
     if math.isclose(answer, expected, rel_tol=1e-6, abs_tol=1e-15):
         return None
     point_to(needs=range(5) if min(case[:2]) > 1 and all(case) else ())
-    return f"{returned(answer)}, but the simulated run takes {expected:.6g} seconds"
+    return Diagnosis(f"{returned(answer)}, but the simulated run takes {expected:.6g} seconds")
 
 
 def _mistakes(rows: int, columns: int, nbytes: int, alpha: float, beta: float) -> dict[str, float]:

@@ -2,6 +2,7 @@
 
 import functools
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Any
 
 import numpy as np
@@ -11,29 +12,14 @@ from .._feedback import phrases
 from .._feedback.example import Example, Words, call_of, literal
 from .._feedback.recorder import note
 from . import _steps
-from ._feedback import choose, point_to
+from ._feedback import point_to
 from .case_checks import Answer
-from .outcome import Outcome, judged, not_written
-from .stages import one_process, simulate, wrong
+from .outcome import Outcome, judged, not_written, wrong
+from .stages import one_process, simulate
 
 Calls = list[tuple[Any, list[int]]]  # the weights and the samples of each call of `gradient`
 
 FEATURES = np.random.default_rng(0).standard_normal((100, 5))
-CASES = (  # ranks, batch sizes, learning rate, whether the ranks start alike, and what is new in this case
-    (4, (8, 8, 8), 0.1, True, "4 ranks share batches of 8"),
-    (2, (6, 4), 0.03, True, "2 ranks have another learning rate"),
-    (3, (7, 11, 5), 0.2, True, "the batches do not divide evenly"),
-    (5, (12, 2), 0.1, True, "the last batch has fewer samples than there are ranks"),
-    (3, (6, 7), 0.05, False, "every rank starts from different weights"),
-)
-
-
-_SMALL = (
-    (3, (6, 3), 0.1, True, "3 ranks share the batches evenly"),
-    (2, (3, 5), 0.2, True, CASES[2][-1]),
-    (3, (3, 2), 0.1, True, CASES[3][-1]),
-    (2, (2, 2), 0.1, False, CASES[4][-1]),
-)
 
 
 class _Model:
@@ -74,13 +60,31 @@ class _SmallModel(_Model):
         return np.array([8, 1, 6, 11, 2, 14, 4, 9, 5])
 
 
+class _CountingModel(_SmallModel):
+    """Its batches begin with sample 0."""
+
+    def samples(self, ranks: int) -> Any:
+        return np.arange(9)
+
+
+CASES = (  # model, ranks, batch sizes, learning rate, whether the ranks start alike, and what is new in this case
+    (_SmallModel(), 3, (6, 3), 0.1, True, "3 ranks share the batches evenly"),
+    (_SmallModel(), 2, (3, 5), 0.2, True, "the batches do not divide evenly"),
+    (_SmallModel(), 3, (3, 2), 0.1, True, "the last batch has fewer samples than there are ranks"),
+    (_SmallModel(), 2, (2, 2), 0.1, False, "every rank starts from different weights"),
+    (_CountingModel(), 2, (2, 1, 3), 0.1, True, "one shard holds only sample 0, and one batch only one sample"),
+    (_SmallModel(), 1, (3,), 0.1, True, "there is only one rank"),
+    (_Model(), 4, (8, 8, 8), 0.03, True, "4 ranks share batches of 8"),
+    (_Model(), 3, (7, 11, 5), 0.2, True, "the batches do not divide evenly"),
+    (_Model(), 5, (2, 12, 9, 31), 0.05, False, "5 ranks share batches of 2 to 31 samples"),
+)
+
+
 @judged
 @one_process()
 def check(train_replica: Answer) -> Outcome:
     """Train a least-squares model in cases of rising difficulty, and compare every replica with one process."""
-    model = choose(_Model(), _SmallModel())
-    cases: Sequence[tuple[int, tuple[int, ...], float, bool, str]] = choose(CASES, _SMALL)
-    for ranks, sizes, rate, alike, what in cases:
+    for model, ranks, sizes, rate, alike, what in CASES:
         batches = np.split(model.samples(ranks), np.cumsum(sizes))[:-1]
         run = simulate(_replica, ranks, model, train_replica, batches, rate, alike)
         call = call_of("train_replica", w=model.start(0), batches=batches, learning_rate=rate)
@@ -89,7 +93,9 @@ def check(train_replica: Answer) -> Outcome:
         example = Example(call, model.descend(batches, rate)[-1])
         point_to(needs=range(5), unit="step", example=example)
         if isinstance(run, Outcome):
-            return Outcome(False, f"{run.text}\nIn this case {what}.")
+            outcome = Outcome(False, f"{run.text}\nIn this case {what}.")
+            outcome._failure = replace(run._failure, lines=[*run._failure.lines, f"In this case {what}."])
+            return outcome
         if run[0][0] is None:
             return not_written("train_replica(comm, w, batches, gradient, learning_rate) gives None", train_replica)
         if problem := _diagnose(model, run, batches, rate):

@@ -9,20 +9,20 @@ import numpy as np
 from numpy.typing import NDArray
 
 from .._feedback.example import NO_RESULT, Example, Words, literal
-from ._feedback import choose, point_to
+from ._cases import seeded, split
+from ._failure import Diagnosis
+from ._feedback import point_to
 from .case_checks import Answer, Case, _is_close, check_cases, is_vector, returned
 from .outcome import Outcome, judged
 
 Array = NDArray[np.float64]
 GRADS = [[[4, 3, 1], [2, -5, 3]], [[-1, 2, 4], [6, 1, 0]], [[3, 1, 0], [0, 2, 7]], [[1, -7, 2], [3, 0, 1]]]
 THREE_RANKS = [[[6, 3, 0], [-3, 9, 3], [0, 6, -15]], [[3, -12, 6], [9, 0, 3], [-6, 3, 0]]]
-QUESTIONS: list[Case] = [(GRADS, [1, 1, 1, 1]), (GRADS, [1, 0.5, 2, 0.25]), (THREE_RANKS, [1, 0.5])]
-_SMALL: list[Case] = [([[[8, 0, 4], [0, 2, 6]], [[0, 2, 2], [2, 0, 0]]], [10, 5]), *QUESTIONS[::-1]]
-IDLE_STEPS = 24  # with zero gradients; top-1 empties the residuals of both stages in 6
+IDLE_STEPS = 24  # with zero gradients; top-1 empties the residuals of both stages in 8
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
-    """Draw cases for grading, by milestone. Powers of two keep the arithmetic exact, so ties break alike."""
+    """Draw cases that can flag a graded answer. Powers of two keep the arithmetic exact, so ties break alike."""
 
     def cases(exponents: Sequence[int]) -> list[Case]:
         return [
@@ -30,6 +30,16 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
         ]
 
     return {"a constant rate": cases([-1] * 6), "a changing rate": cases(range(-4, 2))}
+
+
+QUESTIONS: list[Case] = [
+    ([[[8, 0, 4], [0, 2, 6]], [[0, 2, 2], [2, 0, 0]]], [10, 5]),
+    ([[[-3, 1]]], [2]),  # one step on one rank
+    *((THREE_RANKS, [1, 0.5]), (GRADS, [1, 1, 1, 1]), (GRADS, [1, 0.5, 2, 0.25])),
+    ([[[0.5, -2, 0, 1], [0, 0, 0, 0]], [[0, 0, 0, 0], [0.25, 1, -3, 0]]], [0.25, 4]),
+    *seeded(fresh),
+]
+MILESTONES = split(QUESTIONS, "a constant rate", lambda _, rates: len(set(rates)) == 1, "a changing rate")
 
 
 @judged
@@ -54,18 +64,16 @@ def check(two_stage_updates: Answer, questions: Sequence[Case] = QUESTIONS) -> O
         rows = [np.asarray(row).tolist() for row in updates] if np.iterable(updates) else updates
         return rows, calls, _total(two_stage_updates, np.array(grads, float), np.array(rates, float))
 
-    cases = choose(questions, _SMALL)
     return check_cases(
         "two_stage_updates(grads, rates, compress)",
         two_stage_updates,
-        cases,
+        questions,
         _diagnose,
         "neither compression loses anything, and delayed gradients keep their learning rate",
         call,
         example=_example,
         mistakes=_mistakes,
         same=lambda runs, value: bool(runs) and _near(runs[0], value),
-        labels=choose([], ["`two_stage_updates`"] * len(cases)),
         fix="Each rank and the owner need a residual: what they had to send, minus what they sent. It keeps its "
         "learning rate if it is measured as a change of the weights.",
     )
@@ -106,8 +114,9 @@ def _mean_message(grads: list[Any], rates: list[float], feedback: bool = True) -
 
 def _diagnose(runs: Any, grads: list[Any], rates: list[float]) -> str | None:
     result, calls, total = runs or (None, 0, None)
-    if not (isinstance(result, list) and len(result) == len(rates) and all(is_vector(row, 3) for row in result)):
-        return returned(result, "The result needs one vector of 3 finite numbers for each step.")
+    n = len(grads[0][0])
+    if not (isinstance(result, list) and len(result) == len(rates) and all(is_vector(row, n) for row in result)):
+        return returned(result, f"The result needs one vector of {n} finite numbers for each step.")
     if np.count_nonzero(result, axis=1).max() > 1:
         return returned(result, "A vector that top-1 has compressed has at most one nonzero element.")
     if not _near(result[0], first := _top_1(_mean_message(grads, rates)[0])):
@@ -117,7 +126,8 @@ def _diagnose(runs: Any, grads: list[Any], rates: list[float]) -> str | None:
     if _near(total, np.dot(rates, np.mean(grads, axis=1))):
         return None
     lost = "it fails" if total is None else "the updates do not add up to the mean gradients times their rates"
-    return f"goes wrong after its first update\nWhen {IDLE_STEPS} steps with zero gradients follow, {lost}."
+    text = f"goes wrong after its first update\nWhen {IDLE_STEPS} steps with zero gradients follow, {lost}."
+    return Diagnosis(text, f"it {text}")
 
 
 def _example(runs: Any, grads: list[Any], rates: list[float]) -> Example:

@@ -116,6 +116,8 @@ class Answer(LearnerFunction):
             self.shared.update(snapshot, effects)
         if not raised:
             return value
+        if raised == Borrowed.__name__:
+            raise Borrowed(str(value))
         if self.shared and (masters := self.shared.exception(own_name)):
             error = masters.__new__(masters)  # its constructor may take anything
             error.args = (value,)

@@ -1,7 +1,4 @@
-"""The text of a submission, as the grader reads and prints it."""
-
-from .._cells import parsed as parsed
-from .._cells import plain as plain
+"""The text of a submission, as the grader prints it."""
 
 
 def printable(text: str) -> str:

@@ -1,10 +1,13 @@
-"""Run a master's checks on one version of an answer, with fresh data. The master's code is trusted."""
+"""Run a master's checks on one version of an answer. The master's code is trusted.
+
+A check runs exactly as the master calls it, and that decides whether the answer passes. Partial credit comes from the
+exercise's `MILESTONES`. The seed only selects extra inputs, which can flag a passing answer but never change its mark.
+"""
 
 import ast
 import contextlib
 import copy
 import os
-import re
 import sys
 import zlib
 from collections.abc import Callable, Mapping
@@ -15,17 +18,17 @@ import numpy as np
 from ...verdicts import BadInput, NoResource, RinglabError, StartupFailed, machine
 from ...verdicts.locations import Line
 from .. import exercises
-from ..exercises.outcome import STUB
+from ..exercises._failure import NOT_RIGHT, exception_of, line_of
+from ..exercises.outcome import Outcome
 from ..judge.verdict import Verdict
 from . import asked, master_files, statements, transfer
-from .answer import Version
+from .answer import Borrowed, Version
 from .asked import Exercise
 from .replay import HOOK
 from .scope import Scope
 
-CODES = re.compile(r"\b(BAD_INPUT|CLOSED|DEADLOCK|EXCEPTION|EXITED|KILLED|MISMATCH|STALL|UNREAD|WRONG_RESULT)\b")
-MACHINE_FAULT = re.compile(rf"\b({NoResource.verdict}|{StartupFailed.verdict}): ")
-BORROWED = re.compile(r"\bBorrowed: (it uses ringlab's own [\w.]+)")
+MACHINE_FAULTS = (NoResource.verdict, StartupFailed.verdict)
+FATAL = ("STALL", "KILLED", "EXITED")  # too slow to try again for each milestone
 
 
 class Result(NamedTuple):
@@ -37,6 +40,8 @@ class Result(NamedTuple):
     line: int = 0
     passed: frozenset[str] = frozenset()  # the fingerprints of the tests that passed before one failed
     ran: tuple[statements.Statement, ...] = ()  # the master's statements on which `text` may depend
+    flag: str = ""  # how an answer that passed fails on other inputs
+    wrong_signature: bool = False
 
 
 class CheckFailed(Exception):
@@ -94,6 +99,7 @@ class Run(ast.NodeTransformer):
         self._known = statements.aliases(exercise.steps)
         self._rng = np.random.default_rng([seed, zlib.crc32(exercise.name.encode())])
         self._last = Result(1.0, "PASSED", "passed all tests")
+        self._flag = ""
 
     def visit_Call(self, node: ast.Call) -> ast.AST:
         if name := asked.checker(node, self._known):
@@ -143,7 +149,7 @@ class Run(ast.NodeTransformer):
                 self._last = _of_error(error, source)
                 break
             passed.update([step.fingerprint] if is_test else [])
-        return self._last._replace(passed=frozenset(passed), ran=tuple(ran))
+        return self._last._replace(passed=frozenset(passed), ran=tuple(ran), flag=self._flag)
 
     def _check(self, name: str, check: Callable[..., Any], /, *args: Any, **options: Any) -> Any:
         if self._wrapped is not None:
@@ -163,34 +169,65 @@ class Run(ast.NodeTransformer):
         return outcome
 
     def _builtin(self, name: str, check: Callable[..., Any], args: tuple[Any, ...], options: dict[str, Any]) -> Any:
+        module = None
         if not name.startswith(asked.EXERCISES):
-            timeout = max(patience(), options.get("timeout", 0))
-            verdict = check(*args, **options | {"seed": int(self._rng.integers(2**32)), "timeout": timeout})
-            self._last = _of_outcome(name, verdict)
-            return verdict
-        module = getattr(exercises, name.split(".")[2])
-        fresh = hasattr(module, "fresh") and "questions" not in options and len(args) <= len(self._exercise.answers)
-        parts = module.fresh(self._rng) if fresh else {"the lesson's questions": None}
-        passed: list[str] = []
-        failures = []
-        for part, questions in parts.items():
-            outcome = check(*args, **options, **({} if questions is None else {"questions": questions}))
-            result = _of_outcome(name, outcome)
-            if result.verdict in ("BORROWED", "NOT_WRITTEN") and (result.verdict == "BORROWED" or not passed):
-                self._last = result
-                return outcome
-            if outcome:
-                passed.append(part)
-                continue
-            failures.append(result._replace(text=f"{part}: {result.text.removeprefix('not right yet: ')}"))
-            if result.verdict != "WRONG":  # it hangs or dies: no need to see that again
-                break
-        self._last = Result(1.0, "PASSED", f"right for {', '.join(passed)}")
-        if failures:
-            text = failures[0].text + (f" ({self._last.text})" if passed else "")
-            share = (len(passed) + failures[0].share) / len(parts)
-            self._last = failures[0]._replace(share=share, text=text)
+            options = options | {"timeout": max(patience(), options.get("timeout", 0))}
+        elif "questions" not in options and len(args) <= len(self._exercise.answers):
+            module = getattr(exercises, name.split(".")[2])
+
+        def run(**changes: Any) -> Result:
+            return _of_outcome(name, check(*args, **options | changes))
+
+        outcome = check(*args, **options)
+        self._last = _of_outcome(name, outcome)
+        milestones = getattr(module, "MILESTONES", {})
+        if self._last.verdict == "PASSED":
+            if milestones:
+                self._last = self._last._replace(text=f"right for {', '.join(milestones)}")
+            self._flag = self._flag or _first_failure(run, self._other_inputs(name, module))
+        elif len(milestones) > 1 and self._last.verdict != "BORROWED":
+            self._last = _partial_credit(self._last, run, milestones)
         return outcome
+
+    def _other_inputs(self, name: str, module: Any) -> list[dict[str, Any]]:
+        """Return the options with which a check uses inputs that the student has not seen."""
+        if not name.startswith(asked.EXERCISES):
+            return [{"seed": int(self._rng.integers(2**32))}]
+        drawn = module.fresh(self._rng) if hasattr(module, "fresh") else {}
+        if drawn is getattr(module, "MILESTONES", None):  # the capstone has no others
+            return []
+        return [{"questions": questions} for questions in drawn.values()]
+
+
+def _first_failure(run: Callable[..., Result], inputs: list[dict[str, Any]]) -> str:
+    for options in inputs:
+        result = run(**options)
+        if result.verdict != "PASSED":
+            return result.text
+    return ""
+
+
+def _partial_credit(failed: Result, run: Callable[..., Result], milestones: Mapping[str, Any]) -> Result:
+    """Give an answer that has failed its check an equal share for each milestone that it passes, but never for all."""
+    passed: list[str] = []
+    missed: list[str] = []
+    for milestone, questions in milestones.items():
+        result = run(questions=questions)
+        if result.verdict == "BORROWED" or (result.verdict == failed.verdict == "NOT_WRITTEN" and not passed):
+            return result
+        if result.verdict == "PASSED":
+            passed.append(milestone)
+            continue
+        if not missed:
+            failed = result._replace(text=f"{milestone}: {result.text}")
+        missed.append(milestone)
+        if result.verdict in FATAL:
+            break
+    if not missed:
+        passed.pop()
+    if not passed:
+        return failed
+    return failed._replace(share=len(passed) / len(milestones), text=f"{failed.text} (right for {', '.join(passed)})")
 
 
 def _is_masters_mistake(error: BaseException) -> bool:
@@ -201,11 +238,12 @@ def _is_masters_mistake(error: BaseException) -> bool:
 
 
 def _of_error(error: BaseException, source: str) -> Result:
-    if borrowed := BORROWED.search(str(error)):
-        return Result(0.0, "BORROWED", borrowed[1])
+    if isinstance(error, Borrowed):
+        return Result(0.0, "BORROWED", str(error))
     if isinstance(error, RinglabError):
-        verdict = "WRONG" if " raised AssertionError" in error.lines[0] else error.verdict  # in a launched program
-        return Result(0.0, verdict, error.lines[0], _line(str(error)))
+        exception = exception_of(error)
+        verdict = "WRONG" if exception[0] == "AssertionError" else error.verdict  # in a launched program
+        return _unless_borrowed(Result(0.0, verdict, error.lines[0], line_of(error)), exception)
     if isinstance(error, AssertionError) or not isinstance(error, Exception):
         return Result(0.0, "WRONG", str(error) or f"`{source}` failed")
     return Result(0.0, "EXCEPTION", f"`{source}` raised {type(error).__name__}: {error}")
@@ -214,10 +252,14 @@ def _of_error(error: BaseException, source: str) -> Result:
 def _of_outcome(name: str, outcome: Any) -> Result:
     """Interpret what a check returned: a verdict, an outcome, a share of the credit, a truth value or None."""
     if isinstance(outcome, Verdict):
-        line = Line(outcome.finding.line or 0, outcome.finding.file or "") if outcome.finding else 0
-        if outcome.borrowed:
-            return Result(0.0, "BORROWED", f"it uses ringlab's own {outcome.borrowed[0]}", line)
-        result = Result(outcome.credit, outcome.verdict or "PASSED", outcome.lines[0], line)
+        result = _of_verdict(outcome)
+    elif isinstance(outcome, Outcome) and not outcome:
+        failure = outcome._failure
+        text = outcome.text.removeprefix(NOT_RIGHT)
+        if failure.verdict == "BORROWED":
+            text = failure.lines[0]
+        result = Result(0.0, failure.verdict, text, failure.line, wrong_signature=failure.wrong_signature)
+        result = _unless_borrowed(result, failure.exception)
     elif isinstance(outcome, (int, float, np.number)) and not isinstance(outcome, bool):
         if not 0 <= float(outcome) <= 1:
             raise CheckFailed(f"{name} returned {outcome}, but a share of the credit must be between 0 and 1")
@@ -227,17 +269,25 @@ def _of_outcome(name: str, outcome: Any) -> Result:
     elif outcome is None or outcome:
         result = Result(1.0, "PASSED", f"passed {name}")
     else:
-        text = str(getattr(outcome, "text", f"it did not pass {name}"))
-        code = CODES.search(text)
-        result = Result(
-            0.0, "NOT_WRITTEN" if text.startswith(STUB) else code[1] if code else "WRONG", text, _line(text)
-        )
-    if MACHINE_FAULT.search(result.text):
+        result = Result(0.0, "WRONG", str(getattr(outcome, "text", f"it did not pass {name}")))
+    if result.verdict in MACHINE_FAULTS:
         raise NoResource(result.text)
-    borrowed = BORROWED.search(result.text)
-    return Result(0.0, "BORROWED", borrowed[1]) if borrowed else result
+    return result
 
 
-def _line(text: str) -> int:
-    found = re.search(r"\bline (\d{1,6})(?:(?: in \S+)? of (cell \d+|\S+))?", text)
-    return Line(int(found[1]), found[2] or "") if found else 0
+def _of_verdict(verdict: Verdict) -> Result:
+    finding = verdict.finding
+    line = Line(finding.line or 0, finding.file or "") if finding else 0
+    if verdict.borrowed:
+        return Result(0.0, "BORROWED", f"it uses ringlab's own {verdict.borrowed[0]}", line)
+    result = Result(verdict.credit, verdict.verdict or "PASSED", verdict.lines[0], line)
+    if finding is None:
+        return result
+    if isinstance(finding.error, (NoResource, StartupFailed)):
+        raise finding.error
+    return _unless_borrowed(result._replace(wrong_signature=finding.family == "signature"), exception_of(finding.error))
+
+
+def _unless_borrowed(result: Result, exception: tuple[str, str]) -> Result:
+    kind, message = exception
+    return Result(0.0, "BORROWED", message) if kind == Borrowed.__name__ else result

@@ -49,7 +49,12 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--canvas", metavar="FILE", help="write the Canvas gradebook here, and leave --roster unchanged")
     add("--out-of", type=float, metavar="N", help="full marks (default: the roster's maximum, or the sum of points)")
     add = parser.add_argument_group("running").add_argument
-    add("--seed", type=int, metavar="N", help="seed of the test data (default: the one in --csv, or a new one)")
+    add(
+        "--seed",
+        type=int,
+        metavar="N",
+        help="seed of the extra inputs that can flag an answer (default: the one in --csv, or a new one)",
+    )
     add("--jobs", type=int, metavar="N", help="files to grade in parallel (default: one per core)")
     add("--memory", type=float, default=1, metavar="GB", help="memory limit per process (default: 1)")
 
@@ -167,7 +172,7 @@ class _Job:
         lines = [*tables.summary(grades, self.owners, full), *self.decisions.notes, *self._warnings(grades, points)]
         if points:
             counted = ", ".join(f"{name} ({weight:g})" for (_, name), weight in points.items())
-            lines.append(f"Exercises and points: {counted}. Test data from --seed {self.seed}.")
+            lines.append(f"Exercises and points: {counted}. Extra inputs from --seed {self.seed}.")
         if len({lesson for lesson, _ in points}) > 1 and not self.assignment.lessons:
             lines.append("Every lesson that anyone handed in counts. To choose, add --lesson 03, for example.")
         if self.undated:

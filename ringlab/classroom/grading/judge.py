@@ -23,6 +23,7 @@ from .marks import NOT_IN_COPY, Mark, short
 from .submission import Notebook
 from .versions import Versions, earlier_stages
 
+MAX_CASE = 1500  # characters of the note on a flagged answer
 SOLVED = "the progress file says that it was solved"
 
 
@@ -111,7 +112,7 @@ def _best_mark(
 def _relevance(mark: Mark) -> tuple[bool, float, int]:
     """Rank failures: first what might be right, then by credit, then by how much the verdict tells."""
     telling = {"MISSING": -3, "NOT_WRITTEN": -1, "NO_PYTHON": 1, "BORROWED": 2}.get(mark.verdict, 0)
-    if "is called as" in mark.text or "is called with" in mark.text:  # another function with the same name
+    if mark.wrong_signature or mark.verdict == "BAD_INPUT":  # another function with the same name
         telling = -2
     return mark.ungraded or mark.disputed, mark.share, telling
 
@@ -125,11 +126,15 @@ def _check(
         return stub, frozenset()
     for _ in range(2):
         try:
-            share, verdict, text, line, passed, ran = joint_run.evaluate(exercise, version, seed)
-            if not share and definition and asked.is_left_blank(definition.node, exercise.stub):
-                return stub, passed
-            mark = _mark(exercise, share, verdict, text, _line(notebook, version.first.cell, line))
-            return mark._replace(hidden=not _is_public(ran, notebook, exercise)), passed
+            result = joint_run.evaluate(exercise, version, seed)
+            if not result.share and definition and asked.is_left_blank(definition.node, exercise.stub):
+                return stub, result.passed
+            line = _line(notebook, version.first.cell, result.line)
+            mark = _mark(exercise, result.share, result.verdict, result.text, line)
+            if result.flag and result.verdict == "PASSED":
+                mark = mark._replace(flagged=True, note=short(f"fails on another input: {result.flag}", MAX_CASE))
+            hidden = not _is_public(result.ran, notebook, exercise)
+            return mark._replace(hidden=hidden, wrong_signature=result.wrong_signature), result.passed
         except (NoResource, StartupFailed) as error:  # this machine's fault, and perhaps only for a moment
             cause = f"{error.verdict}: {error.lines[0]}"
         except checks.CheckFailed as error:
@@ -198,7 +203,7 @@ def _compare_with_saved_check(
     if passed and mark.verdict not in ("PASSED", "BORROWED"):
         return mark._replace(note=passed[0], disputed=True)
     if mark.verdict == "PASSED" and not passed and False in saved.values() and checks.is_builtin(exercise):
-        return mark._replace(note="no saved check shows a pass")
+        return mark._replace(note=mark.note or "no saved check shows a pass")
     return mark
 
 

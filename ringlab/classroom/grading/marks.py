@@ -24,6 +24,8 @@ class Mark(NamedTuple):
     note: str = ""
     disputed: bool = False  # there is evidence that the answer worked for the student
     hidden: bool = False  # `text` may reveal a test that the student does not have, so it is for the teacher only
+    flagged: bool = False  # it passed, but `note` has another input on which it fails
+    wrong_signature: bool = False  # the function does not take the exercise's arguments
 
     @classmethod
     def of_file(cls, verdict: str, text: str) -> "Mark":
@@ -36,7 +38,7 @@ class Mark(NamedTuple):
         return self.verdict in UNGRADED or (self.verdict == "KILLED" and not self.exercise)
 
 
-def short(text: object) -> str:
+def short(text: object, limit: int = MAX_TEXT) -> str:
     """Make a student's text safe for a terminal or a table: one line, of limited length, without control codes."""
     line = printable(" ".join(str(text).split()))
-    return line if len(line) <= MAX_TEXT else line[: MAX_TEXT - 4] + " ..."
+    return line if len(line) <= limit else line[: limit - 4] + " ..."

@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from types import CodeType
 
-from . import cells
+from .. import _cells
 
 FLAGS = ast.PyCF_ALLOW_TOP_LEVEL_AWAIT | __future__.annotations.compiler_flag
 FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
@@ -77,7 +77,7 @@ def parse(sources: Iterable[str]) -> tuple[list[Statement], dict[int, SyntaxErro
         warnings.simplefilter("ignore")  # invalid escape sequences and the like
         for cell, source in enumerate(sources, 1):
             try:
-                found += [Statement.of(part, cell) for node in cells.parsed(source).body for part in _split(node)]
+                found += [Statement.of(part, cell) for node in _cells.parsed(source).body for part in _split(node)]
             except SyntaxError as error:
                 broken[cell] = error
             except (RecursionError, ValueError):

@@ -23,6 +23,7 @@ from .._feedback.execution import Execution, Rank, Step
 from .._feedback.explain import Attempt
 from .._feedback.phrases import in_a_list
 from .._feedback.repeat import Repeat, repeat
+from .._feedback.report import Lead
 from .._feedback.table import Style
 from . import _wrong_steps, data, faults, ringlike
 from ._events import is_renumbered
@@ -38,8 +39,9 @@ LEGEND = "An array whose elements are all equal is shown as one number."
 def lead_of(ranks: int, finding: Finding) -> str:
     """Return the start of a verdict's first line."""
     if finding.verdict == "OVER_BOUND":
-        return "correct, but over the limit: "
-    return f"not right yet, with {plural(ranks, 'rank')}{f' and {finding.size}' * bool(finding.size)}: "
+        return Lead("correct, but over the limit: ", ": correct, but over the limit")
+    case = f" with {plural(ranks, 'rank')}{f' and {finding.size}' * bool(finding.size)}"
+    return Lead(f"not right yet,{case}: ", case)
 
 
 def prints_of(judged: Any) -> str:
@@ -81,6 +83,8 @@ class FailingCase:
             self.ranks,
             judged.timeout,
             verdict=finding.verdict,
+            exception=finding.exception,
+            returned_none=finding.fill.get("returned") == "None",
             rank=finding.rank or 0,
             locate=self._locate,
             needs=range(4 * self.plain),

@@ -10,7 +10,7 @@ from ...ranks.reduction import check_op
 from ...ranks.serialization.shipping import ship
 from ...ranks.supervision.reports import Story
 from ...ranks.worker.traces_left import LIBRARIES
-from ...runs.arguments import check_options, resolve
+from ...runs.arguments import builtin_name, check_options, resolve
 from ...runs.foreign_code import adapter_advice
 from ...runs.probe import probe_in_worker
 from ...runs.tracer import trace_provenance
@@ -123,6 +123,7 @@ def check(
     given.choice("what", what, (*WHATS, *CARDS))
     timeout = check_options(wire, timeout) + getattr(function, "startup_seconds", 0.0)
     shift = given.whole("shift", shift, None)
+    at_most = builtin_name(at_most) or at_most
     grades.check_at_most(at_most)
     confirm = os.environ.get("RINGLAB_CONFIRM") != "off" if confirm is None else given.truth("confirm", confirm)
     seed = None if seed is None else given.whole("seed", seed, 0)

@@ -19,6 +19,7 @@ from ...runs.spec import RunSpec
 from ...runs.warm import shared_world, single_world
 from ...verdicts import NoResource, RinglabError, StartupFailed, WrongResult, given
 from ...verdicts.wording import listed, plural, ranks_of
+from ..exercises._failure import exception_of
 from . import faults
 from .endings import line_in_own_file, mend, own_frames
 from .finding import Finding
@@ -280,9 +281,10 @@ def _from_error(error, case):
     """The Finding of a run with numbers that ended in a verdict of the lab."""
     fill = {"why": case.why()}
     family = "only_here"
+    kind, message = exception_of(error)
     if error.verdict == "EXCEPTION":
-        told = (error.lines[0].partition(" raised ")[2] or error.lines[0]).partition(" in round ")[0]
-        kind, _, text = told.partition(": ")
+        text = message.partition("\n")[0][:160]
+        told = f"{kind}: {text}" if text else kind or error.lines[0]
         family, fill = "raised", {"error": told, "mend": mend(kind, text)}
         if kind == "IndexError":  # the indices were right for equal chunks
             fill["mend"] = f"It works for equal chunks. {case.why()} Check how the buffer is split and indexed."
@@ -300,6 +302,7 @@ def _from_error(error, case):
         fill=fill,
         size=case.in_words(),
         details=(*error.lines[1:], *error.details),
+        exception=kind,
     )
 
 

@@ -112,6 +112,7 @@ def _raised(seen):
     error = f"{ended['type']}: {text}" if text else ended["type"]
     if _is_blank(ended):
         return Finding("NOT_WRITTEN", "blank", "a blank has not been filled in", **common)
+    common["exception"] = ended["type"]
     fill = {"error": error, "mend": mend(ended["type"], text)}
     text = f"{place} rank {rank} raised {error}"
     if ended["instead"] and not ended["instead"][0].startswith("raised"):

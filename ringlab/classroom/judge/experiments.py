@@ -16,6 +16,7 @@ from typing import Any
 from ...runs.arguments import check_function
 from ...verdicts._autograders import is_grading
 from .._feedback.example import NO_RESULT, Example, Words
+from ..exercises._failure import Failure
 from ..exercises._feedback import collecting, report_on
 from ..exercises.asking import Raised, ask
 from ..exercises.hand import CARDS
@@ -37,7 +38,7 @@ def check_experiment(function, what, timeout):
     if answer is None:
         return _verdict(name, card, Finding("NOT_WRITTEN", "experiment", f"not written yet: {name}() gives None"))
     if isinstance(answers, Outcome):
-        finding = Finding("EXCEPTION", "experiment", answers.text)
+        finding = Finding("EXCEPTION", "experiment", answers.text, error=attempts.last and attempts.last.error)
     elif text := _wrong(card, answer, card.found, function) or _blind(card, answer, function, timeout):
         finding = Finding("WRONG_RESULT", "experiment", f"not yet: {text}")
     else:
@@ -48,7 +49,10 @@ def check_experiment(function, what, timeout):
     example = Example(
         f"`{name}()`, for the claim: {card.says}", wanted, NO_RESULT if isinstance(answer, Raised) else answer
     )
-    report = report_on(finding.text, replace(attempts.last, example=example), "")
+    failure = answers._failure if isinstance(answers, Outcome) else Failure(lead="", lines=finding.text.split("\n"))
+    if isinstance(answer, Raised):
+        failure = replace(failure, verdict="EXCEPTION", exception=answer.exception)
+    report = report_on(failure, replace(attempts.last, example=example), "")
     return _verdict(name, card, finding, replace(report, printed=""))  # the run has shown its prints
 
 

@@ -32,3 +32,4 @@ class Finding(NamedTuple):
     file: str | None = None  # of `line`; by default that of the function
     step: Any = None  # the `seen.Step` at which it goes wrong
     buffers: list | None = None  # the inputs, when it went wrong with numbers
+    exception: str = ""  # the type of what was raised

@@ -22,6 +22,7 @@ from .._feedback.example import Example, Words, literal
 from .._feedback.repeat import capturing_prints
 from .._feedback.report import Report
 from ..exercises import _feedback
+from ..exercises._failure import Failure, exception_of
 from ..exercises.asking import Raised, ask
 from ..exercises.case_checks import is_vector
 from ._magnitudes import is_misscaled, wrong_factor
@@ -33,6 +34,7 @@ RANKS, SIZES = 4, (16, 260, 1)
 BESIDE = 16  # bytes: a scale and an offset for each array, which count for much in short ones only
 STEPS = 400  # so that the largest of 260 can be sent alone, and all have their turn
 SHARED = 40  # messages of the last steps, which all ranks get and decompress
+MAGNITUDES = (0.25, 5, 20, 100)  # of vectors that are smaller and larger than the gradients
 WORDS = {  # family -> (what is wrong with it, how to mend it)
     "pair_unwritten": (
         "compress turns an array into a message, and decompress turns the message back into an array.",
@@ -58,6 +60,10 @@ WORDS = {  # family -> (what is wrong with it, how to mend it)
     "pair_scale": (
         "Error feedback can make up for wrong magnitudes over time, but each message should approximate its input.",
         "decompress has to undo what compress does to the values, apart from the rounding.",
+    ),
+    "pair_direction": (
+        "Gradients can have any scale, and the decoded vector must have a positive dot product with the input.",
+        "Does the format assume a range of values? Send a scale with the message, or clip what does not fit.",
     ),
     "pair_bytes": (
         "Send fewer elements, or fewer bits per element. Indices and scales count towards the size.",
@@ -113,8 +119,11 @@ def _report(method, found, most, timeout):
         for index, result in enumerate(results or ()):
             if example := _example(found, most, result, *cases[index]):
                 _feedback.point_to(case=index, example=example)
-                text = f"the round trip raised {result.text}" if isinstance(result, Raised) else found.text
-                return _feedback.report_on(f"not right yet: {text}", attempts.last, "")
+                failure = Failure(lines=[found.text])
+                if isinstance(result, Raised):
+                    lines = [f"the round trip raised {result.text}"]
+                    failure = Failure("EXCEPTION", lines=lines, exception=result.exception)
+                return _feedback.report_on(failure, attempts.last, "")
     return None
 
 
@@ -135,7 +144,7 @@ def _example(found, most, result, size, spike):
     held = held if spike is None else f"{size} zeros, except that `x[{spike}]` is {x[spike]:g}"
     call, near = f"`decompress(compress(x))`, where `x` is {held}", Words(f"an approximation of `x`, of length {size}")
     if isinstance(result, Raised):
-        return result.text.partition(":")[0] in found.text and Example(call, near)
+        return result.exception[0] == exception_of(found.error)[0] and Example(call, near)
     nbytes, decoded = result
     if found.family == "pair_bytes":
         limit = int(min(most * x.nbytes, x.nbytes - 1))
@@ -174,7 +183,7 @@ def _verdict(name, found, lines, printed, details=(), report=None):
 def _try(comm, method, first):
     """On a rank, for each size: what all said in the last steps, and what this one sent, had to send, and owes.
 
-    After those comes the factor by which decoded values are off, or None.
+    After those come the result of `_reversed_at`, and the factor by which decoded values are off, or None.
     """
     if method.squeeze(np.arange(1.0, 5)) is None:
         return None
@@ -197,7 +206,17 @@ def _try(comm, method, first):
     halves = (_gradient(np.arange(max(SIZES)), comm.rank, step) / 2 for step in range(8))
     plain = [np.array([x, method.decompress(method.compress(x))], float) for x in halves]
     factor = functools.partial(wrong_factor, lambda x: method.decompress(method.compress(x)), max(SIZES))
-    return [*sums, factor(*np.hstack(plain)) or factor(*np.hstack(trips))]
+    return [*sums, _reversed_at(method), factor(*np.hstack(plain)) or factor(*np.hstack(trips))]
+
+
+def _reversed_at(method):
+    """The first of MAGNITUDES at which a decoded vector points away from its input, with its first values; or None."""
+    for magnitude in MAGNITUDES:
+        x = np.resize(np.array([magnitude, -magnitude], np.float32), max(SIZES))
+        decoded = method.decompress(method.compress(x.copy()))
+        if decoded.any() and not x.astype(float) @ decoded > 0:
+            return magnitude, decoded[:4].tolist()
+    return None
 
 
 def _gradient(places, rank, step):
@@ -236,4 +255,8 @@ def _look(returned):
     if (factor := returned[0][-1]) is not None:
         text = f"the magnitudes are wrong: on test gradients, nonzero decoded values are {factor:.3g} times the inputs"
         return Finding("WRONG_RESULT", "pair_scale", text), share
+    if returned[0][-2] is not None:
+        magnitude, decoded = returned[0][-2]
+        text = f"a vector that alternates between {magnitude:g} and {-magnitude:g} loses its direction:"
+        return Finding("WRONG_RESULT", "pair_direction", f"{text} decoded, it begins with {literal(decoded)}"), share
     return None, share

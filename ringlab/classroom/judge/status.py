@@ -8,6 +8,7 @@ from typing import Literal
 from ...trace.trace import Trace
 from ...views import palette
 from ...views.built import _notebook_script
+from .._feedback.report import Lead
 
 Status = Literal["passed", "failed", "not attempted"]
 LOOKS = {
@@ -25,8 +26,8 @@ def banner(status: Status, lead: str = "") -> str:
     first paragraph that follows, and keeps keys that are pressed in the report from Jupyter's shortcuts.
     """
     words, colour = LOOKS[status]
-    words += escape(lead.removeprefix("not right yet,").rstrip(": ")) if lead.startswith("not right yet,") else ""
-    words += ": correct, but over the limit" * lead.startswith("correct")
+    if isinstance(lead, Lead):
+        words += escape(lead.remark)
     red, green, blue = bytes.fromhex(colour[1:])
     style = f"border-left:5px solid {colour};background-color:rgba({red},{green},{blue},0.16);padding:4px 10px"
     style += ";margin-bottom:6px;max-width:850px"

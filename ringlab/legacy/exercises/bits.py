@@ -8,7 +8,7 @@ import functools
 from ...classroom.exercises._feedback import point_to
 from ...classroom.exercises.arrays import listed
 from ...classroom.exercises.asking import Raised, ask
-from ...classroom.exercises.outcome import Outcome, judged, not_written
+from ...classroom.exercises.outcome import Outcome, judged, not_written, wrong
 from ...numerics.orders import swapped
 from ...runs.run import run
 
@@ -24,10 +24,16 @@ def traced(p):
 
 
 def fresh(rng):
-    """Questions for who grades, by milestone."""
+    """Questions that can flag a graded answer, by milestone."""
     large = int(rng.integers(9, 16))
     known = {"a ring of 4": [4], "small rings": range(2, 9), f"a ring of {large}": [large]}
     return {name: [(chunk, p) for p in rings for chunk in range(p)] for name, rings in known.items()}
+
+
+MILESTONES = {
+    name: [(chunk, p) for p in rings for chunk in range(p)]
+    for name, rings in {"a ring of 4": [4], "smaller rings": [2, 3], "larger rings": RANKS[3:]}.items()
+}
 
 
 @judged
@@ -39,17 +45,17 @@ def check(order, questions=None):
     if isinstance(answers, Outcome):
         return answers
     if answers[0] is None or answers[0] == []:
-        return not_written(f"order{asked[0]} gives {answers[0]}", order)
+        return not_written(f"order{asked[0]} gives {answers[0]}", order if answers[0] is None else None)
     for index, (question, said) in enumerate(zip(asked, answers)):
         point_to(case=index)
         chunk, p = question
         if isinstance(said, Raised):
-            return Outcome(False, f"not right yet: order{question} raised {said.text}, at {said.where}")
+            return said.outcome(f"order{question}")
         if not isinstance(said, list) or sorted(map(repr, said)) != sorted(map(repr, range(p))):
-            return Outcome(False, f"not right yet: order{question} says {said}; each of the {p} ranks must appear once")
+            return wrong(f"order{question} says {said}; each of the {p} ranks must appear once")
         if swapped(_as_added(said)) != swapped(traced(p)[chunk]):
-            said_as = f"not right yet: order{question} says {said}, the trace says {traced(p)[chunk]}"
-            return Outcome(False, "\n".join([said_as, *_hint(chunk, p, said)]))
+            said_as = f"order{question} says {said}, the trace says {traced(p)[chunk]}"
+            return wrong("\n".join([said_as, *_hint(chunk, p, said)]))
     return Outcome(True, f"passed: the traces agree for every chunk, P = {RANKS[0]} to {RANKS[-1]}")
 
 

@@ -5,9 +5,10 @@ Judged against an account of every bucket: ready, sent when the one before has g
 
 import math
 
+from ...classroom.exercises._cases import split
 from ...classroom.exercises._feedback import point_to
 from ...classroom.exercises.case_checks import _example_of, results_of
-from ...classroom.exercises.outcome import Outcome, judged
+from ...classroom.exercises.outcome import Outcome, judged, wrong
 from ...training.buckets import ring_seconds, timeline
 
 FAST, SLOW = (1e9, 0.1, 8, 1e-6, 1 / 50e9), (1e9, 0.1, 8, 50e-6, 1 / 12.5e9)
@@ -25,13 +26,16 @@ def account(n, nbytes, backward, ranks, alpha, beta):
 
 
 def fresh(rng):
-    """Questions for who grades, by milestone: backward, or the link, is what takes longer."""
+    """Questions that can flag a graded answer, by milestone: backward, or the link, is what takes longer."""
 
     def cases(nbytes, backward):
         ranks, counts = map(int, rng.integers(2, 64, 4)), map(int, rng.integers(2, 60, 4))
         return [(n, nbytes, backward, p, 1e-6 * int(rng.integers(1, 9)), 1e-10) for n, p in zip(counts, ranks)]
 
     return {"slow backward": cases(1e9, 2.0), "a slow link": [*cases(1e10, 0.1), (1, *FAST)]}
+
+
+MILESTONES = split(QUESTIONS, "slow backward", lambda n, *setting: setting == FAST, "a slow link")
 
 
 @judged
@@ -46,10 +50,10 @@ def check(exposed, questions=QUESTIONS):
         point_to(example=example(said, *question))
         right = account(*question)
         if isinstance(said, bool) or not isinstance(said, (int, float)):
-            return Outcome(False, f"not right yet: exposed{question} gives {said}, but must return seconds")
+            return wrong(f"exposed{question} gives {said}, but must return seconds")
         if not math.isclose(said, right, rel_tol=1e-6):
             text = f"{question[0]} buckets: you say {1e3 * said:.3f} ms, but the recurrence gives {1e3 * right:.3f}"
-            return Outcome(False, f"not right yet: {text}{_hint(said, *question)}")
+            return wrong(f"{text}{_hint(said, *question)}")
     return Outcome(True, "passed: 35.01, 8.76, 3.51, 0.89 and 0.36 ms for 1, 4, 10, 40 and 100 buckets; never 0")
 
 

@@ -6,8 +6,8 @@ what `compress` lets through; and the three ranks that fly off without a memory 
 
 import numpy as np
 
-from ...classroom.exercises.outcome import Outcome, judged, not_written
-from ...classroom.exercises.playing import takes, two
+from ...classroom.exercises.outcome import Outcome, judged, not_written, wrong
+from ...classroom.exercises.playing import ended_by, takes, two
 from ...compression.sparse import top_k
 from ...programs.launch import launch
 from ...ranks.reduction import numbers
@@ -19,7 +19,7 @@ RATE, STEPS = 0.05, 1000
 
 
 def fresh(rng):
-    """GRADIENTS for who grades: no two numbers that compress could not choose between."""
+    """GRADIENTS that can flag a graded answer: no two numbers that compress could not choose between."""
     return {"six gradients": rng.permutation(np.arange(-8, 10)).reshape(6, 3) + rng.integers(1, 99, (6, 3)) / 1000}
 
 
@@ -35,14 +35,14 @@ def check(step, questions=GRADIENTS):
     try:
         (told,) = launch(_tell, ranks=1, args=(step, questions), progress=False)
     except RinglabError as error:
-        return Outcome(False, f"not right yet: {error.lines[0]}")
+        return ended_by(error, error.lines[0])
     if told["none"]:
         return not_written("step(grad, memory, compress) gives None", step)
-    wrong = told["wrong"] or _wrong(questions, *told["steps"])
-    if wrong:
-        return Outcome(False, f"not right yet: {wrong}")
+    problem = told["wrong"] or _wrong(questions, *told["steps"])
+    if problem:
+        return wrong(problem)
     if not told["far"] < 1e-6:
-        return Outcome(False, f"not right yet: the three ranks end {told['far']:.3g} away from the minimum")
+        return wrong(f"the three ranks end {told['far']:.3g} away from the minimum")
     return Outcome(True, "passed: messages and residual add up to the gradients, and the example converges")
 
 

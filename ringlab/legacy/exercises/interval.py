@@ -6,9 +6,10 @@ most 1 % more than with the best interval.
 
 import math
 
+from ...classroom.exercises._cases import split
 from ...classroom.exercises._feedback import point_to
 from ...classroom.exercises.case_checks import _example_of, results_of
-from ...classroom.exercises.outcome import Outcome, judged
+from ...classroom.exercises.outcome import Outcome, judged, wrong
 from ...verdicts.units import short
 from ..intervals import waste, young
 
@@ -17,12 +18,15 @@ QUESTIONS = [(60, 24 * 3600, 1), (60, 5 * YEAR, 1024), (300, 5 * YEAR, 16384), (
 
 
 def fresh(rng):
-    """Questions for who grades, by milestone. Saves are so short that Daly's formulas are as good as Young's."""
+    """Questions that can flag a graded answer. Saves are so short that Daly's formulas are as good as Young's."""
 
     def cases(nodes):
         return [(int(rng.integers(5, 100)), int(rng.integers(1, 9)) * YEAR, int(n)) for n in nodes]
 
     return {"one node": cases([1, 1, 1]), "many nodes": cases(rng.integers(100, 9000, 4))}
+
+
+MILESTONES = split(QUESTIONS, "one node", lambda cost, life, nodes: nodes == 1, "many nodes")
 
 
 @judged
@@ -33,11 +37,11 @@ def check(interval, questions=QUESTIONS):
     for question, said in zip(questions, answers):
         point_to(example=example(said, *question))
         if isinstance(said, bool) or not isinstance(said, (int, float)) or said <= 0:
-            return Outcome(False, f"not right yet: interval{question} gives {said}, but must return seconds")
+            return wrong(f"interval{question} gives {said}, but must return seconds")
         cost, between = question[0], question[1] / question[2]
         best = young(cost, between)
         if waste(said, cost, between) > 1.01 * waste(best, cost, between):
-            return Outcome(False, _wrong(said, question, best))
+            return wrong(_wrong(said, question, best))
     return Outcome(True, "passed: 3,220 s for an MTBF of a day, 2,403 s for 16,384 nodes with an MTBF of 5 years each")
 
 
@@ -45,9 +49,7 @@ def _wrong(said, question, best):
     cost, life, nodes = question
     between = life / nodes
     lost, least = (min(100, 100 * waste(time, cost, between)) for time in (said, best))
-    text = (
-        f"not right yet: interval{question} says {short(said, 4)} s, wasting {lost:.3g}%; the optimum is {least:.3g}%"
-    )
+    text = f"interval{question} says {short(said, 4)} s, wasting {lost:.3g}%; the optimum is {least:.3g}%"
     hints = [
         (young(cost, life), "You used the MTBF of one node. The job fails when any node fails."),
         (math.sqrt(cost * between), "Nearly: on average half an interval is lost, not all of it."),

@@ -7,8 +7,8 @@ others close the ring, and there the function is called. `saved` is what this ra
 import numpy as np
 
 from ...algorithms import ring_allreduce
-from ...classroom.exercises.outcome import Outcome, judged, not_written
-from ...classroom.exercises.playing import takes
+from ...classroom.exercises.outcome import Outcome, judged, not_written, wrong
+from ...classroom.exercises.playing import ended_by, takes
 from ...faults.orders import crash
 from ...programs.launch import launch
 from ...programs.team import Team
@@ -70,7 +70,7 @@ def check(retry, questions=(1, range(2 * (RANKS - 1)))):
             try:
                 answers = launch(_again, world=team, args=(retry,), timeout=10.0, progress=False)
             except RinglabError as error:
-                return Outcome(False, f"not right yet: {error.verdict}: {error.lines[0]}")
+                return ended_by(error, f"{error.verdict}: {error.lines[0]}")
             if answers[0] is None:
                 return not_written("retry(comm, saved, buffer) gives None", retry)
             outcome = _judged(answers, round, factor)
@@ -91,11 +91,11 @@ def _judged(answers, round, factor):
     for rank, answer in enumerate(answers):
         if answer is None or answer.shape != right.shape:
             shape = None if answer is None else answer.shape
-            return Outcome(False, f"not right yet: rank {rank} returns shape {shape}, a gradient has {right.shape}")
+            return wrong(f"rank {rank} returns shape {shape}, a gradient has {right.shape}")
         if np.allclose(answer, right):
             continue
         place = int(np.argmax(~np.isclose(answer, right)))
-        text = f"not right yet: rank {DEAD} died in round {round}, and element {place} of the mean "
+        text = f"rank {DEAD} died in round {round}, and element {place} of the mean "
         text += f"is {answer[place]:g}, not {right[place]:g}"
         hints = [
             (total, "That is the sum."),
@@ -105,5 +105,5 @@ def _judged(answers, round, factor):
         ]
         hint = next((words for wrong, words in hints if np.allclose(answer, wrong)), None)
         hint = hint or "After an interrupted all-reduce, `buffer` holds partial sums. Start from a clean input."
-        return Outcome(False, f"{text}\n{hint}")
+        return wrong(f"{text}\n{hint}")
     return None

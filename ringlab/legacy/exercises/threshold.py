@@ -5,9 +5,10 @@ Judged against times: at the answer backward and all-reduce of a model of any si
 
 import math
 
+from ...classroom.exercises._cases import split
 from ...classroom.exercises._feedback import point_to
 from ...classroom.exercises.case_checks import _example_of, results_of
-from ...classroom.exercises.outcome import Outcome, judged
+from ...classroom.exercises.outcome import Outcome, judged, wrong
 from ...training.scaling import CHIPS
 from ...verdicts.units import short
 
@@ -20,12 +21,15 @@ QUESTIONS = [
 
 
 def fresh(rng):
-    """Questions for who grades, by milestone."""
+    """Questions that can flag a graded answer, by milestone."""
 
     def cases(sizes):
         return [(int(rng.integers(1, 99)) * 1e13, int(rng.integers(1, 99)) * 1e10, size) for size in sizes]
 
     return {"16-bit numbers": cases([2, 2, 2]), "other numbers": cases([1, 4, 8])}
+
+
+MILESTONES = split(QUESTIONS, "16-bit numbers", lambda flops, bandwidth, itemsize: itemsize == 2, "other numbers")
 
 
 @judged
@@ -39,11 +43,9 @@ def check(threshold, questions=QUESTIONS):
     for question, said in zip(questions, answers):
         point_to(example=example(said, *question))
         if isinstance(said, bool) or not isinstance(said, (int, float)):
-            return Outcome(
-                False, f"not right yet: threshold{question} gives {said}, but must return a number of tokens"
-            )
+            return wrong(f"threshold{question} gives {said}, but must return a number of tokens")
         if not math.isclose(said, right(*question), rel_tol=1e-3):
-            return Outcome(False, _wrong(said, question))
+            return wrong(_wrong(said, question))
     return Outcome(True, "passed: 2,550 tokens per device on a TPU v5p in bf16, whatever the size of the model")
 
 
@@ -55,7 +57,7 @@ def right(flops, bandwidth, itemsize):
 def _wrong(said, question):
     flops, bandwidth, itemsize = question
     ratio = flops / bandwidth
-    text = f"not right yet: threshold({flops:g}, {bandwidth:g}, {itemsize}) says {said:g}"
+    text = f"threshold({flops:g}, {bandwidth:g}, {itemsize}) says {said:g}"
     if said > 0:
         backward, reduce = 1e9 * 4 * said / flops, 1e9 * 2 * itemsize / bandwidth
         text += f"\nWith that batch and 1e9 parameters, backward takes {short(1e3 * backward)} ms"

@@ -8,7 +8,7 @@ import math
 
 from ...classroom.exercises._feedback import point_to
 from ...classroom.exercises.case_checks import _example_of, results_of
-from ...classroom.exercises.outcome import Outcome, judged
+from ...classroom.exercises.outcome import Outcome, judged, wrong
 from ...training.sharding import NAMES, STAGES, memory
 
 CASES = ((7_500_000_000, 64), (1_000_000, 1), (124_439_808, 8))
@@ -16,9 +16,12 @@ QUESTIONS = [(params, ranks, stage) for params, ranks in CASES for stage in STAG
 
 
 def fresh(rng):
-    """Questions for who grades, by milestone: one per stage."""
+    """Questions that can flag a graded answer, by milestone: one per stage."""
     cases = [(int(rng.integers(1, 10**6)) * 1000, int(rng.integers(2, 500))) for _ in range(3)]
     return {NAMES[stage]: [(*case, stage) for case in cases] for stage in STAGES}
+
+
+MILESTONES = {NAMES[stage]: [(*case, stage) for case in CASES] for stage in STAGES}
 
 
 @judged
@@ -32,15 +35,15 @@ def check(kept, questions=QUESTIONS):
     for question, said in zip(questions, answers):
         point_to(example=example(said, *question))
         if isinstance(said, bool) or not isinstance(said, (int, float)):
-            return Outcome(False, f"not right yet: kept{question} gives {said}, but must return a number of bytes")
+            return wrong(f"kept{question} gives {said}, but must return a number of bytes")
         if not math.isclose(said, float(memory(*question)), rel_tol=1e-9):
-            return Outcome(False, _wrong(said, *question))
+            return wrong(_wrong(said, *question))
     return Outcome(True, "passed: 7.5 billion parameters on 64 devices keep 120, 31.41, 16.64 and 1.875 GB on each")
 
 
 def _wrong(said, params, ranks, stage):
     right = float(memory(params, ranks, stage))
-    text = f"not right yet: {NAMES[stage]}, {params} parameters on {ranks}: "
+    text = f"{NAMES[stage]}, {params} parameters on {ranks}: "
     text += f"you say {said / 1e9:.4g} GB, it is {right / 1e9:.4g}"
     per, n = said / params, ranks
     guesses = [

@@ -9,8 +9,9 @@ from bank.handed_in import SETUP, STAR_STUB, code, lessons, released_copy, save
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from ringlab.classroom import _cells
 from ringlab.classroom.exercises.hand import CARDS
-from ringlab.classroom.grading import asked, cells, editions, honest, statements, submission
+from ringlab.classroom.grading import asked, editions, honest, statements, submission
 from ringlab.classroom.lab.copies import ROOT
 
 
@@ -30,12 +31,12 @@ def notebook(*sources, **about):
     ],
 )
 def test_only_what_python_stops_at_is_taken_for_a_command(cell, python):
-    assert cells.plain(cell) == python
+    assert _cells.plain(cell) == python
 
 
 def test_a_mistake_is_told_as_it_is():
     with pytest.raises(SyntaxError, match="expected ':'"):
-        cells.plain("%%time\ndef f(x)  # why?\n    return x")
+        _cells.plain("%%time\ndef f(x)  # why?\n    return x")
 
 
 def test_broken_cells_do_not_hide_the_others():
