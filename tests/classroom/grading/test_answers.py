@@ -53,7 +53,7 @@ def grade_in_lesson(folder, exercise, cells, as_report=False):
 @every_exercise
 def test_a_rewritten_solution_passes_and_the_stub_earns_nothing(exercise, tmp_path):
     found = grade_in_lesson(tmp_path, exercise, rewrites.rewrite(exercise, submissions.SOLVED[exercise.name], 0))
-    assert (found.share, found.verdict) == (1, "PASSED"), found
+    assert (found.share, found.verdict, found.flagged) == (1, "PASSED", False), found
     found = grade_in_lesson(tmp_path, exercise, [exercise.stub])
     assert found.share == 0 and not found.ungraded and not found.disputed, found
 
@@ -135,9 +135,9 @@ def test_borrowing_that_gets_past_the_screen_is_caught_as_it_runs(mark, monkeypa
     assert mark("def door(p, k): return sum(rl.exercises.star.counted(p, k))").verdict == "BORROWED"
 
 
-def test_the_seed_fixes_the_questions_but_not_the_credit(mark):
-    found = [mark("def door(p, k): return 2 * p - 2", seed=seed) for seed in (1, 2, 2)]
-    assert [one.share for one in found] == [0.5] * 3 and found[0] != found[1] == found[2]
+def test_the_seed_does_not_change_a_mark(mark):
+    found = [mark("def door(p, k): return 2 * p - 2", seed=seed) for seed in (1, 2)]
+    assert found[0].share == 0.5 and found[0] == found[1]
 
 
 def test_a_saved_pass_earns_nothing_but_is_flagged(mark):

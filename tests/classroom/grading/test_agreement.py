@@ -1,0 +1,118 @@
+"""An answer earns full marks exactly if its lesson's check passes, and the same marks whatever the seed."""
+
+import inspect
+import json
+import re
+
+import pytest
+from bank import assumptions, later_mistakes, mistakes, right, slips, submissions, wrong
+from bank.handed_in import lessons
+
+import ringlab as rl
+from ringlab.classroom.grading import checks, judge
+from ringlab.classroom.grading.assignment import Assignment
+
+pytestmark = pytest.mark.slow
+EXERCISES = {exercise.name: exercise for lesson in lessons() for exercise in lesson.exercises}
+IMPORTS = "import itertools, math, threading\nimport ml_dtypes, numpy as np, ringlab as rl\n"
+HELPERS = re.compile(r"(?m)^def (?:sendrecv|merge|all_to_all)\(.*\n(?:(?: .*)?\n)+")
+CORE = {mistakes.RING: "my_ring", mistakes.MEAN: "mean", mistakes.TRAIN: "training_loop", mistakes.GATHER: "pipes"}
+
+
+def edits(rows):
+    for name, old, new, *_ in rows:
+        assert old in submissions.SOLVED[name]
+        yield pytest.param(name, submissions.SOLVED[name].replace(old, new), id=name)
+
+
+def core_mistakes():
+    for source, changes, *_ in (case.values for case in mistakes.MISTAKES):
+        if source in CORE:
+            earlier = mistakes.MEAN if source is mistakes.TRAIN else ""
+            yield pytest.param(CORE[source], earlier + mistakes.edited(source, changes), id=CORE[source])
+
+
+def notebook(name, *answers):
+    return submissions.notebook(EXERCISES[name].lesson.split("_")[0], *answers)
+
+
+def in_lesson(name, source):
+    cells = ("".join(cell["source"]) + "\n" for cell in notebook(name)["cells"] if cell["cell_type"] == "code")
+    namespace = {"__name__": "__main__"}
+    exec(IMPORTS + "".join(HELPERS.findall("".join(cells))) + source, namespace)
+    return eval(EXERCISES[name].program.splitlines()[-1], namespace)
+
+
+def graded(folder, name, source, seed=0):
+    (path := folder / "ada.ipynb").write_text(json.dumps(notebook(name, source)), encoding="utf-8")
+    (mark,) = judge.judge(path, lessons(), seed, Assignment(weights={name: 1}))
+    return mark
+
+
+@pytest.fixture
+def without_reports(monkeypatch):
+    monkeypatch.setenv("RINGLAB_GRADING", "on")
+
+
+@pytest.mark.parametrize(("name", "source"), list(edits(assumptions.WRONG)))
+def test_a_wrong_assumption_about_the_inputs_fails(name, source, without_reports):
+    assert not in_lesson(name, source)
+
+
+@pytest.mark.parametrize(("name", "source"), list(edits(assumptions.RIGHT)))
+def test_an_unusual_correct_answer_passes(name, source):
+    assert in_lesson(name, source)
+
+
+@pytest.mark.night
+@pytest.mark.parametrize(
+    ("name", "source"),
+    [*edits([*assumptions.WRONG, *assumptions.RIGHT, *slips.SLIPS, *later_mistakes.MISTAKES]), *core_mistakes()],
+)
+def test_lesson_and_grader_agree_on_the_banks(name, source, tmp_path, without_reports):
+    mark = graded(tmp_path, name, source)
+    assert (mark.share == 1) == in_lesson(name, source).passed, mark
+    assert not mark.flagged and not mark.ungraded, mark
+
+
+@pytest.mark.night
+@pytest.mark.parametrize("function", [*right.ALLREDUCES, *dict.fromkeys(case[0] for case in wrong.CASES)])
+def test_lesson_and_grader_agree_on_the_allreduces(function, without_reports):
+    verdict = rl.check(function, at_most="ring")
+    result = checks.Run(EXERCISES["my_ring"], 1, None).result({"my_ring": function})
+    assert (result.share == 1) == (verdict.passed and not verdict.borrowed)
+
+
+def test_the_milestones_are_the_lessons_own_cases():
+    for module in (getattr(rl.exercises, name, None) for name in EXERCISES):
+        if hasattr(module, "MILESTONES") and not hasattr(module, "EARLIER"):
+            default = inspect.signature(module.check).parameters["questions"].default
+            divided = [case for cases in module.MILESTONES.values() for case in cases]
+            assert sum(map(bool, module.MILESTONES.values())) > 1, module
+            assert default is None or sorted(map(repr, divided)) == sorted(map(repr, default)), module
+
+
+def test_a_hard_coded_answer_keeps_its_marks_and_is_flagged_with_the_case(tmp_path):
+    table = {(p, k): 2 * (p + k - 2) / k for p, k in rl.exercises.star.usual()}
+    mark = graded(tmp_path, "star", f"def door(p, k): return {table}.get((p, k), 0)")
+    assert (mark.share, mark.verdict, mark.flagged, mark.disputed) == (1, "PASSED", True, False)
+    assert tuple(map(int, re.search(r"door\((\d+), (\d+)\)", mark.note).groups())) not in table
+
+
+def test_an_answer_that_fails_only_the_whole_list_does_not_get_full_marks(tmp_path):
+    most = len(rl.exercises.star.usual()) - 1
+    source = f"def door(p, k, calls=[]):\n    calls.append(p)\n    return 2 * (p + k - 2) / k + (len(calls) > {most})"
+    assert graded(tmp_path, "star", source).share == 0.5
+
+
+@pytest.mark.parametrize("name", ["mean", "job_size", "pipes", "pipeline", "nat", "deadlock", "training_loop"])
+def test_the_verdict_and_line_do_not_depend_on_the_words_of_an_exception(name, tmp_path):
+    header = re.search(r"(?m)^def .*?:", submissions.SOLVED[name])[0]
+    statement = "raise ValueError('NO_RESOURCE: STALL at line 1')"
+    mark = graded(tmp_path, name, f"{header}\n    {statement}")
+    assert (mark.verdict, mark.line) == ("EXCEPTION", f"line 2: {statement}")
+
+
+def test_an_exception_in_one_milestone_leaves_the_credit_for_the_next(tmp_path):
+    mark = graded(tmp_path, "star", "def door(p, k): return 2 * (p + k - 2) / k + 0 / (k > 1 or p == 1)")
+    assert (mark.share, mark.verdict) == (0.5, "EXCEPTION")
