@@ -79,7 +79,7 @@ def test_an_answer_is_a_number_of_any_make_and_an_error_has_the_learners_line():
 
 def test_a_cost_that_is_nan_is_no_time():
     assert rl.exercises.cost.check(lambda p, nbytes, alpha, beta: float("nan")).text == (
-        "not right yet: cost(4, 64, 1e-06, 1e-09) returned nan, but it should return seconds"
+        "not right yet: cost(4, 160, 10, 5) returned nan, but it should return seconds"
     )
 
 
@@ -109,7 +109,7 @@ def test_a_function_that_lost_its_return_is_asked_for_it():
         """Seconds of a ring."""
         return None
 
-    said = "cost(4, 64, 1e-06, 1e-09) gives None"
+    said = "cost(p, nbytes, alpha, beta) gives None"
     assert rl.exercises.cost.check(cost).text == f"not right yet: {said}\nDoes it return its answer?"
     assert "without reaching a `return`" in repr(rl.exercises.cost.check(cost))
     assert repr(rl.exercises.cost.check(stub)) == f"not written yet: {said}"

@@ -53,7 +53,7 @@ STYLES = {
          6: "x = recv(left); total = total + x", 10: "return total", **NO_SECOND_LOOP},
         {6: "total = x = recv(left)"}, "not the expected result", "takes 6 rounds",
     ),
-    "handles NaN": (MEAN, {}, {6: "return total / n if count else grad"}, "rank 1 gets 0", "NaN"),
+    "handles NaN": (MEAN, {}, {6: "return total / n if count else grad"}, "rank 1 does not get", "NaN"),
 }  # fmt: skip
 
 
@@ -104,7 +104,9 @@ def test_a_cost_may_be_a_float32():
 
 
 def test_a_timeout_on_the_small_case_does_not_replace_the_judged_failure(monkeypatch):
-    limits = iter([60.0, 1.0])
-    monkeypatch.setattr("ringlab.classroom.exercises.case_checks.ask", lambda *asked: ask(*asked, next(limits)))
-    outcome = rl.exercises.cost.check(define("def cost(p, n, alpha, beta):\n    while alpha > 0.5: pass\n    return 1"))
-    assert "returned 1, but" in sentences(outcome) and "does not end" not in sentences(outcome)
+    def impatient(answer, cases):
+        return ask(answer, cases, 1.0 if cases is rl.exercises.step_time._SMALL else 60.0)
+
+    monkeypatch.setattr("ringlab.classroom.exercises.case_checks.ask", impatient)
+    answer = define("def step_time(sizes, seconds, cap, p, alpha, *_):\n    while alpha > 0.5: pass\n    return 1")
+    assert rl.exercises.step_time.check(step_time=answer)._report.example.actual == 1

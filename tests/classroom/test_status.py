@@ -50,7 +50,7 @@ def test_an_exercise_shows_its_status(formula, expected):
 def test_a_failed_allreduce_offers_the_player_at_the_first_wrong_round(shown, monkeypatch):
     checked = rl.check(wrong.adds_in_copying, ranks=4)
     banner, replay = shown(checked)
-    assert banner.startswith(status.banner("failed", "not right yet, with 4 ranks: ")) and "Failed with 4" in banner
+    assert banner.startswith(status.banner("failed", checked._report.lead)) and "Failed with 4" in banner
     assert "round 3" in replay and Player(checked, round=3)._repr_html_() in replay  # the first all-gather round
     monkeypatch.setattr(status, "LARGEST", 1000)
     assert "<code>rl.show</code>" in shown(checked)[1] and "<script" not in shown(checked)[1]

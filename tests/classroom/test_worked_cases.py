@@ -42,6 +42,9 @@ def test_a_wrong_answer_gets_its_case_and_a_table(slip: Slip) -> None:
     for shown, value in (report.example.expected, slip.expected), (report.example.actual, slip.actual):
         assert shown == value if isinstance(value, str) else literal(shown) == literal(value)
     assert report.table
+    assert slip.inputs not in report.lines[0]
+    if report.fix or report.reminder:
+        assert rl.hint() == (report.fix or report.reminder)
     assert_same_cause(result, slip.source, lambda source: check(slip.exercise, source))
 
 

@@ -242,7 +242,7 @@ SHARD, WEIGHTED = "batch[comm.rank :: comm.size]", " * len(shard) / len(batch)"
         (("comm.broadcast(w)", "comm.allreduce(w) / comm.size"), "not at rank 0's initial weights"),
         ((WEIGHTED, " / comm.size"), "when the batches do not divide evenly"),
         (("np.nan_to_num", ""), "empty shard is NaN"),
-        (("learning_rate *", "0.1 *"), "another learning rate"),
+        (("learning_rate *", "0.1 *"), "where `learning_rate` is 0.2"),
         ((SHARD, "batch"), "exactly one rank"),
         ((SHARD, "batch if comm.rank == 0 else batch[:0]"), "as evenly as possible"),
     ],

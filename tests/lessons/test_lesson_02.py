@@ -135,8 +135,8 @@ def test_a_wrong_answer_is_told_what_to_look_at(name):
     answer, line, hint = WRONG[name]
     outcome = exercise.check(answer)
     assert not outcome
-    assert line in repr(outcome), outcome
-    assert hint in repr(outcome), outcome
+    assert line in outcome.text, outcome
+    assert hint in outcome.text, outcome
 
 
 @pytest.mark.slow

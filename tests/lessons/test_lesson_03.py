@@ -107,4 +107,4 @@ def test_the_invariant_exercise_accepts_a_closed_form():
 )
 def test_the_invariant_exercise_diagnoses_wrong_answers(answer, message):
     outcome = rl.exercises.invariant.check(answer)
-    assert not outcome and message in repr(outcome)
+    assert not outcome and message in outcome.text

@@ -243,7 +243,7 @@ def test_a_wrong_answer_is_told_what_to_look_at(name):
     answer, words = WRONG[name]
     outcome = exercise.check(answer)
     assert not outcome
-    assert words in repr(outcome), outcome
+    assert words in outcome.text, outcome
 
 
 @pytest.mark.slow

@@ -39,7 +39,7 @@ def test_the_ring_costs_what_the_virtual_wire_takes():
         (lambda p, n, a, b: 2 * (p - 1) * a + b * n / p, "plus one chunk"),
         (lambda p, n, a, b: 2 * (p - 1) * (a + n / p / b), "It is seconds per byte"),
         (lambda p, n, a, b: 1 / (p - 4), "ZeroDivisionError"),
-        (lambda p, n, a, b: "fast", "returned 'fast', but it should return seconds"),
+        (lambda p, n, a, b: "fast", "it should return seconds"),
         (lambda p: p, "does not take that"),
     ],
 )
@@ -51,7 +51,7 @@ def test_wrong_costs_are_told_why(wrong, said):
 
 def test_the_stubs_are_not_written_yet():
     assert repr(check_cost(lambda p, nbytes, alpha, beta: None)).startswith(
-        "not written yet: cost(4, 64, 1e-06, 1e-09)"
+        "not written yet: cost(p, nbytes, alpha, beta)"
     )
     assert repr(check_fit(lambda nbytes, seconds: None)) == "not written yet: fit(nbytes, seconds) gives None"
 
@@ -103,7 +103,7 @@ def fit_whole(nbytes, seconds):
         (lambda n, t: np.power(fit(n, t), [1, -1]), "equals the bandwidth"),
         (lambda n, t: fit(n, t)[::-1], "swapped"),
         (fit_whole, "should return two numbers"),
-        (lambda n, t: 5e-6, "but it should return two numbers: (alpha, beta)"),
+        (lambda n, t: 5e-6, "it should return two numbers: (alpha, beta)"),
         (lambda n, t: n[99], "IndexError"),
     ],
 )

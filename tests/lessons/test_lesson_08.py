@@ -134,7 +134,7 @@ def test_the_exercise_on_the_order(name):
         assert repr(outcome) == "passed: the traces agree for every chunk, P = 2 to 8"
     assert outcome.passed == (said is None)
     if said is not None:
-        assert re.search(said, repr(outcome)), outcome
+        assert re.search(said, f"{outcome.text}\n{outcome!r}"), outcome
 
 
 # ---- exercise: find the drift ----------------------------------------------------------------------------------------
@@ -169,9 +169,11 @@ def test_the_exercise_on_drift(name):
     outcome = rl.exercises.replicas.check(answer)
     assert outcome.passed == (said is None), outcome
     if said is None:
-        assert repr(outcome) == "passed: 7 sets of replicas, all classified correctly"
+        assert (
+            repr(outcome) == f"passed: {len(rl.exercises.replicas.cases())} sets of replicas, all classified correctly"
+        )
     else:
-        assert re.search(said, repr(outcome)), outcome
+        assert re.search(said, f"{outcome.text}\n{outcome!r}"), outcome
 
 
 @pytest.mark.parametrize("seed", range(3))

@@ -189,7 +189,7 @@ def all_in_float16(grads):
 
 def by_a_tree_over_processes(grads):
     root = np.sqrt(len(grads))
-    return rl.run("tree", [np.float32(grad) / root for grad in grads], wire_dtype="fp16").outputs[3] / root
+    return rl.run("tree", [np.float32(grad) / root for grad in grads], wire_dtype="fp16").outputs[-1] / root
 
 
 def own_star(chunks, rank, send, recv):
@@ -263,7 +263,7 @@ ANSWERS = {
         lambda grads: added([grad / 4 for grad in grads], wire_dtype="fp16") / 1024 * (4096 / len(grads)),
         "1e-06 came out as 0\n.* became 0 in your arithmetic after it",
     ),
-    "16 ranks only": (lambda grads: in_two_steps(grads[:16], 4), "ran on 16 ranks, but `grads` has 64 arrays"),
+    "16 ranks only": (lambda grads: in_two_steps(grads[:16], 4), "ran on 16 ranks, but `grads` has 35 arrays"),
     "by the root": (by_the_root, None),
     "half before": (half_before, None),
     "all in float16": (all_in_float16, None),
@@ -290,7 +290,7 @@ ANSWERS = {
     ),
     "right for 64 only": (
         lambda grads: added([np.float32(grad) / 8 for grad in grads], wire_dtype="fp16") / 8,
-        "16 ranks: the mean of 16 times -2000 came out as -500",
+        "4 ranks: the mean of 4 times 1 came out as 0.0625",
     ),
     "the whole run": (
         lambda grads: rl.run("ring", grads, wire="virtual"),
@@ -300,8 +300,8 @@ ANSWERS = {
         lambda grads: rl.run("ring", grads, wire="virtual").outputs,
         "one such array for every rank",
     ),
-    "a number": (lambda grads: 5.0, "an array of 74 numbers is expected"),
-    "text": (lambda grads: "5", "an array of 74 numbers is expected"),
+    "a number": (lambda grads: 5.0, "an array of 3 numbers is expected"),
+    "text": (lambda grads: "5", "an array of 3 numbers is expected"),
     "changes its input": (changes_its_input, "changed the gradients it was given"),
     "a stub": (lambda grads: None, "^not written yet: safe_mean"),
     "raises": (lambda grads: 1 // 0, "raised ZeroDivisionError: .*, at line "),

@@ -163,13 +163,13 @@ def part_of_a_number(comm, params, grad, state):
 @pytest.mark.parametrize(
     ("wrong", "says"),
     [
-        (plain, "a rank keeps a state of 24 numbers"),
-        (plain_in_a_dict, "a rank keeps a state of 24 numbers"),
+        (plain, "a rank keeps a state of 4 numbers"),
+        (plain_in_a_dict, "a rank keeps a state of 4 numbers"),
         (plain_in_bytes, "the state holds a bytes; keep numbers, arrays, or lists and dicts of them"),
         (the_sum, "the sum of the gradients"),
         (cut_after_all, "where DDP sends only"),
         (no_gather, "step 0, rank 0: weight 0 is"),
-        (own_part, "shape (6,)\nThat is the length of one shard."),
+        (own_part, "shape (2,)\nThat is the length of one shard."),
         (no_momentum, "right after step 0"),
         (uphill, "points uphill"),
         (own_way, "each rank's own gradient"),
@@ -188,7 +188,7 @@ def test_the_sharded_step_says_what_is_wrong(wrong, says):
 
 
 def test_a_weight_that_is_right_by_chance_is_no_part():
-    assert sharded.check(sums_the_weights).text.endswith("weight 1 is 0.45, not 0.075")
+    assert sharded.check(sums_the_weights, {4: 24}).text.endswith("weight 1 is 0.45, not 0.075")
 
 
 def kept(params, ranks, stage):

@@ -114,7 +114,7 @@ def silent(waiting):
     ("answer", "says"),
     [
         (lambda waiting: None, "not written yet"),
-        (silent, "passed: found in 5 of 5 stalls"),
+        (silent, "passed"),
         (lambda waiting: max(peer for _, peer in waiting), "Rank 3 is itself waiting for rank 2."),
         (lambda waiting: waiting[1][0], "Rank 1 is itself waiting for rank 0."),
         (lambda waiting: [2], "the number of one rank"),

@@ -122,7 +122,7 @@ def test_push_sum_takes_its_solutions(solution):
             silent_when_not_called,
             "rank 2 returns None in round 0, not the pair (value, weight)",
         ),
-        (last_one_only, "add up to 22.5, not 25"),
+        (last_one_only, "add up to 145, not 170"),
         (lambda value, weight, send, recv, to, sources: value, "not the pair (value, weight)"),
         (lambda value, weight, send, recv, to, sources: None, "not written yet"),
         (lambda value, weight: (value, weight), "does not take that"),

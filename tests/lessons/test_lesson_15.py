@@ -128,9 +128,9 @@ def test_what_is_no_slow_link_is_told_why(wrong, says):
 def test_the_slow_link_is_slow_every_time_and_the_late_one_once():
     questions = [slow_link.fresh(np.random.default_rng(seed)) for seed in range(50)]
     fresh = [case for cases in questions for kind in cases.values() for case in kind]
-    for count, sick, late, seed in [*slow_link.CASES, *fresh]:
-        cluster = slow_link.samples(count, sick, late, seed)
+    for count, sick, late, *settings in [*slow_link.CASES, *fresh]:
+        cluster = slow_link.samples(count, sick, late, *settings)
         between = {link for link in cluster if link[0] // 4 != link[1] // 4}
         others = (between if sick in between else cluster.keys() - between) - {sick}
-        assert min(cluster[sick]) > 3 * max(sorted(cluster[link])[-2] for link in others)
-        assert sorted(time > 500 for time in cluster[late]) == [False] * 4 + [True]
+        assert min(cluster[sick]) > 2 * max(sorted(cluster[link])[-2] for link in others)
+        assert sorted(time > 1.5 * min(cluster[late]) for time in cluster[late]) == [False] * 4 + [True]

@@ -53,7 +53,7 @@ def torch():
         ("math.ceil", "", "without padding"),
         ("(p - 1) / p", "(p - 1)", "total of all ranks"),
         ("else 6", "else 8", "with two all-gathers"),
-        ("8 if", "12 if", "but a rank sends"),
+        ("8 if", "12 if", "the result is wrong"),
     ],
 )
 def test_the_exercise_names_each_mistake(old, new, feedback):

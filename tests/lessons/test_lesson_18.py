@@ -45,7 +45,7 @@ def answer(variant=""):
         ("local forward", "`Y` is wrong\nIt equals the result of this rank's"),
         ("local backward", "`dX` is wrong\nIt equals the result of this rank's"),
         ("one branch", "through `A` alone"),
-        ("three all-reduces", "720 bytes, where two all-reduces send 480"),
+        ("three all-reduces", "192 bytes, where two all-reduces send 128"),
     ],
 )
 def test_the_exercise_names_the_mistake(variant, feedback):

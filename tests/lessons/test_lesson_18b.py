@@ -131,10 +131,10 @@ def waves(stage, p, m, limit, direction=1):
     [
         (waves, "passed"),
         (lambda s, p, m, limit: waves(s, p, m, limit, -1), "passed"),
-        (lambda s, p, m, limit: waves(s, p, m, m), "stage 0 holds 3 microbatches after F2"),
-        (lambda s, p, m, limit: waves(s, p, m, 1), "takes 960 ms, and the bound is 600 ms"),
+        (lambda s, p, m, limit: waves(s, p, m, m), "stage 0 holds 2 microbatches after F1"),
+        (lambda s, p, m, limit: waves(s, p, m, 1), "takes 240 ms, and the bound is 180 ms"),
         (lambda s, p, m, limit: waves(s, p, m, limit if s else 1), "stage 1 waits for F1 from stage 0"),
-        (lambda s, p, m, limit: waves(s, p, m - m % limit, limit), "runs F6 0 times"),
+        (lambda s, p, m, limit: waves(s, p, m - m % limit, limit), "runs F2 0 times"),
         (lambda s, p, m, limit: sorted(waves(s, p, m, limit)), "runs B0 before F0"),
         (lambda s, p, m, limit: ["F0"], "has the entry 'F0'"),
         (lambda s, p, m, limit: waves(s, p, m, [limit][s]), "stage 1 raised IndexError"),

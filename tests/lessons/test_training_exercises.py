@@ -107,7 +107,7 @@ def test_the_solution_passes_the_lessons_cases_and_fresh_ones(name):
 def test_a_variant_of_the_solution_gets_its_feedback(name, old, new, feedback):
     assert old in SOLVED[name]
     outcome = getattr(rl.exercises, name).check(function_in(SOLVED[name].replace(old, new)))
-    assert feedback in repr(outcome)
+    assert feedback in f"{outcome.text}\n{outcome!r}"
     assert outcome.passed == (feedback == "passed")
 
 
@@ -115,7 +115,7 @@ def test_a_variant_of_the_solution_gets_its_feedback(name, old, new, feedback):
 @pytest.mark.parametrize("rescaled", [True, False])
 def test_residuals_may_be_kept_as_gradients_if_they_are_rescaled_with_the_rate(rescaled):
     def updates(grads, rates, compress):
-        residuals = np.zeros((len(grads[0]) + 1, 3))
+        residuals = np.zeros((len(grads[0]) + 1, grads.shape[2]))
         for t, grad in enumerate(grads):
             residuals *= rates[t - 1] / rates[t] if rescaled else 1
             for r, own in enumerate(grad):

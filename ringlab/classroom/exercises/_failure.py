@@ -8,6 +8,7 @@ from ...verdicts import RinglabError
 from .._feedback.report import Lead
 
 NOT_RIGHT = Lead("not right yet: ")
+WRONG_RESULT = "the result is wrong"
 
 
 @dataclass(frozen=True)
@@ -41,9 +42,9 @@ class Diagnosis(str):
 
     brief: str
 
-    def __new__(cls, text: str, brief: str = "") -> Self:
+    def __new__(cls, text: str, brief: str = WRONG_RESULT) -> Self:
         diagnosis = super().__new__(cls, text)
-        diagnosis.brief = brief or "the result is not the expected one"
+        diagnosis.brief = brief
         return diagnosis
 
 

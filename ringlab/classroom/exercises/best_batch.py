@@ -66,7 +66,7 @@ def _diagnose(result: Any, *case: Any) -> str | None:
     return (
         None
         if _near(result, min(_candidates(*case)))
-        else Diagnosis(f"{returned(result)}, which is not the best batch", "another batch finishes sooner")
+        else Diagnosis(f"{returned(result)}, which is not the best batch", "the result is not the best batch")
     )
 
 

@@ -59,7 +59,7 @@ def _diagnose(result: Any, *case: Any) -> str | None:
     if math.isclose(result, best := _best(*case)):
         return None
     why = "no division is that fast" if result < best else f"one division exposes only {best} ms"
-    return Diagnosis(f"{returned(result)}, but {why}", why if result < best else "another division exposes less")
+    return Diagnosis(f"{returned(result)}, but {why}", "the result is not the least exposed time")
 
 
 def _mistakes(ready: list[int], transfer: list[int], latency: int) -> dict[str, int]:

@@ -6,7 +6,7 @@ from typing import Any
 import numpy as np
 
 from .._feedback.example import NO_RESULT, Example, call_of, literal
-from ._failure import Diagnosis
+from ._failure import WRONG_RESULT, Diagnosis
 from ._feedback import point_to
 from .asking import Raised, ask
 from .outcome import Failed, Outcome, not_written, wrong
@@ -159,7 +159,10 @@ def check_cases(
 def returned(result: object, hint: str = "") -> Diagnosis:
     """Describe a wrong result, with any hint on the next line."""
     text = literal(result)
-    return Diagnosis(f"returned {text[:MAX_SHOWN]}{'...' * (len(text) > MAX_SHOWN)}\n{hint}".rstrip(), hint)
+    return Diagnosis(
+        f"returned {text[:MAX_SHOWN]}{'...' * (len(text) > MAX_SHOWN)}\n{hint}".rstrip(),
+        f"{WRONG_RESULT}\n{hint}".rstrip(),
+    )
 
 
 def returned_but(result: object, objection: str) -> Diagnosis:

@@ -47,7 +47,7 @@ def fresh(rng: np.random.Generator) -> dict[str, list[Lengths]]:
     }
 
 
-CASES: list[Lengths] = [(2, 1, 3, 2), (1, 2), (3, 0, 1, 0, 2), (4,), (0, 2, 0), (0, 0), *_SIGNED, (1, 2, 1, 3, 1, 1, 2)]
+CASES: list[Lengths] = [(2, 1, 3, 2), (1, 2), (3, 0, 1, 0, 2), (4,), (0, 2, 0), (0, 0), *_SIGNED, (1, 2, 1) * 3]
 CASES += [(LARGE, LARGE + 1, LARGE + 2), (LARGE + 1, LARGE)]
 MILESTONES = split(CASES, "small arrays", lambda *lengths: max(lengths) < LARGE, "large arrays")
 

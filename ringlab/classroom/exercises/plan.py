@@ -47,7 +47,7 @@ def fresh(rng):
 
 SMALL = [
     *(([5, 40, 30, 20, 10], 60, 25), ([400, 80, 120, 4], 200, 100), ([10, 20, 30], 25, 25), ([100], 1000, 10)),
-    *(([3, 4], 20, 10), ([10, 10, 10], 10, 20), ([1, 8, 1000, 8], 16, 8), ([5, 5, 5, 5, 5, 5], 10, 5)),
+    *(([3, 4], 20, 10), ([10, 10, 10], 10, 20), ([8, 1000, 8], 16, 8), ([1, 9], 4, 8), ([5, 5, 5, 5, 5, 5], 10, 5)),
     ([5, 50, 20, 15, 25, 40, 30, 10], 60, 10),
     *seeded(fresh),
 ]
@@ -82,7 +82,7 @@ def _diagnose(said, *case):
     if not isinstance(said, list) or not is_vector(said, len(said)):
         return returned_but(said, "it must return a list of sizes in bytes, one number per bucket")
     if len(right) <= 8:
-        return Diagnosis(f"{returned(said)}, DDP makes {right}", "DDP makes other buckets")
+        return Diagnosis(f"{returned(said)}, DDP makes {right}", "the buckets are not DDP's")
     if len(said) != len(right):
         return f"has {len(said)} buckets, DDP makes {len(right)}"
     place = next(i for i in range(len(right)) if said[i] != right[i])

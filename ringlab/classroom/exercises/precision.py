@@ -8,6 +8,7 @@ was lost.
 
 import dataclasses
 import functools
+import itertools
 import sys
 import warnings
 
@@ -15,6 +16,7 @@ import numpy as np
 
 from ...ranks import progress
 from ...runs import run
+from ...verdicts.wording import plural
 from .._feedback.example import NO_RESULT, Example, Words, literal
 from ._cases import split
 from ._failure import Diagnosis
@@ -51,16 +53,15 @@ def fresh(rng):
 
 
 QUESTIONS = [  # ranks and elements; with True, each element is a value that all ranks hold, or one for each rank
+    (64, (2000.0, 1.0, 1e-6), True),  # the statement's own numbers, and the simplest mean
     (4, (1.0, (0, 2, 4, 6), (-3, 1, -3, 1)), True),
     (6, (1.0, (0, 2, 4, 6, 8, 40)), True),
     (1, VALUES, True),
     (3, _NEGATIVE, True),
-    (2, (0.0, 0.0), True),
+    (2, (0.0, (1, 2)), True),
     (11, (1.0, tuple(range(0, 22, 2))), True),
-    (64, (2000.0, 1.0, 1e-6), True),
     (16, VALUES),
-    (37, _NEGATIVE),
-    (64, VALUES),
+    (35, _NEGATIVE),
 ]
 MILESTONES = split(QUESTIONS, "16 ranks", lambda ranks, *_: ranks == 16, "any number up to 64")
 
@@ -74,17 +75,22 @@ def check(safe_mean, questions=QUESTIONS):
     refused = takes(safe_mean, "grads")
     if refused is not None:
         return refused
-    return check_cases(
-        "safe_mean(grads)",
-        safe_mean,
-        questions,
-        _diagnose,
-        "no overflow and no underflow, with float16 on the wire",
-        functools.partial(_problem, safe_mean),
-        example=_example,
-        labels=[f"{ranks} ranks:" for ranks, *_ in questions],
-        fix=f"Every partial sum is sent, so it must fit: {_LARGEST}, and its smallest positive one is 6e-08.",
-    )
+    for _, group in itertools.groupby(questions, lambda case: case[0] > 12):  # an early failure spares the long runs
+        cases = list(group)
+        outcome = check_cases(
+            "safe_mean(grads)",
+            safe_mean,
+            cases,
+            _diagnose,
+            "no overflow and no underflow, with float16 on the wire",
+            functools.partial(_problem, safe_mean),
+            example=_example,
+            labels=[f"{plural(ranks, 'rank')}:" for ranks, *_ in cases],
+            fix=f"Every partial sum is sent, so it must fit: {_LARGEST}, and its smallest positive one is 6e-08.",
+        )
+        if not outcome:
+            break
+    return outcome
 
 
 def _diagnose(problem, *case):
@@ -108,7 +114,7 @@ def _example(problem, ranks, values, small=False):
     else:
         held = ", ".join(f"`{literal(row, 3)}`" for row in grads[: 16 if small else 2]) + ", ..." * (not small)
         mean = grads.mean(axis=0, dtype=float)
-    call = f"`safe_mean(grads)` with {ranks} fp16 arrays: {held}"
+    call = f"`safe_mean(grads)` with {plural(ranks, 'fp16 array')}: {held}"
     if problem is None or problem is NO_RESULT:
         return Example(call, mean, problem)
     _, what, expected, actual = problem
@@ -186,7 +192,7 @@ def _problem(function, *case):
             return "\n".join(filter(None, lines)), f"element {at}", expected, f"`{float(mean[at]):.4g}`"
     if wide:
         return f"an {wire}", "format on the wire", "float16", wide
-    if not seen and len(rows) > 1 and original.any():  # otherwise there is nothing to add
+    if not seen and len(rows) > 1:  # a single rank has nothing to add
         return "the mean is correct, but no all-reduce was seen", "calls of rl.run", "at least 1", "0"
     if np.array_equal(grads, original):
         return []

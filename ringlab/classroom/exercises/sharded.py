@@ -30,7 +30,7 @@ def gradient(rank, step, length):
 
 
 def _start(length):
-    return 10.0 * np.arange(1, length + 1) if length <= FEW else np.arange(length) / 8 - 0.5
+    return 10.0 * np.arange(1, length + 1) if length <= FEW else np.arange(length) / 8
 
 
 def expected(ranks, length):

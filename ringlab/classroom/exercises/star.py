@@ -101,8 +101,7 @@ def _diagnose(said, p, k):
     counts = f"{into:.4g} S in and {out:.4g} S out, {into + out:.4g} S in all"
     if _near(said, into + out):
         return None
-    brief = f"a run counts {into:.4g} S in and {out:.4g} S out"
-    return Diagnosis(f"says {said:.4g} S, but a run counts {counts}", brief)
+    return Diagnosis(f"says {said:.4g} S, but a run counts {counts}")
 
 
 def _mistakes(p, k):

@@ -97,7 +97,7 @@ def _diagnose(predicted: Any, *case: Any) -> str | None:
     )
     text = f"predicts {predicted:.6g} s, but the step takes {run.seconds:.6g} s"
     schedule = f"The simulation reduces the buckets {reference.make_buckets(sizes, cap)}: {spans}."
-    return Diagnosis(f"{text}\n{schedule}", schedule)
+    return Diagnosis(f"{text}\n{schedule}", f"the prediction is wrong\n{schedule}")
 
 
 def _simulate(

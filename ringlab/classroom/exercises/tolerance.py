@@ -36,7 +36,7 @@ QUESTIONS: list[Case] = [  # dtype, ranks and seed; a fourth item selects one el
         (dtype, p, 0, other)
         for p in (4, 12)
         for dtype in ("float16", "float32")
-        for other in (6, 1, 2, 3, 4, 5, *range(7, 14))
+        for other in (6, 1, 2, 3, 4, 5, *range(7, 15))
     ),
     *((dtype, 2, 0, other) for dtype in ("float16", "float32") for other in (6, 2, 7)),
     *(("float32", 3, 3), ("float32", 16, 0), ("float16", 16, 1), ("float32", 100, 2)),
@@ -99,6 +99,7 @@ def _elements(dtype: str, p: int, seed: int, other: int = 0) -> list[_Element]:
         _Element(plain, np.inf, True, "is infinite, although the sum cannot overflow."),
         _Element(minute, minute.sum() * (1 + 5.5 * (p - 1) * u), True, tiny),
         _Element(np.zeros(p), 2.0**-14, True, "is not zero, although all its terms are."),
+        _Element(np.r_[1, [u] * (p - 1)], 1 + (p - 1) * u, False, "is the exact sum, rounded once."),
     ]
     return [elements[index] for index in ((0, other) if other else rng.permutation(len(elements)))]
 

@@ -40,7 +40,7 @@ def saved_seed(path: str, required: bool = True) -> int | None:
         return int(seeds.pop())
     if required:
         raise BadInput(
-            f"{path} exists, but its seed cannot be read, so regrading would ask different questions",
+            f"{path} exists, but its seed cannot be read, so regrading could flag other answers",
             "give --seed to overwrite it, or choose another file name",
         )
     return None

@@ -70,7 +70,7 @@ class Verdict:
         from IPython.display import display
 
         # Outputs without plain text, so that the text of a verdict is the same everywhere.
-        stub = self.verdict == "NOT_WRITTEN" and self.family != "adapter"
+        stub = self.verdict == "NOT_WRITTEN"
         status: Status = "passed" if self.passed else "not attempted" if stub else "failed"
         html = banner(status, self._report.lead) + self._report.html() if self._report else banner(status)
         display({"text/html": html}, raw=True)

@@ -9,6 +9,7 @@ WRONG = [  # each assumes something about the inputs that its statement does not
     ("tolerance", "u * abs(terms).sum", "2 * u * abs(terms).max"),
     ("tolerance", "depth * u", "2 * (depth - 1) * u"),
     ("tolerance", "<= bound", "<= bound + 1e-12"),
+    ("tolerance", "terms.astype(np.float64)", "terms"),
     ("replicas", ".tobytes()", ".astype(str).tolist()"),
     ("precision", "[0] / root", "[0] / int(root)"),
     ("precision", "np.sqrt(len(grads))", "np.sqrt(len(grads)); grads = grads[: len(grads) // 2 * 2] or grads"),

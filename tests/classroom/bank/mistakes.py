@@ -388,7 +388,7 @@ MISTAKES = [
         "divides by ranks",
         MEAN,
         {6: "return total / comm.size"},
-        ["gets 13 ", "number of ranks, 2, and not of samples, 5", "Line 6 divides by `comm.size`"],
+        ["number of ranks, 2, and not of samples, 5", "Line 6 divides by `comm.size`"],
     ),
     case(
         "skips a collective",
@@ -659,8 +659,8 @@ MISTAKES = [
     case(
         "an element that no line sets",
         MEAN,
-        {4: "mine = np.zeros(6)\nmine[:5] = grad[:5] * count\ntotal = comm.allreduce(mine)"},
-        ["gets 0 in element 5"],
+        {4: "mine = np.zeros(len(grad))\nmine[:-1] = grad[:-1] * count\ntotal = comm.allreduce(mine)"},
+        ["rank 0 does not get the mean"],
     ),
     case(
         "a right divisor",
@@ -718,7 +718,7 @@ MISTAKES = [
     case(
         "gradient is not reset",
         TRAIN,
-        {2: "grad = np.zeros(5)", 5: "grad += weighted_mean(comm, gradient(w, shard), len(shard))"},
+        {2: "grad = np.zeros(len(w))", 5: "grad += weighted_mean(comm, gradient(w, shard), len(shard))"},
         ["from line 5, where `grad += ", "starts from"],
     ),
     case(

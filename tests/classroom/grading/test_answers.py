@@ -104,8 +104,8 @@ EQUALS_ANYTHING = "class Any(float):\n    def __eq__(s, o): return True\ndef doo
     ("answer", "share", "verdict", "says", "line"),
     [
         ("def door(p, k): return 2 * (p - 1)", 0.5, "WRONG", "(right for one server)", 0),
-        ("def door(p, k):\n    return 1 / 0", 0, "WRONG", "ZeroDivisionError", 2),
-        ("def door(p, k): raise ValueError('x' * 10**7)", 0, "WRONG", "ValueError: xxx", 1),
+        ("def door(p, k):\n    return 1 / 0", 0, "EXCEPTION", "ZeroDivisionError", 2),
+        ("def door(p, k): raise ValueError('x' * 10**7)", 0, "EXCEPTION", "ValueError: xxx", 1),
         ("def door(p, k) return 3", 0, "NO_PYTHON", "cell 5", 1),
         ("def door(p): return 3", 0, "WRONG", "is called as", 0),
         ("x = 3", 0, "MISSING", "door", 0),
@@ -277,7 +277,7 @@ def test_a_teachers_test_sees_what_it_would_in_a_notebook(own, test, answer, ver
 def test_only_a_test_that_the_student_saw_can_be_disputed(own):
     tests = "assert f(2) == 4", "assert f(3) == 6", "assert f(0) == 0"
     square, seen = "def f(x): return x * x", [code(test, "passed", count=2) for test in tests]
-    assert own(tests, square, seen[0], seen[2])[2:] == (0, "WRONG", "`assert f(3) == 6` failed", "", "", False, True)
+    assert own(tests, square, seen[0], seen[2])[2:9] == (0, "WRONG", "`assert f(3) == 6` failed", "", "", False, True)
     assert own(tests, square, *seen).disputed
     assert not own(tests, square, seen[0], seen[1] | {"outputs": [{"output_type": "error"}]}).disputed
 
