@@ -108,7 +108,7 @@ def test_each_question_is_answered_by_its_control_as_explained():
 
     sent, time, drift = ratios(0, "fp16")
     assert sent == 0.5 == pytest.approx(time, rel=0.01) and 2**12 < drift < 2**14
-    assert "<mark>÷ 2</mark> was 14.9 ms" in explorer.still()
+    assert "<mark>× 0.5</mark> was 14.9 ms" in explorer.still()
     assert ratios(1, 8)[1] == pytest.approx(7 / 6, rel=0.01) and over_tree("Time") < 1
     assert ratios(2, 10_000)[2] == 1 and over_tree("Time") > 10
     assert ratios(3, rl.Network.preset("NVLink"))[1] > 0.95

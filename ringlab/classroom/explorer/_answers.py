@@ -70,7 +70,7 @@ def _error(setting: Setting) -> Answer:
     data = "a sample of GPT-2's gradients"
     if setting.ranks > _drift.recorded_ranks():
         data = f"GPT-2's gradients, synthetic beyond {_drift.recorded_ranks()} ranks"
-    note = f"Relative error of the sum of {data}."
+    note = f"The sum's relative rounding error, on {data}."
     lost = _drift.underflow(setting.ranks, setting.dtype)
     if lost >= 0.1:
         scaled = _drift.error_of(setting.algorithm, setting.ranks, setting.dtype, scaled=True)
@@ -113,7 +113,7 @@ def change(now: Answer, before: Answer | None) -> tuple[str, str]:
     """The factor by which an answer has changed, and its previous value.
 
     >>> change(Answer("2 s", 2), Answer("4 s", 4))
-    ('÷ 2', 'was 4 s')
+    ('× 0.5', 'was 4 s')
     """
     if before is None or before.value is None:
         return "", ""
@@ -121,10 +121,11 @@ def change(now: Answer, before: Answer | None) -> tuple[str, str]:
         return "", "unchanged"
     factor = ""
     if now.value and before.value:
-        ratio = max(now.value / before.value, before.value / now.value)
-        sign = "×" if now.value > before.value else "÷"
-        if ratio >= 1.005:
-            factor = f"{sign} {number(ratio, 3 if ratio < 1.5 else 2)}"
+        ratio = now.value / before.value
+        if ratio < 0.095:
+            factor = f"× 1/{number(1 / ratio)}"
+        elif abs(ratio - 1) > 0.005:
+            factor = f"× {number(ratio, 3 if 1 < ratio < 1.5 else 2)}"
     return factor, f"was {before.text}"
 
 
@@ -155,9 +156,14 @@ def measurement(setting: Setting, wire: str) -> str:
             run = _runs.measure(one, wire)
         except (RinglabError, Interrupted) as error:
             return f"On {what}, {one.algorithm.label} did not finish: {error}"
-        results.append(f"{one.algorithm.label} took {time_text(run.seconds)}, and {run.words}")
+        if run.verdict is not None:
+            return f"On {what}, {one.algorithm.label} gave a wrong result: {run.verdict}"
+        results.append(f"{one.algorithm.label} {time_text(run.seconds)}")
     links = "the chosen network or its slow link" if setting.fault.slow else "the chosen network"
+    adding = ""
+    if setting.nbytes < 4 * setting.size:
+        adding = f" NumPy adds {setting.dtype} in software, which is much slower than fp32."
     return (
-        f"Measured on {what}: {'; '.join(results)}. These are medians of three runs on this machine's CPU and its "
-        f"{wire} transport. They do not use {links}, so they are not comparable with Time."
+        f"Measured on {what}: {', '.join(results)} (median of three runs). These ran over this machine's {wire} "
+        f"transport, not {links}, so they are not comparable with Time.{adding}"
     )

@@ -20,8 +20,9 @@ QUESTIONS = (
         Setting(),
         "dtype",
         "An fp16 number has 2 bytes instead of 4, so each rank sends half as much, and a large model takes half the "
-        "time. But it has 11 significant bits instead of 24, so each rounding is 2¹³ = 8,192 times as coarse. bf16 "
-        "gives up 3 more bits to keep fp32's range. Lesson 09 tests whether this matters for training.",
+        "time. But it has 11 significant bits instead of 24, so each rounding is 2¹³ = 8,192 times as coarse, and "
+        "the inputs must be rounded too. bf16 gives up 3 more bits to keep fp32's range. "
+        "Lesson 09 tests whether this matters for training.",
     ),
     Question(
         "Do twice the ranks take twice as long? Drag the ranks.",

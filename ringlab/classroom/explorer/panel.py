@@ -21,7 +21,7 @@ from ...verdicts.door import door
 from ...verdicts.wording import plural
 from ...views.built import script
 from ...views.player.live import LivePlayer
-from ...views.player.player import Player, _still_image
+from ...views.player.player import HOW, Player, _still_image
 from ...views.scenes.svg import picture_of
 from ...views.widgets.frontend import Output, library_call
 from ...views.widgets.mounted import MountedScene
@@ -226,7 +226,7 @@ class Explorer(Panel):
         chosen = (f"{one.description} <b>{escape(one.label)}</b>" for one in self._controls.widgets.values())
         pictures = dict.fromkeys(ANSWERS, "")
         if self._figures["Steps"].children:
-            pictures["Steps"] = self._player._player._repr_html_().partition("<script>")[0]
+            pictures["Steps"] = self._player._player._repr_html_().partition("<script>")[0].replace(HOW, "")
         for title in FIGURES:
             if scene := self._figures[title].scene:
                 pictures[title] = _still_image(picture_of(scene, 380), scene.description)
@@ -308,7 +308,7 @@ class Explorer(Panel):
         with self._player.hold_sync():
             self._player._player, self._player.step, self._player.focus = player, 0, 1
             self._player.options, self._player.data = player.options(), player.data()
-        if trace.failure:
+        if failure_of(outcome):
             self._player.step = 2 * trace.rounds + 1  # past the end: the player stops at the failure
         self._figures["Steps"].children = [self._player]
 

@@ -29,7 +29,7 @@ function bringIntoView(panel) {
   if (!cell) return;
   const settling = new ResizeObserver(() => {
     panel.scrollIntoView({ block: "nearest" });
-    panel.firstElementChild.scrollIntoView({ block: "nearest" });
+    panel.firstElementChild?.scrollIntoView({ block: "nearest" });
   });
   settling.observe(cell);
   for (const type of ["keydown", "pointerdown", "wheel"])
