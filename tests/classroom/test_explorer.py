@@ -115,7 +115,7 @@ def test_each_question_is_answered_by_its_control_as_explained():
     assert ratios(4, 1024)[2] > 4 and over_tree("Drift") > 4
     assert "Only 16 ranks drawn" in explorer.still() and "synthetic" in explorer.still()
     assert ratios(5, SLOW_LINK) == pytest.approx([1, 10, 1], rel=0.01)
-    assert move(explorer, size=1000)[1] < 1.2 * move(explorer, fault=Fault())[1]
+    assert move(explorer, size=1024)[1] < 1.2 * move(explorer, fault=Fault())[1]
 
 
 @pytest.mark.parametrize("ranks", [2, 4, 1024])
@@ -156,6 +156,13 @@ def test_a_failing_function_is_explained_and_the_panel_goes_on(function, words, 
     assert move(explorer, algorithm=RING)[0] == 1.5 * explorer._setting.nbytes
 
 
+def test_a_function_is_judged_on_the_chosen_number_of_ranks():
+    def small_only(chunks, rank, send, recv):
+        return chunks if len(chunks) > 16 else my_ring(chunks, rank, send, recv)
+
+    assert "WRONG_RESULT" in rl.explore(20, algorithm=small_only).still()
+
+
 def test_a_students_ring_has_the_rings_numbers_as_far_as_it_is_simulated():
     explorer = rl.explore(6, algorithm=my_ring, size=7e9, dtype="bf16")
     assert move(explorer) == pytest.approx(move(rl.explore(6, size=7e9, dtype="bf16")))
@@ -179,6 +186,7 @@ def test_real_processes_get_what_fits_and_their_result_ends_with_the_setting(mon
         ({"ranks": my_ring}, "algorithm="),
         ({"nbytes": 8, "size": 2}, "only one"),
         ({"beside": "rings"}, "'rings' is not known"),
+        ({"algorithm": rl.reduce_scatter}, "not an all-reduce"),
         ({"slow": (3, 4)}, "ranks are 0 to 3"),
         ({"slow": (0, 1), "network": None}, "a slow link needs a network"),
         ({"fault": ("explode", 1, 1)}, "explode"),

@@ -100,7 +100,7 @@ def answers_of(setting: Setting) -> dict[str, Answer]:
 def _failed(setting: Setting, error: RinglabError) -> dict[str, Answer]:
     source = "measured" if setting.fault.fatal else "simulated"
     advice = "The sum needs the input of every rank."
-    if not setting.fault.fatal:
+    if setting.algorithm.own and not setting.fault.fatal:
         advice = "rl.check finds the first mistake in your function."
     return {
         "Steps": Answer(error.verdict.replace("_", " ").lower(), source=source),

@@ -22,7 +22,7 @@ MODELS = {
     7_000_000_000: "Llama 2 7B",
     70_000_000_000: "Llama 2 70B",
 }
-SIZES = (*(10**power for power in range(3, 8)), *MODELS)
+SIZES = (1024, *(10**power for power in range(4, 8)), *MODELS)
 NETWORKS = (
     *(PRESETS[name] for name in ("NVLink", "400G", "100G")),
     PRESETS["100G"].but(alpha=1e-5),

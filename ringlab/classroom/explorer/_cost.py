@@ -39,8 +39,6 @@ def cost_of(setting: Setting) -> Cost:
     if model and (setting.ranks > MAX_SIMULATED or (model.exact and not uneven)):
         return model
     run = simulated(setting)
-    if run.verdict is not None and setting.algorithm.own:
-        raise run.verdict
     _, scale = stand_in(setting)
     workers = run.sent
     if setting.algorithm.builtin in WITH_SWITCH:
@@ -64,7 +62,10 @@ def modelled(setting: Setting) -> Cost | None:
         else:
             return None
         # In a ring every message is on a critical path. Elsewhere some of the penalty may be hidden.
-        exact = name == "ring" and not network.gamma
+        critical = name == "ring"
+        if setting.fault.slow and name in ("tree", "star") and network.ports == 1:
+            critical = True  # rank 0 sends the sum to its children one after another
+        exact = critical and not network.gamma
     rounds = cost.rounds(name, ranks, ports=1)
     return Cost(rounds, float(form.sent), float(form.seconds) + penalty, "modelled", exact, penalty)
 

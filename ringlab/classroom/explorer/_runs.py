@@ -12,7 +12,7 @@ from ...runs.probe import pieces_of
 from ...runs.run import run
 from ...verdicts import BadInput, RinglabError, machine
 from ...wires.dtypes import dtype_of
-from ._setting import Algorithm, Fault, Setting
+from ._setting import KILLED_RANK, Algorithm, Fault, Setting
 
 MAX_SIMULATED, MAX_DRAWN, MAX_PROCESSES = 64, 16, 8  # ranks
 MAX_REAL_SIZE = 1_000_000  # elements per process
@@ -42,11 +42,15 @@ def failure_of(outcome: Any) -> RinglabError | None:
 
 def example(setting: Setting) -> tuple[int, Any]:
     """The number of ranks that Steps draws, and their run or its error. Rank r starts with 10**r."""
+    most, fault = MAX_DRAWN, Fault()
     if setting.fault.fatal:
-        ranks = min(setting.ranks, MAX_PROCESSES)
-        return ranks, _example(setting.algorithm, ranks, setting.fault)
-    ranks = min(setting.ranks, MAX_DRAWN)
-    return ranks, _example(setting.algorithm, ranks, Fault())
+        most, fault = MAX_PROCESSES, setting.fault
+    # The user's function may work, and the user's fault may strike, only on the chosen number of ranks.
+    own = fault != KILLED_RANK and (fault or setting.algorithm.own)
+    if own and setting.ranks <= MAX_SIMULATED:
+        most = setting.ranks
+    ranks = min(setting.ranks, most)
+    return ranks, _example(setting.algorithm, ranks, fault)
 
 
 @functools.lru_cache(32)

@@ -32,6 +32,8 @@ class Algorithm:
         function = resolve(value, argument)
         if name := builtin_name(function):
             return cls(name)
+        if getattr(function, "postcondition", "allreduce") != "allreduce":
+            raise BadInput(f"{name_of(function)} is not an all-reduce", "animate it with rl.show(rl.run(...))")
         return cls(name_of(function), OwnFunction(function))
 
     @property
