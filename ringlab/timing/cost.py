@@ -197,10 +197,9 @@ def half_peak(alpha=None, beta=None, p=1, *, network=None):
 
 @door
 def switch_point(few, many, p, alpha=None, beta=None, *, network=None, **options):
-    """The size in bytes at which two algorithms, in either order, take equally long. Additions are not counted.
+    """The size in bytes above which algorithm `many` beats `few`, which has fewer rounds. None if it never does.
 
-    Below it, the one with fewer rounds is faster. If their times never cross, the result is 0 where `many` takes less
-    time per byte, and otherwise None.
+    The order matters: name the algorithm for small buffers first, as in `("tree", "ring")`. Additions are not counted.
 
     `options` are `ports` and those of `cost`; each applies to whichever of the two algorithms takes it.
 
@@ -226,8 +225,6 @@ def switch_point(few, many, p, alpha=None, beta=None, *, network=None, **options
     more_latency, less_per_byte = second[0] - first[0], first[1] - second[1]
     if math.isclose(first[1], second[1], rel_tol=1e-12):  # parallel lines, but for rounding
         return None
-    if less_per_byte < 0 and more_latency < 0:
-        return more_latency / less_per_byte
     if less_per_byte <= 0:
         return None
     return max(0, more_latency / less_per_byte)
