@@ -171,7 +171,7 @@ def _start_of(item: Any) -> str:
 
 def _listed(texts: list[str], length: int, brackets: str, room: int = MAX_LISTED) -> str:
     """A container with all its items if they fit, and otherwise with its first ones and its length."""
-    opening, closing = brackets
+    opening, closing = brackets[0], brackets[1]
     if brackets == "()" and length == 1:
         closing = ",)"
     whole = ", ".join(texts)

@@ -86,6 +86,7 @@ def test_help_and_the_reference_lead_with_the_same_dozen_names():
     assert 10 <= len(front) <= 16 and {"run", "show", "explore", "Trace", "Comm"} <= set(front) <= set(dir(rl))
     titles, bodies = (re.split(r"^## (.*)$", text, flags=re.M)[start::2] for start in (1, 2))
     listed = {title: re.findall(r"^#+ `rl\.(.*)`$", body, re.M) for title, body in zip(titles, bodies)}
+    listed["Older lessons"] = re.findall(r"`rl\.([\w.]+)`", bodies[-1])
     assert list(listed) == ["Start here", "Library", "Course", "Older lessons"] and listed["Start here"] == front
     assert {"Deadlock", "tree_allreduce"} <= set(listed["Library"]) and "cost.busbw" in listed["Course"]
     assert set(older(rl)) <= set(listed["Older lessons"])
