@@ -176,7 +176,7 @@ EDITS = [  # the lesson, its cells, the edits, and words of the figure, worked o
     ("18b", ["def run_stage", "def simulate", "busy"], {"= 4, 8": "= 3, 2"}, f"{2 / (2 + 2):.0%} idle"),
     (
         "18b",
-        ["def run_stage", "def simulate", "busy", "warmup", "alternating =", "1F1B holds"],
+        ["def run_stage", "def simulate", "busy", "warmup", "alternating =", "1F1B's memory"],
         {"= 4, 8": "= 3, 5"},
         "at most 3 of 5",
     ),
