@@ -320,7 +320,7 @@ def test_the_segments_of_a_chunk_are_the_digits_of_its_value(show):
 def test_other_inputs_have_their_values_beside_the_segments(show):
     inputs = [np.full(3, x) for x in (0.25, np.inf, -3e30)]
     shown = show(rl.show(rl.run("ring", inputs, wire="virtual")))
-    assert [shown.cell(rank, 0).locator(".number").text_content() for rank in range(3)] == ["0.25", "∞", "-3.0e30"]
+    assert [shown.cell(rank, 0).locator(".number").text_content() for rank in range(3)] == ["0.25", "∞", "-3e30"]
 
 
 def test_direction_phase_cost_and_completion_are_visible(show):
