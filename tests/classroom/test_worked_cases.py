@@ -88,6 +88,18 @@ def test_a_decoder_with_the_wrong_scale_fails(factor: str, largest: float) -> No
     assert verdict._report.example.actual[0] == pytest.approx(largest)
 
 
+@pytest.mark.parametrize(("negative", "passes"), [(-1, True), (-2, False)])
+def test_a_format_decodes_both_signs_at_the_same_scale(negative: int, passes: bool) -> None:
+    def compress(x: Any) -> Any:
+        return [np.packbits(x < 0), np.float32([abs(x).mean(), len(x)])]
+
+    def decompress(message: Any) -> Any:
+        bits, (scale, length) = message
+        return scale * np.where(np.unpackbits(bits, count=int(length)), negative, 1)
+
+    assert rl.check((compress, decompress)).passed == passes
+
+
 @pytest.mark.parametrize("rounded", ["np.trunc(x / scale * 0.9999)", "7 * np.round(x / scale / 7)"])
 def test_a_format_may_be_biased_or_coarse(rounded: str) -> None:
     assert rl.check(tuple(functions_in(FOUR_BITS.replace("np.round(x / scale)", rounded))), at_most={"bytes": 0.25})

@@ -27,7 +27,7 @@ CASES = (  # hosts, the slow link, the one that is late once, seed, and any othe
     (4, (13, 14), (3, 4), 5),
     (2, (3, 4), (0, 1), 6),  # one of only two links between hosts
     (2, (7, 0), (3, 4), 7, 40, 120),
-    (2, (1, 2), (4, 5), 8, 3, 400),
+    (3, (1, 2), (4, 5), 8, 3, 900),  # its excess is less than the noise between hosts
     (2, (6, 7), (6, 7), 9, 30, 90, 12),  # slower than the links between hosts
     (3, (4, 5), (0, 1), 10, 200, 5000, 2.5),
     (5, (19, 0), (9, 10), 11, 5, 20, 2.5),

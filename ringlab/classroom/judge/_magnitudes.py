@@ -24,7 +24,16 @@ def wrong_factor(round_trip: RoundTrip, size: int, x: Vector, decoded: Vector) -
             wrong = not is_exact and not _truncates(*_ramp(round_trip, size))
         elif abs(factor - 1) > 2 * SLACK:
             wrong = _has_misplaced_level(*_ramp(round_trip, size))
+        wrong = wrong or _inflates_one_sign(round_trip, size)
     return factor if wrong else None
+
+
+def _inflates_one_sign(round_trip: RoundTrip, size: int) -> bool:
+    """Whether one of 2 and -2 always comes back exactly, and the other always far larger than any input."""
+    x = np.resize(np.array([2, -2], np.float32), size)
+    ratios = round_trip(x.copy()) / x
+    smaller, larger = sorted((ratios[::2], ratios[1::2]), key=sum)
+    return bool(np.allclose(smaller, 1, rtol=SLACK) and larger.min() > 1.5)
 
 
 def _ramp(round_trip: RoundTrip, size: int) -> tuple[Vector, Vector]:

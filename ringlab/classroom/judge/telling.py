@@ -74,7 +74,8 @@ def tell(judged, record=False):
         report = replace(explained, fix="")
     more = filter(None, [_which(judged), judged.assumption and f"note: {judged.assumption}"])
     report = replace(report, lines=[*report.lines, *more])
-    lines = [*report.paragraphs(), *[LINE] * (report.lines != ["nothing is sent"] and finding.family != "adapter")]
+    is_stub = finding.family.startswith("not_written") and not report.table and len(report.lines) == 1
+    lines = [*report.paragraphs(), *[LINE] * (not is_stub and finding.family != "adapter")]
     return Verdict(
         finding=finding,
         ranks=ranks,
