@@ -115,7 +115,7 @@ def test_a_site_has_a_page_per_lesson_and_guide_and_plotly_once(course):
     _, site = course
     names = sorted(path.relative_to(site).as_posix() for path in site.rglob("*") if path.is_file())
     assets = [f"assets/{name}" for name in "katex.css katex.js page.css page.js plotly.min.js search.js".split()]
-    assert names == ["01_first.html", "02_second.html", *assets, "index.html", "teaching.html"]
+    assert names == ["01_first.html", "02_second.html", *assets, "explorer.html", "index.html", "teaching.html"]
     assert (site / "01_first.html").stat().st_size < 100_000
 
 
@@ -140,7 +140,7 @@ def test_every_page_has_the_chapters_with_the_core_path_first(course):
         contents = soup(course[1] / name).select_one("#contents")
         assert [part.get_text() for part in contents("p")] == ["Core path", "Electives", "Guides"]
         links = [link["href"] for link in contents("a")]
-        assert links == ["01_first.html", *sections, "02_second.html", "teaching.html"]
+        assert links == ["01_first.html", *sections, "02_second.html", "explorer.html", "teaching.html"]
     assert contents.select_one("[aria-current=page]").get_text() == "01 First things"
 
 

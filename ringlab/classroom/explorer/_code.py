@@ -59,7 +59,7 @@ def code_of(setting: Setting, answers: dict[str, Answer]) -> str:
     if summed:
         lines += ["", *_drift.gradient_lines(setting.ranks)]
         if setting.ranks > 4 * MAX_SIMULATED:
-            lines.append("# Simulating every message of so many ranks can take minutes.")
+            lines.append("# Simulating every message of so many ranks can be slow.")
         lines += [
             "run = rl.run(algorithm, list(x.astype(dtype)), wire='virtual', accumulate=dtype)",
             "drift = abs(run.outputs[0].astype(float) - x.sum(0)).sum() / abs(x.sum(0)).sum()",

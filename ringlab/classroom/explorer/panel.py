@@ -229,10 +229,11 @@ class Explorer(Panel):
             pictures["Steps"] = self._player._player._repr_html_().partition("<script>")[0].replace(HOW, "")
         for title in FIGURES:
             if scene := self._figures[title].scene:
-                pictures[title] = _still_image(picture_of(scene, 380), scene.description)
+                pictures[title] = _still_image(picture_of(scene, 340), scene.description)
         steps, *others = (self._headings[one].value + self._notes[one].value + pictures[one] for one in ANSWERS)
         columns = "".join(
-            f'<div style="display:inline-block;vertical-align:top;max-width:380px">{x}</div>' for x in others
+            f'<div style="display:inline-block;vertical-align:top;max-width:340px;margin-right:16px">{x}</div>'
+            for x in others
         )
         how = typed(library_call(self.line.removeprefix("rl.")), NO_CONTROLS)
         return f"<p>{' | '.join(chosen)}</p>{steps}{columns}{self._measured.value}{how}"

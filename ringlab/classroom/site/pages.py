@@ -179,7 +179,8 @@ def site(folder, published=None, repository=""):
     if index.exists() and MARK not in index.read_text(encoding="utf-8", errors="replace"):
         raise BadInput(f"{folder} has another index.html already", "name a new folder: ringlab export -o site")
     guides = [*masters.glob("*.md"), *masters.parent.glob("docs/teaching*.md")]
-    sources = [*sorted(masters.glob("[0-9]*_*.ipynb")), *sorted(guides)]
+    numbered = sorted(masters.glob("[0-9]*_*.ipynb"))
+    sources = [*numbered, *masters.glob("explorer.ipynb"), *sorted(guides)]
     pages = {source.name: f"{source.stem}.html" for source in sources}
     deck = {f"{DECK}.{suffix}": name for suffix, name in DECK_FORMS.items() if (folder / f"{DECK}.{suffix}").is_file()}
     pages |= {f"../{address}": address for address in deck}
@@ -188,7 +189,7 @@ def site(folder, published=None, repository=""):
         made.append(page_of(source, pages, published=published))
         if sys.stderr.isatty():
             print(f"page {len(made)} of {len(sources)}", end="\r", file=sys.stderr)
-    lessons = [page for page, source in zip(made, sources) if source.suffix == ".ipynb"]
+    lessons = made[: len(numbered)]
     guides = made[len(lessons) :]
     player = markup(instructions.output(show(run("ring", wire="virtual"))._repr_html_()))
     tracks = {
