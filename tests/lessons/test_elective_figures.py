@@ -56,17 +56,17 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
         and (len(set(y["scaled sign"])), len(set(y["ternary"]))) == (2, 3)
     ),
     "With error feedback, top-1 converges": lambda x, y: rises(y["no feedback"]) and y["feedback"][-1] < 0.01,
-    "Sparse messages reach 163%": lambda x, y: (
-        rises(y["real gradients"][:16]) and y["random vectors"][-1] > y["uncompressed"][0]
+    "Sparse messages grow when": lambda x, y: (
+        rises(y["GPT-2"][:16]) and y["random vectors"][-1] > y["GPT-2"][-1] > y["uncompressed"][0]
     ),
-    "Only the ring's error grows": lambda x, y: (
+    "Requantizing at every hop": lambda x, y: (
         rises(y["ring"]) and all(y[name][-1] < 1.05 * y[name][0] for name in ("all-gather", "all-to-all"))
     ),
     "Top 1% + momentum leaves": lambda x, y: (
         sorted((name for name in y if "line" not in name), key=lambda name: y[name].min())
         == ["uncompressed + momentum", "top 1%", "uncompressed", "top 1% + momentum"]
     ),
-    "The best rate is 2.5 with masking, 0.6 without": lambda x, y: (
+    "Masking raises the best": lambda x, y: (
         [x[name][y[name].argmin()] for name in ("correction + masking", "momentum correction")] == [2.5, 0.6]
     ),
     "Power iteration approaches": lambda x, y: all(
@@ -156,7 +156,7 @@ def edited(lesson, cells, edits):
 
 
 EDITS = [  # the lesson, its cells, the edits, and words of the figure, worked out from the lesson's formulas
-    ("10", ["p = 64"], {"p = 64": "p = 5"}, "On 5 ranks, every bucket takes 8 rounds"),
+    ("10", ["p = 64"], {"p = 64": "p = 5"}, "On 5 ranks."),
     ("11", ["weak =", "Strong scaling"], {"0.8, 1e9": "0.8, 4e9"}, f"speedup of {0.8 / (2 * 4 / 50):g} "),
     ("11", ["simulated =", "peaks"], {"=100e-6": "=1e-3", ", 16, 32, 64, 128": ""}, "α = 1000 µs (points)"),
     (

@@ -73,7 +73,7 @@ def test_the_slider_shows_that_every_size_leaves_something():
         "per tensor", "1 MiB", "5 MiB", "25 MiB", "100 MiB", "unlimited",
     ]  # fmt: skip
     assert "25 MiB: 13 buckets, 25.4 ms exposed" in lines
-    assert lines[1] == "per tensor: 148 buckets, 73.3 ms exposed"
+    assert lines[1] == "per tensor: 148 buckets, 102.6 ms exposed"
     assert lines[-1] == "unlimited: 1 bucket, 70.4 ms exposed"
     drawn = Figure({"data": figure.data, "layout": figure.layout})
     (slider,) = drawn.layout.sliders
@@ -347,3 +347,12 @@ def test_the_bucket_size_of_gpt2_matters_on_64_ranks_but_hardly_on_8(backward):
 
     assert spread(8) < 1.7
     assert spread(64) > 5
+
+
+@pytest.mark.parametrize(("backward", "overlap_wins"), [(0.1, False), (0.15, True)])
+def test_on_64_ranks_the_default_buckets_pay_only_if_the_backward_pass_is_long(backward, overlap_wins):
+    plans = rl.buckets.plan("gpt2-small"), rl.buckets.plan("gpt2-small", math.inf)
+    default, single = (rl.buckets.timeline(plan, backward, 64, 5e-5, 8e-11).exposed for plan in plans)
+    hidden = backward * (1 - rl.numerics.gpt2_record().ready["h.11.mlp.c_proj.weight"])
+    assert default - single == pytest.approx(12 * 2 * 63 * 5e-5 - hidden)
+    assert (default < single) == overlap_wins

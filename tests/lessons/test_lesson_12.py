@@ -308,10 +308,11 @@ def test_the_conclusions_hold_for_other_seeds(seed):
 @pytest.mark.parametrize("ranks", [3, 16])
 def test_only_all_to_all_keeps_its_saving_as_ranks_are_added(ranks):
     lesson = definitions("12")
-    exact = sum(map(lesson.gradient_of, range(ranks)))
+    inputs = rl.numerics.gpt2_record().blocks["h.11.attn.c_proj.weight"][:ranks]
+    exact = inputs.sum(axis=0)
     for pattern, ratio in ((lesson.via_all_gather, ranks / 8), (lesson.via_all_to_all, 1 / 4)):
-        run = rl.launch(lesson.reduce_with, ranks, wire="virtual", args=(pattern,))
-        assert sum(run.sent) == pytest.approx(ratio * 2 * (ranks - 1) * exact.nbytes, rel=0.01)
+        run = rl.launch(lesson.reduce_with, ranks, wire="virtual", args=(pattern, inputs))
+        assert sum(run.sent) == pytest.approx(260 / 256 * ratio * 2 * (ranks - 1) * exact.nbytes, rel=0.01)
         assert all(np.array_equal(output, run[0]) for output in run)
         assert np.linalg.norm(run[0] - exact) < 0.02 * np.linalg.norm(exact)
 
@@ -323,10 +324,19 @@ def test_the_error_of_a_requantizing_ring_is_that_of_all_its_partial_sums(ranks,
     inputs = np.float32(rng.normal(size=(ranks, 24_000)) + shared * rng.normal(size=24_000))
     run = rl.launch(lambda comm, ring: ring(comm, inputs[comm.rank]), ranks, "virtual", (lesson.via_ring,))
     assert all(np.array_equal(output, run[0]) for output in run)
-    assert max(run.sent) == pytest.approx(2 * (ranks - 1) / ranks * inputs[0].nbytes / 4, rel=0.01)
+    assert max(run.sent) == pytest.approx(2 * (ranks - 1) / ranks * inputs[0].size * 260 / 256, rel=0.01)
     squares = sum(k**2 for k in range(1, ranks + 1)) / ranks**2 if shared else (ranks + 1) / 2
     error = np.linalg.norm(run[0] - inputs.sum(axis=0)) / np.linalg.norm(inputs.sum(axis=0))
-    assert error == pytest.approx(lesson.rounding_error(inputs[0], ranks) * squares**0.5, rel=0.1)
+    once = lesson.relative_error(lesson.decode(lesson.encode(inputs[0])), inputs[0])
+    assert error == pytest.approx(once * squares**0.5, rel=0.1)
+
+
+def test_an_outlier_harms_only_its_own_block():
+    lesson, x = definitions("12"), np.random.default_rng(0).uniform(-1, 1, 700).astype(np.float32)
+    x[0], x[256:512] = 1000, 0
+    decoded = lesson.decode(lesson.encode(x))
+    assert decoded[0] == pytest.approx(1000) and not decoded[1:512].any()
+    assert np.abs(decoded - x)[512:].max() <= 0.5 / 127
 
 
 @pytest.mark.parametrize(("ranks", "size", "density"), [(1, 5, 0.5), (3, 2, 0.5), (5, 5003, 0.04), (4, 4000, 0.5)])

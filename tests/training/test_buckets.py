@@ -204,6 +204,20 @@ def test_no_other_number_of_buckets_is_better(nbytes, backward, ranks, alpha, ba
     assert times[best] <= min(times.values()) + 1e-12 * backward
 
 
+def test_counting_weights_predicts_the_measured_ready_times_of_gpt2():
+    model = {name: np.broadcast_to(np.float32(0), shape) for name, shape in SHAPES["gpt2-small"]}
+    model["lm_head.weight"] = model["wte.weight"]
+    counted, measured = (timeline(plan(shapes), 1, 8, 0, 0).buckets for shapes in (model, "gpt2-small"))
+    assert [sent.ready for sent in counted] == pytest.approx([sent.ready for sent in measured], abs=0.07)
+
+
+@pytest.mark.parametrize(("name", "tied"), [("gpt2-medium", 50257 * 1024), ("lstm", 28869 * 650), ("resnet18", 0)])
+def test_a_tied_output_layer_delays_the_first_bucket(name, tied):
+    buckets = plan(name)
+    sent = timeline(buckets, Fraction(1), 8, 0, 0).buckets
+    assert (sent[0].ready, sent[-1].ready) == (Fraction(4 * tied + buckets[0].nbytes, buckets.nbytes), 1)
+
+
 def test_gpt2_small_exposes_its_embedding():
     sent = timeline(plan("gpt2-small"), 0.1, 8, 1e-6, 1 / 50e9)
     last = plan("gpt2-small")[-1].nbytes
