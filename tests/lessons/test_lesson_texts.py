@@ -5,7 +5,9 @@ import re
 from pathlib import Path
 
 import pytest
+from derived_answers import DERIVATIONS, with_check
 
+import ringlab as rl
 from ringlab.classroom import progress
 from ringlab.classroom.lab.core_path import CORE_PATH, is_core
 
@@ -51,6 +53,21 @@ def test_each_prediction_has_its_own_variable(path):
     assert len(set(asked)) == code.count("rl.predict(")
     assert sorted(re.findall(r"(\w+)\.reveal\(", code)) == sorted(asked)
     assert [name for name in asked if len(re.findall(rf"\b{name} = ", code)) > 1] == []
+
+
+@each_lesson
+def test_each_answer_is_a_literal_that_nbval_derives(path):
+    """An answer that reads the lesson's variables would follow the student's edits."""
+    code = text(path, "code")
+    literal = re.findall(r"""^(\w+)\.reveal\((?:[\d.]+|"[^"]*")\)$""", code, re.MULTILINE)
+    assert len(literal) == code.count(".reveal(")
+    assert sorted(literal) == sorted(DERIVATIONS[path.name.partition("_")[0]])
+
+
+def test_an_answer_that_the_experiment_contradicts_fails():
+    names = {"guess_1": rl.predict("Which mean?", [4.0, 6.0]), "mean_of_means": 6.0}
+    with pytest.raises(AssertionError, match="the experiment gives 6"):
+        exec(with_check("guess_1.reveal(4.0)", "01"), names)
 
 
 @pytest.mark.parametrize("path", [path for path in LESSONS if is_core(path.name)], ids=CORE_PATH)
