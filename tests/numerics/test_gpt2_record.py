@@ -38,5 +38,6 @@ def test_a_scale_per_block_repairs_int8(name):
     lesson, record = definitions("12"), gpt2_record()
     x, scale = record.blocks[name], record.largest[name][:, None] / 127
     one = lesson.relative_error(np.rint(x / scale) * scale, x)
-    assert one == pytest.approx(np.sqrt(np.mean(scale**2) / 12) / x.std(), rel=0.3)
+    formula = np.sqrt(np.mean(scale**2) / 12) / x.std()
+    assert formula / 2 < one < formula  # elements far below one step have less to lose
     assert lesson.relative_error([lesson.decode(lesson.encode(row)) for row in x], x) < one / 5
