@@ -137,7 +137,8 @@ def heading(title: str, now: Answer, before: Answer | None, rival: str, then: st
     if previous.startswith("was") and title == "Steps":
         previous += then
     return (
-        f'<div class="ringlab-headline"><b>{title}</b> <strong style="font-size:22px">{escape(now.text)}</strong> <span>{now.unit}</span> '
+        f'<div class="ringlab-headline"><b>{title}</b> '
+        f'<strong style="font-size:22px">{escape(now.text)}</strong> <span>{now.unit}</span> '
         f"<small>{now.source}</small></div>"
         f'<div class="ringlab-compared"><span><mark>{factor}</mark> {escape(previous)}</span> '
         f"<span>{escape(rival)}</span></div>"

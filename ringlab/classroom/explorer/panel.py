@@ -20,8 +20,7 @@ from ...verdicts import BadInput, given
 from ...verdicts.door import door
 from ...verdicts.wording import plural
 from ...views.built import script
-from ...views.player.live import LivePlayer
-from ...views.player.player import HOW, Player, _still_image
+from ...views.player.player import _still_image
 from ...views.scenes.svg import picture_of
 from ...views.widgets.frontend import Output, library_call
 from ...views.widgets.mounted import MountedScene
@@ -35,13 +34,13 @@ from ._code import code_of, opening_line
 from ._controls import FORMATS, Controls
 from ._figures import drift_figure, time_figure
 from ._questions import QUESTIONS
-from ._runs import example, failure_of
+from ._runs import example
 from ._setting import GPT2, MAX_RANKS, RING, TREE, Algorithm, Fault, Setting
+from ._stage import Stage
 
 NO_CONTROLS = "Run this cell again for the controls. If none appear, change the settings in this line and run it:"
 NO_QUESTION = "Change any setting, or choose a question here."
 MAX_SIZE = 10**14
-WHOLE_BUFFERS = 5  # ranks whose chunks all fit the card
 DRAG_PAUSE = 0.7  # seconds: closer moves of the slider are one drag, which is compared with where it began
 FIGURES = {"Time": time_figure, "Drift": drift_figure}
 
@@ -164,8 +163,7 @@ class Explorer(Panel):
         self._answers: dict[str, Answer] = {}
         self._before: dict[str, Answer] = {}
         self._then, self._drag_ends = "", 0.0
-        self._drawn: Any = None
-        self._player: Any = None
+        self._stage = Stage()
         self._controls = Controls(setting, self._changed)
 
         self._question = ipywidgets.Dropdown(
@@ -180,7 +178,7 @@ class Explorer(Panel):
 
         self._headings = {title: ipywidgets.HTML() for title in ANSWERS}
         self._notes = {title: ipywidgets.HTML().add_class("ringlab-note") for title in ANSWERS}
-        self._figures = {"Steps": _box("stage"), "Time": MountedScene(), "Drift": MountedScene()}
+        self._figures = {"Steps": self._stage.box, "Time": MountedScene(), "Drift": MountedScene()}
         cards = [_box("card", self._headings[title], self._notes[title], self._figures[title]) for title in ANSWERS]
 
         self._run = ipywidgets.Button(description="Run on real processes")
@@ -225,8 +223,7 @@ class Explorer(Panel):
         """The setting, the three answers and their figures, as HTML without a script."""
         chosen = (f"{one.description} <b>{escape(one.label)}</b>" for one in self._controls.widgets.values())
         pictures = dict.fromkeys(ANSWERS, "")
-        if self._figures["Steps"].children:
-            pictures["Steps"] = self._player._player._repr_html_().partition("<script>")[0].replace(HOW, "")
+        pictures["Steps"] = self._stage.still()
         for title in FIGURES:
             if scene := self._figures[title].scene:
                 pictures[title] = _still_image(picture_of(scene, 340), scene.description)
@@ -291,27 +288,8 @@ class Explorer(Panel):
             self._notes[title].value = paragraphs(note)
         for title, figure in FIGURES.items():
             self._figures[title].show(None if self._answers[title].value is None else figure(setting))
-        if outcome is not self._drawn:  # otherwise the player keeps its place
-            self._drawn = outcome
-            self._play(outcome)
+        self._stage.show(outcome)
         self._code.code = code_of(setting, self._answers)
-
-    def _play(self, outcome: Any) -> None:
-        trace = getattr(outcome, "trace", None)
-        if trace is None or not trace.events:
-            self._figures["Steps"].children = []
-            return
-        player = Player(outcome, source=False)
-        if trace.ranks > WHOLE_BUFFERS and not failure_of(outcome) and player.data()["plans"].get("single"):
-            player.follow = 0  # keeps the shape of the ring, where all chunks would need a matrix
-        if self._player is None:
-            self._player = LivePlayer(outcome)
-        with self._player.hold_sync():
-            self._player._player, self._player.step, self._player.focus = player, 0, 1
-            self._player.options, self._player.data = player.options(), player.data()
-        if failure_of(outcome):
-            self._player.step = 2 * trace.rounds + 1  # past the end: the player stops at the failure
-        self._figures["Steps"].children = [self._player]
 
     def _measure(self, _: object) -> None:
         self._say(self._measured, "Running…")

@@ -25,7 +25,9 @@ class Curve(NamedTuple):
 
 
 def _scene(description: str, marks: list[Mark]) -> Scene:
-    return Scene("", "", description, HEIGHT, (MARGINS, MARGINS), marks, [], 0)
+    letters = max(len(mark["words"]) for mark in marks if mark.get("dx"))  # of the labels at the side
+    margins = max(MARGINS[0], 8 * letters + 8), MARGINS[1]
+    return Scene("", "", description, HEIGHT, (margins, margins), marks, [], 0)
 
 
 def _x(ranks: int) -> float:
@@ -59,8 +61,6 @@ def curves_scene(what: str, curves: list[Curve], chosen: int, label: Label, soli
     marks += [text(_x(ranks), AXIS + 17, str(ranks), colour="soft", size=12) for ranks in RANK_TICKS]
     for power in decades:
         y, words = y_of(10.0**power), label(10.0**power)
-        if words.startswith("0.0000"):
-            words = f"1e−{words.count('0')}%"
         marks += [rule(0, y, SPAN, y, colour="faint"), _side_label(y, words)]
     if chosen > 1:
         marks.append(rule(_x(chosen), TOP, _x(chosen), AXIS, colour="line"))
