@@ -348,7 +348,7 @@ def explain(rng: Random, rounds: str, *repairs: str) -> Question:
     large, first = rng.randrange(16400, 18000, 400), rng.choice(RANKS)
     last = (first + 1) % 4  # the chunk that meets the large input last
     inputs = [[large, *small][(rank - first) % 4] for rank in RANKS]
-    fp16 = {"adds": "float16", "sends": "float16", "gathers": "float16"}
+    fp16: dict[str, Any] = {"adds": "float16", "sends": "float16", "gathers": "float16"}
     sums = runs.ring_sums(inputs, **fp16)
     one, other = sorted([first, last])
     proposals, verdicts = [], []
