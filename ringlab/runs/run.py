@@ -1,5 +1,6 @@
 """`rl.run`: one all-reduce, from inputs to a `Run`."""
 
+import contextvars
 import dataclasses
 
 import numpy as np
@@ -28,6 +29,7 @@ from .warm import shared_world
 from .wraps import check_compressed, check_rounds, check_wraps, never_struck
 
 AT_ONCE = 4  # times the inputs that a run holds at least, in buffers, ranks, messages and results; 6 were measured
+_recording = contextvars.ContextVar("recording", default=True)
 
 
 @door
@@ -137,7 +139,8 @@ def run(
     spec = RunSpec(
         function, arrays, buffers, dtypes, wire, limits, op, wraps, adopt, network, eager, world, views, choice, lossy
     )
-    spec = dataclasses.replace(spec, record=(buffers[0].size, ranks, pieces_of(function)))
+    if _recording.get():
+        spec = dataclasses.replace(spec, record=(buffers[0].size, ranks, pieces_of(function)))
     probe = probe_of(function, ranks, limits)
     outcome = execute(spec, probe)
     result = report(spec, probe, outcome)
@@ -146,6 +149,15 @@ def run(
         explicit = accumulate is not None and getattr(function, "sends_partial_sums", True)
         number_warnings.on_narrow_wire(arrays, outcome.returned[0], dtypes.wire, explicit)
     return result
+
+
+def _unrecorded(*arguments, **options) -> Run:
+    """`run` without the recording of values, which would add to a measured time."""
+    token = _recording.set(False)
+    try:
+        return run(*arguments, **options)
+    finally:
+        _recording.reset(token)
 
 
 def execute(spec: RunSpec, probe: Provenance | None) -> Outcome:

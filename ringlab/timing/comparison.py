@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from ..runs.arguments import algorithm_name, builtin_name, check_count, check_options, resolve
-from ..runs.run import run
+from ..runs.run import _unrecorded
 from ..runs.sandbox import run_virtual
 from ..trace import source
 from ..verdicts import BadInput, given
@@ -173,7 +173,7 @@ def scaled(network, messages, nbytes):
 
 def _measured(function, nbytes, ranks, wire):
     inputs = [np.ones(int(nbytes) // 8) for _ in range(ranks)]
-    return min(run(function, inputs, wire=wire).seconds for _ in range(BEST_OF))
+    return min(_unrecorded(function, inputs, wire=wire).seconds for _ in range(BEST_OF))
 
 
 def _moved(programs, network):

@@ -6,7 +6,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ..algorithms._messages import leaves
+from ..algorithms._messages import map_leaves
 from .dtypes import is_float
 from .tensors import to_numpy
 
@@ -21,7 +21,9 @@ def payload(message: Any, dtype: np.dtype[Any]) -> list[NDArray[Any]]:
     if type(message) is np.ndarray and message.dtype is dtype:
         return [message]
     arrays, scalars = [], []
-    for leaf in leaves(message):
+    parts: list[Any] = []
+    map_leaves(parts.append, message, is_leaf=_is_list_of_numbers)
+    for leaf in parts:
         with contextlib.suppress(Exception):  # `send` reports a tensor that cannot be converted
             leaf = to_numpy(leaf)
         if isinstance(leaf, np.ndarray) and leaf.ndim:
@@ -30,10 +32,17 @@ def payload(message: Any, dtype: np.dtype[Any]) -> list[NDArray[Any]]:
             arrays += [np.frombuffer(raw, dtype) for raw in _raw(leaf) if len(raw) % dtype.itemsize == 0]
         elif isinstance(leaf, NUMBERS):
             scalars.append(leaf)
+        elif _is_list_of_numbers(leaf):
+            scalars.extend(leaf)
     if scalars and not arrays:
         with contextlib.suppress(TypeError, ValueError, OverflowError):
             arrays.append(np.array(scalars))
     return [array for array in arrays if array.dtype.kind in "iuc" or is_float(array.dtype)]
+
+
+def _is_list_of_numbers(value: Any) -> bool:
+    """Such a list, as from `tolist`, may be too long to walk element by element."""
+    return type(value) is list and set(map(type, value)) <= {int, float, complex}
 
 
 def _raw(data: bytes | bytearray) -> list[bytes | bytearray]:

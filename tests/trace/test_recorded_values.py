@@ -14,6 +14,7 @@ from IPython.core.formatters import DisplayFormatter
 
 import ringlab as rl
 from ringlab.backends.mpi import mpiexec
+from ringlab.runs.run import _unrecorded
 
 pytestmark = pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.NumberWarning")
 
@@ -261,6 +262,11 @@ def test_a_program_has_the_growing_sums_but_no_values():
     assert trace.events[0].data is None
     with pytest.raises(rl.BadInput, match="no recorded values"):
         trace.buffers(0)
+
+
+def test_a_timed_run_records_no_values():
+    assert _unrecorded("ring").trace.events[0].data is None
+    assert rl.run("ring").trace.events[0].data.tolist() == [1, 1]
 
 
 def test_tables_are_strings_that_display_as_tables():
