@@ -602,8 +602,8 @@ BUGS = [
     Bug(
         "numbers are summed up where the largest is wanted",
         "algorithms/chunks.py",
-        "return np.asarray(message).view(adder)",
-        "return message",
+        "return np.asarray(leaf).view(adder)",
+        "return leaf",
         "wires/test_messages.py::test_numbers_in_messages_are_added_with_the_operation_of_the_run",
     ),
     # exceptions and other ends
@@ -845,8 +845,8 @@ BUGS = [
     Bug(
         "what goes round for ever does so",
         "ranks/supervision/supervisor.py",
-        "if self._watch.seconds - self._began > self._longest and (",
-        "if False and (",
+        "if self._is_overdue():",
+        "if False:",
         "ranks/test_turns.py::test_what_goes_round_for_ever_ends",
     ),
     Bug(
@@ -1339,9 +1339,9 @@ BUGS = [
     # what a learner is asked
     Bug(
         "an estimate is told as if it were exact",
-        "classroom/explorer/answers.py",
-        "exact = form.least == form.most == 1",
-        "exact = True",
+        "classroom/explorer/_cost.py",
+        "form.least == form.most == 1",
+        "True",
         "classroom/test_explorer.py::test_where_the_model_is_an_estimate_it_says_so",
     ),
     Bug(
@@ -1951,7 +1951,7 @@ BUGS = [
     Bug(
         "an exception of the repeat replaces the judged result",
         "classroom/_feedback/explain.py",
-        'error["type"] in said or',
+        'error["type"] == attempt.exception or',
         "True or",
         "classroom/test_feedback.py::test_an_exception_that_only_the_repeat_raises_is_not_reported",
     ),
