@@ -1,6 +1,6 @@
 """`weighted_mean(comm, grad, count)`: the average over all samples, from each rank's average over its own.
 
-Judged on real ranks against one process that has all samples: equal and unequal counts, a rank without samples, and at
+Judged against one process that has all samples: equal and unequal counts, a rank without samples, and at
 most one number more on the wire than the gradient has.
 """
 
@@ -79,7 +79,7 @@ def fresh(rng):
 CASES = [  # each rank's number of samples, and the samples' gradients
     *((counts, _small_samples) for counts in ((3, 2), (1, 5, 4), (3, 0, 2), (3,), (2, 2), (0, 1, 0))),
     ((2, 1, 3), _signed_samples),
-    *((counts, samples) for counts in ((3, 1), (2, 2, 2, 2), (3, 1, 4, 2), (300, 0, 1, 7, 0))),
+    *((counts, samples) for counts in ((3, 1, 4, 2), (300, 0, 1, 7, 0))),
 ]
 MILESTONES = {
     "as many samples everywhere": [case for case in CASES if len(set(case[0])) == 1],

@@ -138,7 +138,7 @@ def _watched(function, grads):
         tracer = sys.gettrace()
         sys.settrace(None)  # recording thousands of messages for the report would take seconds
         try:
-            outcome = execute(dataclasses.replace(spec, wire="virtual"), probe)
+            outcome = execute(dataclasses.replace(spec, wire="virtual", record=None), probe)
         finally:
             sys.settrace(tracer)
         if not all(isinstance(x, np.ndarray) for x in outcome.returned):

@@ -108,7 +108,9 @@ def _diagnose(said, right, hint):
 
 def _call(outputs):
     rows = (f"[{', '.join(map(str, row[:6]))}{', ...' * (len(row) > 6)}]" for row in outputs)  # with every bit
-    return f"`drifted(outputs=[{', '.join(rows)}])`, in float32"
+    nans = dict.fromkeys(hex(bits) for row in outputs for bits in row[np.isnan(row)].view(f"u{row.itemsize}"))
+    remark = f". The NaNs have the bits {' and '.join(nans)}" if len(nans) > 1 else ""
+    return f"`drifted(outputs=[{', '.join(rows)}])`, in float32{remark}"
 
 
 def _mistakes(outputs):

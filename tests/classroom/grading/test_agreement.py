@@ -9,8 +9,11 @@ from bank import assumptions, later_mistakes, mistakes, right, slips, submission
 from bank.handed_in import lessons
 
 import ringlab as rl
-from ringlab.classroom.grading import checks, judge
+from ringlab.classroom.grading import checks, judge, tables
 from ringlab.classroom.grading.assignment import Assignment
+from ringlab.classroom.grading.gradebook import Entry, Grade, Lateness
+from ringlab.classroom.grading.marks import Mark
+from ringlab.classroom.grading.roster import Student
 
 pytestmark = pytest.mark.slow
 EXERCISES = {exercise.name: exercise for lesson in lessons() for exercise in lesson.exercises}
@@ -97,6 +100,14 @@ def test_a_hard_coded_answer_keeps_its_marks_and_is_flagged_with_the_case(tmp_pa
     mark = graded(tmp_path, "star", f"def door(p, k): return {table}.get((p, k), 0)")
     assert (mark.share, mark.verdict, mark.flagged, mark.disputed) == (1, "PASSED", True, False)
     assert tuple(map(int, re.search(r"door\((\d+), (\d+)\)", mark.note).groups())) not in table
+
+
+def test_a_flag_reaches_the_teacher_and_not_the_student():
+    mark = Mark("star", "02", 1.0, "PASSED", note="fails on door(12, 3)", flagged=True)
+    grade = Grade(Student("ada"), [Entry("ada.ipynb", mark, Lateness(), points=1, of=1)])
+    lines = list(tables.summary([grade], {}, 1))
+    assert mark.note in lines[1] and lines[-1].endswith(": ada")
+    assert "door" not in grade.feedback
 
 
 def test_an_answer_that_fails_only_the_whole_list_does_not_get_full_marks(tmp_path):
