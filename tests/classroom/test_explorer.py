@@ -62,6 +62,16 @@ def test_the_model_of_a_slow_link_is_close_to_its_simulation(name):
     assert _cost.modelled(setting).seconds == pytest.approx(_cost.simulated(setting).seconds, rel=0.05)
 
 
+def test_two_algorithms_take_equally_long_where_they_break_even():
+    setting = Setting(ranks=8)
+    winner, size = _cost.break_even(setting)
+    inputs = [np.zeros(round(size), np.float32)] * 8
+    ring, tree = (rl.run(name, inputs, wire="virtual", network="400G").seconds for name in ("ring", "tree"))
+    assert winner.name == "tree" and ring == pytest.approx(tree, rel=1e-3)
+    for name in ("star", "halving", "direct", "torus"):  # each has the ring's rounds or its bytes
+        assert _cost.break_even(setting.but(beside=Algorithm(name))) is None
+
+
 def test_where_the_model_is_an_estimate_it_says_so():
     exact, estimate = (answers_of(Setting(Algorithm("halving"), ranks=p))["Time"] for p in (128, 100))
     assert estimate.text.startswith("≈") and not exact.text.startswith("≈")
@@ -126,7 +136,7 @@ def test_a_killed_rank_gives_no_numbers_and_a_late_one_only_delays(ranks):
     with pytest.raises(rl.verdicts.RankKilled):
         exec(explorer._code.code, {})
     assert move(explorer, fault=LATE_RANK) - healthy == pytest.approx([0, 0.05, 0])
-    assert "KILLED" not in explorer.still()
+    assert "KILLED" not in explorer.still() and explorer._before["Time"].value == healthy[1]
 
 
 def spins(chunks, rank, send, recv):

@@ -11,7 +11,7 @@ from ...verdicts import BadInput, Interrupted, RinglabError
 from ...views.scenes.drift_sums import number, percent
 from ...views.scenes.units import size_text, time_text
 from . import _drift, _runs
-from ._cost import cost_of
+from ._cost import break_even, cost_of
 from ._setting import Setting
 
 
@@ -56,8 +56,9 @@ def _time(setting: Setting) -> Answer:
         note = f"{str(fault).capitalize()}."
     elif found.seconds and network.plain and network.ports == 1 and not network.multiport and network.beta:
         latency = min(1, found.rounds * float(network.alpha) / found.seconds)
-        bound = "Latency" if latency > 0.5 else "Bandwidth"
-        note = f"{bound}-bound: {percent(latency)} is latency."
+        note = f"Latency is {percent(latency)} of this time."
+        if even := break_even(setting):
+            note += f"\n{even[0].label.capitalize()} wins below {number(even[1], plain=1e-15)} parameters."
     return Answer(text, found.seconds, found.source, note=note)
 
 
@@ -67,14 +68,14 @@ def _error(setting: Setting) -> Answer:
     error = _drift.error_of(setting.algorithm, setting.ranks, setting.dtype)
     if not math.isfinite(error):
         return Answer("overflow", source="simulated", note=f"A sum is too large for {setting.dtype}.")
-    data = "a sample of GPT-2's gradients"
+    note = "Relative error of a sum of sampled GPT-2 gradients."
     if setting.ranks > _drift.recorded_ranks():
-        data = f"GPT-2's gradients, synthetic beyond {_drift.recorded_ranks()} ranks"
-    note = f"The sum's relative rounding error, on {data}."
-    lost = _drift.underflow(setting.ranks, setting.dtype)
+        note = "Relative error on GPT-2 and synthetic gradients."
+    if lost := _drift.underflow(setting.ranks, setting.dtype):
+        note += f" {percent(lost)} of them underflow."
     if lost >= 0.1:
         scaled = _drift.error_of(setting.algorithm, setting.ranks, setting.dtype, scaled=True)
-        note = f"Of {data}, {percent(lost)} underflow. With loss scaling, the drift is {percent(scaled)}."
+        note = f"{percent(lost)} of the sampled gradients underflow. With loss scaling, the error is {percent(scaled)}."
     return Answer(percent(error), error, "simulated", note=note)
 
 

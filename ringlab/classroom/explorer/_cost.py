@@ -14,7 +14,7 @@ from ...timing.closed_forms import WITH_SWITCH, square
 from ...wires.dtypes import dtype_of
 from ...wires.network import Network
 from ._runs import MAX_SIMULATED, simulate
-from ._setting import DELAY, LATE_RANK, SLOW_LINK, SLOWDOWN, Setting
+from ._setting import DELAY, GPT2, LATE_RANK, SLOW_LINK, SLOWDOWN, Algorithm, Setting
 
 SMALL = 4096  # elements up to which unequal chunks show in three digits
 
@@ -68,6 +68,21 @@ def modelled(setting: Setting) -> Cost | None:
         exact = critical and not network.gamma
     rounds = cost.rounds(name, ranks, ports=1)
     return Cost(rounds, float(form.sent), float(form.seconds) + penalty, "modelled", exact, penalty)
+
+
+def break_even(setting: Setting) -> tuple[Algorithm, float] | None:
+    """Which of the two algorithms wins for small models, and up to how many parameters. None if one always wins."""
+    gaps = []
+    for size in (0, GPT2):  # both times are straight lines in the size
+        ours, theirs = modelled(setting.but(size=size)), modelled(setting.rival.but(size=size))
+        if not (ours and theirs and ours.exact and theirs.exact):
+            return None
+        gaps.append(ours.seconds - theirs.seconds)
+    closing = gaps[0] - gaps[1]
+    if gaps[0] * closing <= 0 or min(abs(gaps[0]), abs(closing)) < 1e-9 * cost_of(setting.but(size=GPT2)).seconds:
+        return None
+    winner = setting.algorithm if gaps[0] < 0 else setting.beside
+    return winner, GPT2 * gaps[0] / closing
 
 
 def _share_of_first_link(name: str, ranks: int) -> float | None:

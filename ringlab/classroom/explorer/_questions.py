@@ -37,7 +37,7 @@ QUESTIONS = (
         "size",
         "Every round costs one latency, however little it carries. On 256 ranks the ring needs 510 rounds and the tree "
         "16, so the tree wins for small buffers. It sends the whole buffer in each round, so it loses for large ones "
-        "(lesson 06).",
+        "(lesson 06). NCCL's tree avoids most of that cost by pipelining chunks; this plain one does not.",
     ),
     Question(
         "Does a faster network always help? Choose NVLink.",
@@ -51,8 +51,8 @@ QUESTIONS = (
         Setting(dtype="bf16"),
         "ranks",
         "Both algorithms make P − 1 additions, and each rounds in proportion to its result. The ring adds one input at "
-        "a time to a growing sum, so most of its results are large. The tree adds in pairs, so most are small "
-        "(lesson 09).",
+        "a time to a growing sum, so most of its results are large. The tree adds in pairs, so most are small. "
+        "On many ranks the ring's sum also starts to swallow whole inputs, and its error climbs faster (lesson 09).",
     ),
     Question(
         "Can one link or rank hold up all the others? Choose a fault.",

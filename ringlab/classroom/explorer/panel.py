@@ -254,6 +254,8 @@ class Explorer(Panel):
         if field != "ranks" or time.monotonic() > self._drag_ends:
             self._before = self._answers
             self._then = f" on {self._setting.ranks} ranks" if field == "ranks" else ""
+        if field == "fault" and self._controls.read().fault:
+            self._before, self._then = answers_of(self._setting.but(fault=Fault())), " without a fault"
         self._update()
         self._drag_ends = time.monotonic() + DRAG_PAUSE if field == "ranks" else 0.0
 

@@ -10,7 +10,7 @@ from ...trace.trace import Trace
 from ..palette import PHASES
 from .scene import SPAN, Mark, Scene, dot, lines, rect, rule, text
 
-TOP, AXIS, HEIGHT = 20, 132, 152
+TOP, AXIS, HEIGHT = 20, 128, 148
 MARGINS = (66, 16)
 RANK_TICKS = (4, 16, 64, 256, 1024)
 Label = Callable[[float], str]
@@ -68,6 +68,8 @@ def curves_scene(what: str, curves: list[Curve], chosen: int, label: Label, soli
     for one in reversed(placed):
         marks += _curve(one, chosen, solid, main=one is placed[0])
     marks += _names(placed)
+    if any(max(one.points) > solid for one in curves):
+        marks.append(text(0, TOP - 5, "dashed: synthetic", anchor="start", colour="soft", size=12))
     rows = (f"{one.name}: " + ", ".join(f"{label(v)} on {p}" for p, v in one.points.items()) for one in curves)
     return _scene(f"{what} against the number of ranks, on log scales. {'. '.join(rows)}.", marks)
 

@@ -40,7 +40,11 @@ function adopt(panel, signal) {
   const theme = makeTheme(panel, panel, (target, type, act) => target.addEventListener(type, act, { signal }));
   const changes = new MutationObserver(() => adapt(panel));
   changes.observe(panel, { subtree: true, childList: true, attributeFilter: ["class", "aria-valuetext"] });
-  signal.addEventListener("abort", () => (changes.disconnect(), theme.leave()));
+  // The page holds the next cell in place, so a panel that grows would push the control in use out of the window.
+  const inUse = () => panel.querySelector(":is(.ringlab-ask, .ringlab-controls):focus-within");
+  const grown = new ResizeObserver(() => requestAnimationFrame(() => inUse()?.scrollIntoView({ block: "nearest" })));
+  grown.observe(panel);
+  signal.addEventListener("abort", () => (changes.disconnect(), grown.disconnect(), theme.leave()));
   adapt(panel);
   bringIntoView(panel);
   return theme;

@@ -29,7 +29,10 @@ def test_it_fits_follows_its_controls_and_leads_to_processes_and_code(page, less
     button("fp16").click()
     expect(button("fp16")).to_have_attribute("aria-pressed", "true")
     expect(panel.locator(".ringlab-spoken")).to_contain_text("Steps: 6 rounds, 373 MB. Time: 7.47 ms.")
+    button("Explain").click()
+    expect(panel.locator(".ringlab-message p")).to_be_in_viewport(ratio=1)
     assert serious_findings(page) == []
+    expect(button("Explain")).to_be_in_viewport(ratio=1)
 
     slider = panel.get_by_role("slider", name="Ranks")
     slider.hover()
