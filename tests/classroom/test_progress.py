@@ -348,7 +348,7 @@ def test_a_weaker_check_solves_nothing(kept_here, ring, options, counts):
 @pytest.mark.slow
 def test_a_compressor_counts_only_with_the_lessons_limit(kept_here):
     def compress(x):
-        return (x * 20).round().astype("int8")
+        return (x * 20).round().clip(-127, 127).astype("int8")
 
     for limit, solved in [(0.5, {}), (0.25, {"compress": True})]:
         assert rl.check((compress, lambda x: x / 20), at_most={"bytes": limit})
