@@ -102,6 +102,14 @@ def test_synthetic_ranks_are_reproduced_by_the_code_and_repeat_no_recorded_one()
     assert np.array_equal(names["x"], _drift._gradients()[:300]) and len(np.unique(names["x"], axis=0)) == 300
 
 
+def test_a_question_ends_when_another_control_is_moved():
+    explorer = rl.explore()
+    move(explorer, dtype="fp16")
+    assert explorer._question.value == QUESTIONS[0]
+    move(explorer, ranks=8)
+    assert not explorer._question.value and explorer._setting == Setting(ranks=8, dtype="fp16")
+
+
 def test_each_question_is_answered_by_its_control_as_explained():
     explorer = rl.explore()
 

@@ -58,6 +58,8 @@ def code_of(setting: Setting, answers: dict[str, Answer]) -> str:
         lines += ["", *_cost_lines(setting), "print(f'{rounds} rounds, {sent:,.0f} bytes, {seconds:.3g} s')"]
     if summed:
         lines += ["", *_drift.gradient_lines(setting.ranks)]
+        if setting.nbytes < 4 * setting.size:
+            lines.append("# Also try scaling x, or adding in fp32: accumulate='fp32', wire_dtype=dtype.")
         if setting.ranks > 4 * MAX_SIMULATED:
             lines.append("# Simulating every message of so many ranks can be slow.")
         lines += [

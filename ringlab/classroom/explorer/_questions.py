@@ -50,8 +50,9 @@ QUESTIONS = (
         "Does the order of the additions matter? Drag the ranks.",
         Setting(dtype="bf16"),
         "ranks",
-        "Both algorithms make P − 1 additions, and each rounds in proportion to its result. The ring adds one input at "
-        "a time to a growing sum, so most of its results are large. The tree adds in pairs, so most are small. "
+        "Both algorithms make P − 1 additions, each with an error in proportion to its result. "
+        "The ring adds one input at a time to a growing sum, so most of its results are large. "
+        "The tree adds in pairs, so most are small. "
         "On many ranks the ring's sum also starts to swallow whole inputs, and its error climbs faster (lesson 09).",
     ),
     Question(

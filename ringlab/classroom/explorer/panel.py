@@ -251,6 +251,9 @@ class Explorer(Panel):
         place.value, self._code.spoken = paragraphs(escape(words)), words
 
     def _changed(self, field: str) -> None:
+        question = self._question.value
+        if question and field != question.control and not self._why.value:
+            self._question.index = 0  # the reader has moved on
         if field != "ranks" or time.monotonic() > self._drag_ends:
             self._before = self._answers
             self._then = f" on {self._setting.ranks} ranks" if field == "ranks" else ""

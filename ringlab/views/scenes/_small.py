@@ -65,17 +65,17 @@ def curves_scene(what: str, curves: list[Curve], chosen: int, label: Label, soli
     if chosen > 1:
         marks.append(rule(_x(chosen), TOP, _x(chosen), AXIS, colour="line"))
     placed = [one._replace(points={p: y_of(v) for p, v in one.points.items()}) for one in curves]
-    for one in reversed(placed):
+    for one in placed:  # the thin one last, so that both show in a tie
         marks += _curve(one, chosen, solid, main=one is placed[0])
     marks += _names(placed)
     if any(max(one.points) > solid for one in curves):
-        marks.append(text(0, TOP - 5, "dashed: synthetic", anchor="start", colour="soft", size=12))
+        marks.append(text(0, TOP - 5, "dashed: synthetic data", anchor="start", colour="soft", size=12))
     rows = (f"{one.name}: " + ", ".join(f"{label(v)} on {p}" for p, v in one.points.items()) for one in curves)
     return _scene(f"{what} against the number of ranks, on log scales. {'. '.join(rows)}.", marks)
 
 
 def _curve(curve: Curve, chosen: int, solid: float, main: bool) -> Iterator[Mark]:
-    stroke, radius = (2.75, 5.5) if main else (1.75, 4)
+    stroke, radius = (3, 6) if main else (1.5, 3.5)
     ys = curve.points
     known = [p for p in ys if p <= solid]
     beyond = known[-1:] + [p for p in ys if p > solid]
