@@ -41,3 +41,13 @@ def test_a_lossy_format_has_no_wrong_factor(name):
 )
 def test_a_wrong_factor_is_measured(name, wrong):
     assert factor(lambda x: wrong * FORMATS[name](x), 2.5) == pytest.approx(wrong, rel=0.02)
+
+
+@pytest.mark.parametrize("seed", range(5))
+@pytest.mark.parametrize(
+    ("count", "scale", "wrong"), [(7, 7 / 8, True), (7, 8 / 7, True), (7, 1, False), (2, 1, False), (2, 0.9, False)]
+)
+def test_random_rounding_may_shrink_only_where_that_does_no_harm(count, scale, wrong, seed):
+    rng = np.random.default_rng(seed)
+    unbiased = levels(lambda x: np.floor(x + rng.random(len(x))), count)
+    assert (factor(lambda x: scale * unbiased(x), 2.5) is not None) == wrong

@@ -9,6 +9,7 @@ import numpy as np
 Vector = Any
 RoundTrip = Callable[[Vector], Vector]
 TOP = 3.0  # of the ramp, about that of the check's gradients
+DRAWS = 16
 SLACK = 0.02  # relative; more than the spacing of a ramp, and than the rounding of a scale to 16 bits
 
 
@@ -23,9 +24,21 @@ def wrong_factor(round_trip: RoundTrip, size: int, x: Vector, decoded: Vector) -
             is_exact = equal.any() and np.allclose(abs(equal[equal != 0]), 2, rtol=SLACK)
             wrong = not is_exact and not _truncates(*_ramp(round_trip, size))
         elif abs(factor - 1) > 2 * SLACK:
-            wrong = _has_misplaced_level(*_ramp(round_trip, size))
+            wrong = _has_misplaced_level(*_ramp(round_trip, size)) or _scales_its_mean(round_trip, size)
         wrong = wrong or _inflates_one_sign(round_trip, size)
     return factor if wrong else None
+
+
+def _scales_its_mean(round_trip: RoundTrip, size: int) -> bool:
+    """Whether a random format gives, on average, its input times a factor that only increases the error."""
+    x = np.linspace(-TOP, TOP, size, dtype=np.float32)
+    draws = np.array([round_trip(x.copy()) for _ in range(DRAWS)])
+    mean = draws.mean(axis=0)
+    factor = (x @ mean) / (x @ x)
+    is_proportional = np.mean((mean - factor * x) ** 2) < 2 * draws.var(axis=0).mean() / DRAWS
+    if not is_proportional or abs(factor - 1) <= 2 * SLACK:
+        return False
+    return bool(np.linalg.norm(draws / factor - x) < 0.9 * np.linalg.norm(draws - x))
 
 
 def _inflates_one_sign(round_trip: RoundTrip, size: int) -> bool:
