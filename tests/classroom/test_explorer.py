@@ -106,7 +106,9 @@ def test_a_question_ends_when_another_control_is_moved():
     explorer = rl.explore()
     move(explorer, dtype="fp16")
     assert explorer._question.value == QUESTIONS[0]
+    move(explorer, ranks=7)
     move(explorer, ranks=8)
+    assert "was 6 rounds, 373 MB on 4 ranks" in explorer.still()
     assert not explorer._question.value and explorer._setting == Setting(ranks=8, dtype="fp16")
 
 

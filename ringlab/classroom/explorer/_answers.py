@@ -43,7 +43,7 @@ def _steps(setting: Setting) -> Answer:
     if setting.nbytes:
         share = number(found.sent / setting.nbytes, 4)
         note = f"The busiest rank sends {share} × its buffer of {size_text(setting.nbytes)}."
-    return Answer(text, found.sent, found.source, "sent", note)
+    return Answer(text, found.sent, found.source, "per rank", note)
 
 
 def _time(setting: Setting) -> Answer:
@@ -166,6 +166,7 @@ def measurement(setting: Setting, wire: str) -> str:
     if setting.nbytes < 4 * setting.size:
         adding = f" NumPy adds {setting.dtype} in software, which is much slower than fp32."
     return (
-        f"Measured on {what}: {', '.join(results)} (median of three runs). These ran over this machine's {wire} "
+        f"Measured on {what}: {', '.join(results)} (median of three runs). Every rank held the sum. "
+        f"These ran over this machine's {wire} "
         f"transport, not {links}, so they are not comparable with Time.{adding}"
     )

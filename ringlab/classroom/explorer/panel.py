@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import functools
 import importlib
-import time
 from html import escape
 from pathlib import Path
 from typing import Any
@@ -41,7 +40,6 @@ from ._stage import Stage
 NO_CONTROLS = "Run this cell again for the controls. If none appear, change the settings in this line and run it:"
 NO_QUESTION = "Change any setting, or choose a question here."
 MAX_SIZE = 10**14
-DRAG_PAUSE = 0.7  # seconds: closer moves of the slider are one drag, which is compared with where it began
 FIGURES = {"Time": time_figure, "Drift": drift_figure}
 
 
@@ -162,7 +160,7 @@ class Explorer(Panel):
         self._setting, self._wire = setting, wire
         self._answers: dict[str, Answer] = {}
         self._before: dict[str, Answer] = {}
-        self._then, self._drag_ends = "", 0.0
+        self._then, self._last_moved = "", ""
         self._stage = Stage()
         self._controls = Controls(setting, self._changed)
 
@@ -240,7 +238,7 @@ class Explorer(Panel):
         self._why.value, self._why.disabled = False, not question
         if question:
             self._controls.write(question.start)
-            self._before, self._drag_ends = {}, 0.0
+            self._before, self._last_moved = {}, ""
             self._update()
 
     def _explain(self, _: object) -> None:
@@ -254,13 +252,13 @@ class Explorer(Panel):
         question = self._question.value
         if question and field != question.control and not self._why.value:
             self._question.index = 0  # the reader has moved on
-        if field != "ranks" or time.monotonic() > self._drag_ends:
+        if field != "ranks" or self._last_moved != "ranks":  # the slider is compared with where it began
             self._before = self._answers
             self._then = f" on {self._setting.ranks} ranks" if field == "ranks" else ""
         if field == "fault" and self._controls.read().fault:
             self._before, self._then = answers_of(self._setting.but(fault=Fault())), " without a fault"
         self._update()
-        self._drag_ends = time.monotonic() + DRAG_PAUSE if field == "ranks" else 0.0
+        self._last_moved = field
 
     def _update(self) -> None:
         self._setting = self._controls.read()
@@ -290,6 +288,8 @@ class Explorer(Panel):
             note = escape(answer.note)
             if title == "Steps" and ranks < setting.ranks:
                 note = f"<b>Only {ranks} ranks drawn.</b> {note}"
+            elif title == "Steps" and answer.value and setting.nbytes < 4 * setting.size:
+                note += " The picture is not rounded."
             self._notes[title].value = paragraphs(note)
         for title, figure in FIGURES.items():
             self._figures[title].show(None if self._answers[title].value is None else figure(setting))
