@@ -328,7 +328,7 @@ REPAIRS: dict[str, tuple[str, dict[str, Any], str]] = {
         "No partial sum is rounded. Only the complete sum is converted, and it is a multiple of 16, which fp16 holds.",
     ),
     "divide": (
-        "Each rank divides its input by 4, and multiplies the result by 4, all in fp16.",
+        "Each rank divides its input by 4, and multiplies the result by 4, all in fp16. The division is exact.",
         {"scale": 4},
         "The spacing shrinks by the same factor as the inputs, from 16 to 4, so every addition rounds as before.",
     ),
@@ -359,8 +359,8 @@ def explain(rng: Random, rounds: str, *repairs: str) -> Question:
         verdicts.append(f"Change ({numeral}): **{'yes' if works else 'no'}**. {reason}")
     return Question(
         "Explain a wrong result",
-        "Four ranks run a correct ring all-reduce in the order 0 → 1 → 2 → 3 → 0. Chunk c0 starts at rank 0, c1 at "
-        "rank 1, and so on. Give each reason in one or two sentences.",
+        "Four ranks run a correct ring all-reduce in the order 0 → 1 → 2 → 3 → 0. Chunk c0 is first sent by rank 0, "
+        "c1 by rank 1, and so on. Give each reason in one or two sentences.",
         [
             unequal_shards(rng),
             Part(
@@ -368,7 +368,7 @@ def explain(rng: Random, rounds: str, *repairs: str) -> Question:
                 "It holds every integer up to 2048, the multiples of 2 from there to 4096, of 4 up to 8192, "
                 "of 8 up to 16384, and of 16 up to 32768. Each chunk is one number. "
                 f"Ranks 0 to 3 start with {listed(inputs)}, respectively, in every chunk. "
-                f"What are the complete c{one} and c{other}? Why do they differ?",
+                f"What are the final c{one} and c{other}? Why do they differ from each other?",
                 [
                     f"c{one} is **{sums[one]:.0f}** and c{other} is **{sums[other]:.0f}**.",
                     f"The order differs. c{first} starts at {large}, where fp16 numbers are {GAP} apart, so each "
