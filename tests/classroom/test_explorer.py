@@ -226,3 +226,9 @@ def test_released_arguments_and_members_still_work():
     explorer.state.change(ranks=12)
     run = explorer.state.outcome
     assert list(move(explorer)[:2]) == pytest.approx([max(run.sent), run.seconds]) and run.ranks == 12
+
+
+def test_the_time_axis_is_the_same_in_every_format():
+    scenes = [rl.explore(dtype=dtype)._figures["Time"].scene for dtype in ("fp32", "fp16", "fp8")]
+    axes = [[mark for mark in scene.marks if mark.get("dx")] for scene in scenes]
+    assert axes[0] == axes[1] == axes[2] != [] and scenes[0].marks != scenes[1].marks

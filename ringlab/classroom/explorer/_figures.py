@@ -31,7 +31,19 @@ def time_figure(setting: Setting) -> Scene | None:
             return model.seconds
         return cost_of(one).seconds
 
-    return curves_scene("Time", _curves(setting, seconds, lambda one: bool(modelled(one))), setting.ranks, label)
+    curves = _curves(setting, seconds, lambda one: bool(modelled(one)))
+    return curves_scene("Time", curves, setting.ranks, label, include=_extreme_times(setting))
+
+
+def _extreme_times(setting: Setting) -> list[float]:
+    """The shortest and longest times of any format, so that a change of format moves the curves and not the axis."""
+    times = []
+    for one in (setting, setting.rival):
+        for dtype, ranks in (("fp8", POWERS[0]), ("fp32", POWERS[-1])):
+            model = modelled(one.but(dtype=dtype, ranks=ranks))
+            if model and model.seconds:
+                times.append(model.seconds)
+    return times
 
 
 def drift_figure(setting: Setting) -> Scene | None:

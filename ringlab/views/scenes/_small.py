@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
 from ...trace.trace import Trace
@@ -46,13 +46,19 @@ def _decades(values: list[float]) -> range:
     return range(low, high + step, step)
 
 
-def curves_scene(what: str, curves: list[Curve], chosen: int, label: Label, solid: float = math.inf) -> Scene | None:
-    """One or two curves on log scales, marked at `chosen` ranks and dashed beyond `solid`. None if all are empty."""
+def curves_scene(
+    what: str, curves: list[Curve], chosen: int, label: Label, solid: float = math.inf, include: Sequence[float] = ()
+) -> Scene | None:
+    """One or two curves on log scales, marked at `chosen` ranks and dashed beyond `solid`. None if all are empty.
+
+    The vertical axis also covers the values in `include`.
+    """
     curves = [one._replace(points={p: v for p, v in one.points.items() if 0 < v < math.inf}) for one in curves]
     curves = [one for one in curves if one.points]
     if not curves:
         return None
-    decades = _decades([value for one in curves for value in one.points.values()])
+    values = [value for one in curves for value in one.points.values()]
+    decades = _decades([*values, *include])
 
     def y_of(value: float) -> float:
         return AXIS - (AXIS - TOP) * (math.log10(value) - decades[0]) / (decades[-1] - decades[0])
