@@ -250,3 +250,21 @@ SHARD, WEIGHTED = "batch[comm.rank :: comm.size]", " * len(shard) / len(batch)"
 def test_the_learners_training_loop_is_compared_with_one_process(edits, says):
     lesson = answered("01", SOLVED["mean"] + SOLVED["training_loop"], *edits)
     assert says in rl.exercises.training_loop.check(lesson.train_replica).text
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "diagnosis"),
+    [
+        ("gradient(w, shard)", "gradient(w, shard) if shard.any() else w * 0", "No rank gets 0"),
+        (
+            "batch[comm.rank :: comm.size]",
+            "np.split(batch, len(batch) // comm.size * np.arange(1, comm.size))[comm.rank]",
+            "the shards have [0, 0, 2] samples",
+        ),
+        ("batch[comm", "np.unique(batch)[comm", "Sample 8 must be used as often as it occurs"),
+    ],
+)
+def test_a_training_loop_with_wrong_shards_is_told_the_actual_fault(old, new, diagnosis):
+    namespace = {"np": np}
+    exec(SOLVED["training_loop"].replace(old, new), namespace)
+    assert diagnosis in str(rl.exercises.training_loop.check(namespace["train_replica"]))

@@ -46,6 +46,7 @@ def test_a_test_must_vary_everything_and_compare_fairly(edits, said):
         (lambda p: [2**30, 0, -(2**30), 1], "zero"),
         (lambda p: [2**29, 2**29, -(2**30), 1], "list of 5 numbers"),
         (lambda p: [1e39] * p, "none larger"),
+        (lambda p: [2e38] * p, "ring overflows"),
     ],
 )
 def test_a_counterexample_is_run_on_the_ring_and_the_tree(answer, said):

@@ -28,7 +28,7 @@ CASES = [  # (waiting, to blame, what it is a case of, what to look at)
         "Three wait for the root, but the root waits as well: the rank with the most waiters need not be the cause.",
     ),
     ([(1, 0), (2, 0), (3, 2), (5, 4), (4, 0), (6, 4), (7, 6)], 0, "a tree", "All chains end in the same rank."),
-    ([(5, 1)], 1, "one rank that waits", "The first rank of the pair is waiting for the second."),
+    ([(0, 1)], 1, "one rank that waits", "The first rank of the pair is waiting for the second."),
     (_ring(3, 2), 2, "a ring of 3", "Any rank can fail, including the last."),
 ]
 

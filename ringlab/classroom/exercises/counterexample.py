@@ -1,10 +1,12 @@
 """`ring_wins(p)`: float32 inputs whose sum a ring gets exactly and a tree does not."""
 
+import warnings
 from fractions import Fraction
 from typing import Any
 
 import numpy as np
 
+from ...ranks.remarks import Overflow
 from ...runs.run import run
 from .._feedback.example import Words, literal
 from .arrays import listed
@@ -13,7 +15,7 @@ from .outcome import Outcome, judged
 
 MAY_USE = ("ringlab.run",)  # searching is a fair way to find a counterexample
 RANKS = (4, 5, 6, 7, 8, 13, 16)
-LARGEST = 1e30  # so that no sum overflows
+LARGEST = float(np.finfo(np.float32).max)
 
 
 @judged
@@ -37,7 +39,11 @@ def _diagnose(numbers: Any, p: int) -> str | None:
     if not x.all():
         return returned(numbers, "In float32, none of the numbers may be zero.")
     exact = sum(map(Fraction, x.tolist()))
-    ring, tree = (float(run(name, list(x[:, None]), wire="virtual").outputs[0][0]) for name in ("ring", "tree"))
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore", Overflow)  # a tree that overflows is a valid counterexample
+        ring, tree = (float(run(name, list(x[:, None]), wire="virtual").outputs[0][0]) for name in ("ring", "tree"))
+    if not np.isfinite(ring):
+        return returned(numbers, "A partial sum of the ring overflows.")
     if ring != exact:
         error = literal(float(Fraction(ring) - exact))
         return returned(

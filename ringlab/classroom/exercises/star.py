@@ -1,7 +1,7 @@
 """`door(p, k)`: the traffic in plus out of a server's network interface, in buffers, if k of p ranks are servers.
 
-Judged against the counters of real code: the parameter server is run for up to 9 ranks and every k that gives all
-servers equal shares, and what rank 0 sent and received is what the formula must say. One server is the star.
+Judged against the counters of real code: the parameter server is run for up to 9 ranks, with shards of equal
+size, and what rank 0 sent and received is what the formula must say. One server is the star.
 """
 
 import functools
@@ -24,9 +24,9 @@ _SUCCESS = f"matches the byte counts for P = {RANKS[0]} to {RANKS[-1]}"
 
 
 def usual():
-    """All (p, k) in which k servers share p chunks evenly, the lesson's first, a single rank last."""
+    """The lesson's (p, k), all others in which k divides p, and a few in which it does not."""
     every = [(p, k) for p in (*RANKS[1:], RANKS[0]) for k in range(1, p + 1) if p % k == 0]
-    return [FIRST, *(question for question in every if question != FIRST)]
+    return [FIRST, *(question for question in every if question != FIRST), (3, 2), (7, 5), (8, 3)]
 
 
 @functools.cache
@@ -34,11 +34,14 @@ def counted(p, k):
     """(buffers in, buffers out) of server 0, as a run counts them."""
 
     def served(chunks, rank, send, recv):
-        return parameter_server_allreduce(chunks, rank, send, recv, servers=k)
+        shards = np.split(np.concatenate(chunks), k)  # equal even if k does not divide p
+        shards += [np.empty(0)] * (p - k)
+        summed = parameter_server_allreduce(shards, rank, send, recv, servers=k)
+        return np.split(np.concatenate(summed), p)
 
-    buffers = [np.ones(p)] * p
+    buffers = [np.ones(p * k)] * p
     shared = run(served, buffers, wire="virtual")
-    return Fraction(shared.received[0], 8 * p), Fraction(shared.sent[0], 8 * p)
+    return Fraction(shared.received[0], 8 * p * k), Fraction(shared.sent[0], 8 * p * k)
 
 
 def fresh(rng):

@@ -36,7 +36,7 @@ QUESTIONS: list[Case] = [  # dtype, ranks and seed; a fourth item selects one el
         (dtype, p, 0, other)
         for p in (4, 12)
         for dtype in ("float16", "float32")
-        for other in (6, 1, 2, 3, 4, 5, *range(7, 15))
+        for other in (6, 1, 2, 3, 4, 5, *range(7, 17))
     ),
     *((dtype, 2, 0, other) for dtype in ("float16", "float32") for other in (6, 2, 7)),
     *(("float32", 3, 3), ("float32", 16, 0), ("float16", 16, 1), ("float32", 100, 2)),
@@ -84,6 +84,7 @@ def _elements(dtype: str, p: int, seed: int, other: int = 0) -> list[_Element]:
     deep = "is a correct sum: added in rank order, each small term is rounded away."
     cancels = "is a correct sum of large terms that cancel, and a small one that is rounded away."
     tiny = "has small terms, and over 4 times their worst rounding error."
+    dominated = "has only one large term, and over 4 times the worst rounding error."
     elements = [
         _Element(plain, plain.sum(), False, "is the exact sum."),
         _Element(np.zeros(p), 0, False, "is a sum of zeros, and exact."),
@@ -100,6 +101,8 @@ def _elements(dtype: str, p: int, seed: int, other: int = 0) -> list[_Element]:
         _Element(minute, minute.sum() * (1 + 5.5 * (p - 1) * u), True, tiny),
         _Element(np.zeros(p), 2.0**-14, True, "is not zero, although all its terms are."),
         _Element(np.r_[1, [u] * (p - 1)], 1 + (p - 1) * u, False, "is the exact sum, rounded once."),
+        _Element(plain, -plain.sum(), True, "has the wrong sign."),
+        _Element(ties, ties.sum() * (1 + 5.5 * (p - 1) * u), True, dominated),
     ]
     return [elements[index] for index in ((0, other) if other else rng.permutation(len(elements)))]
 

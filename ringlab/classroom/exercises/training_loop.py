@@ -1,6 +1,7 @@
 """`train_replica(comm, w, batches, gradient, learning_rate)`: data-parallel SGD that matches one process."""
 
 import functools
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
@@ -67,6 +68,13 @@ class _CountingModel(_SmallModel):
         return np.arange(9)
 
 
+class _RepeatingModel(_SmallModel):
+    """Its samples are drawn with replacement."""
+
+    def samples(self, ranks: int) -> Any:
+        return np.array([8, 1, 8, 3])
+
+
 CASES = (  # model, ranks, batch sizes, learning rate, whether the ranks start alike, and what is new in this case
     (_SmallModel(), 3, (6, 3), 0.1, True, "3 ranks share the batches evenly"),
     (_SmallModel(), 2, (3, 5), 0.2, True, "the batches do not divide evenly"),
@@ -74,6 +82,7 @@ CASES = (  # model, ranks, batch sizes, learning rate, whether the ranks start a
     (_SmallModel(), 2, (2, 2), 0.1, False, "every rank starts from different weights"),
     (_CountingModel(), 2, (2, 1, 3), 0.1, True, "one shard holds only sample 0, and one batch only one sample"),
     (_SmallModel(), 1, (3,), 0.1, True, "there is only one rank"),
+    (_RepeatingModel(), 2, (4,), 0.1, True, "a batch holds the same sample twice"),
     (_Model(), 4, (8, 8, 8), 0.03, True, "4 ranks share batches of 8"),
     (_Model(), 3, (7, 11, 5), 0.2, True, "the batches do not divide evenly"),
     (_Model(), 5, (2, 12, 9, 31), 0.05, False, "5 ranks share batches of 2 to 31 samples"),
@@ -88,7 +97,7 @@ def check(train_replica: Answer) -> Outcome:
         batches = np.split(model.samples(ranks), np.cumsum(sizes))[:-1]
         run = simulate(_replica, ranks, model, train_replica, batches, rate, alike)
         call = call_of("train_replica", w=model.start(0), batches=batches, learning_rate=rate)
-        call += f" on {ranks} ranks, where `gradient(w, samples)` is {model.rule}"
+        call += f" on {plural(ranks, 'rank')}, where `gradient(w, samples)` is {model.rule}"
         call += f". Rank 1 is given `w={literal(model.start(1))}`" * (not alike)
         example = Example(call, model.descend(batches, rate)[-1])
         point_to(needs=range(5), unit="step", example=example)
@@ -171,7 +180,13 @@ def _diagnose_shards(calls: Sequence[Calls], batches: list[list[int]]) -> str | 
         if not given:
             point_to(locate=functools.partial(_steps.at_loop_of, "gradient"))
             return f"`gradient` is called for only {number} of the {len(batches)} batches"
-        if strangers := [sample for samples in given for sample in samples if sample not in batch]:
+        strangers = [sample for samples in given for sample in samples if sample not in batch]
+        if any(len(mine) < len(batches) for mine in calls):  # after a skipped step, a call may be for a later batch
+            later = {sample for one in batches[number + 1 :] for sample in one}
+            if later.intersection(strangers):
+                point_to(locate=None)
+            strangers = [sample for sample in strangers if sample not in later]
+        if strangers:
             other = next((i for i, one in enumerate(batches) if set(strangers) <= set(one)), None)
             whose = "are not in it" if other is None else f"belong to batch {other}"
             if sorted(sample for samples in given for sample in samples) == list(range(len(batch))):
@@ -188,10 +203,13 @@ def _diagnose_shards(calls: Sequence[Calls], batches: list[list[int]]) -> str | 
         if missing := [sample for sample in batch if sample not in taken]:
             split += f", so the shards of ranks {shared[0] - 1} and {shared[0]} overlap" if shared else ""
             return f"{split}\nNo rank gets {phrases.in_a_list(missing)}, but each sample must go to exactly one."
-        if repeated := [sample for sample in batch if taken.count(sample) > 1]:
+        if dropped := list(Counter(batch) - Counter(taken)):
+            return f"{split}\nSample {dropped[0]} must be used as often as it occurs in the batch."
+        if repeated := [sample for sample in batch if taken.count(sample) > batch.count(sample)]:
             count = plural(taken.count(repeated[0]), "time")
             return f"{split}\nSample {repeated[0]} is used {count}, but each sample must go to exactly one rank."
-        if all(sample % len(shards) == rank for rank, mine in enumerate(shards) for sample in mine):
+        by_value = all(sample % len(shards) == rank for rank, mine in enumerate(shards) for sample in mine)
+        if by_value and taken != batch:  # consecutive slices can match by chance
             return (
                 f"{split}\nThe samples are dealt out by their values, not by their positions, so the shards are uneven."
             )
