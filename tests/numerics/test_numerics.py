@@ -25,6 +25,7 @@ def test_what_each_format_can_hold():
         "fp64": 2**-53,
         "fp32": 2**-24,
         "fp16": 2**-11,
+        "fp8": 2**-4,
         "bf16": 2**-8,
         "e4m3": 2**-4,
         "e5m2": 2**-3,
@@ -285,7 +286,7 @@ def test_an_algorithm_in_another_precision(wire):
     assert run.outputs[0].tolist() == [8] * 300
     assert sum(run.sent) == 2 * 7 * 300, "one byte each"
     assert "ring_allreduce in float8_e5m2" in repr(run)
-    assert run.trace.order(0) == "not known", "it adds in an array of its own, which the trace does not see"
+    assert run.trace.order(0) == rl.run("ring", inputs, wire=wire).trace.order(0) != "not known"
     more = rl.run(ring, [np.ones(16)] * 16, wire=wire)
     assert more.outputs[3].tolist() == [8] * 16, "three significant bits"
 

@@ -162,8 +162,9 @@ def test_trees_of_what_is_not_known_are_refused(inputs):
     with pytest.raises(BadInput, match="element 16 is not in this run"):
         rl.sum_tree(run, 16)
     in_short = rl.run(numerics.in_precision("fp16"), inputs)
-    with pytest.raises(BadInput, match="cannot tell how element 0 was added up"):
-        rl.sum_tree(in_short, 0)
+    assert run.trace.order(0) in repr(rl.sum_tree(in_short, 0))
+    with pytest.raises(BadInput, match="cannot tell how element 0 was rounded"):
+        rl.sum_tree(in_short, 0, inputs=inputs)
 
 
 def test_a_click_on_the_map_shows_the_tree_of_that_element(inputs):

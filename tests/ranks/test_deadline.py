@@ -70,7 +70,7 @@ def test_a_slow_start_says_what_it_waits_for(monkeypatch, capsys):
     monkeypatch.setattr(progress, "SLOW_START", -1)
     with progress._Waiting("the import of PyTorch") as notice:
         notice.tick()
-    assert "Waiting for the import of PyTorch: 0 s" in capsys.readouterr().err
+    assert "Waiting for the import of PyTorch: 0 s" in "".join(capsys.readouterr())  # a notebook's bar uses stdout
 
 
 @pytest.mark.slow

@@ -8,6 +8,7 @@ import numpy as np
 
 from ...numerics import Drift, bounds, chunk_of, evaluate, exact_sum, parse, saved_drift, sketch, ulp_distance
 from ...numerics.sums import rounded
+from ...runs.result import Run
 from ...trace.trace import run_of
 from ...verdicts import BadInput, given
 from ...verdicts.door import door
@@ -287,6 +288,12 @@ def _lost(left, right, value):
     return math.inf if np.isfinite([left, right]).all() else 0.0
 
 
+def _casts_by_itself(run: Run) -> bool:
+    """Whether the first message was recorded in another format than the run's."""
+    sent = next((event.data for event in run.trace.events), None)
+    return isinstance(sent, np.ndarray) and sent.dtype not in (run.accumulate, run.wire_dtype)
+
+
 class _Tree:
     """One element's sum: its order, and where everything stands in the picture. room: letters for each rank."""
 
@@ -295,6 +302,11 @@ class _Tree:
         tree = parse(self.order) if self.order != "not known" else None
         if tree is None:
             raise BadInput(f"the trace cannot tell how element {element} was added up")
+        if inputs is not None and _casts_by_itself(run):
+            raise BadInput(
+                f"the trace cannot tell how element {element} was rounded, because the algorithm changes its format",
+                "leave out inputs=, or see the recorded numbers with rl.show(run)",
+            )
         self.terms = None if inputs is None else [np.asarray(x).ravel()[element] for x in inputs]
         self.dtype, self.room = run.accumulate, room
         self.nodes, self.lines, self.next_leaf, self.tree = [], [], 0, tree
