@@ -26,7 +26,7 @@ def nodes_in(source: str) -> list[ast.AST]:
 
 def parsed(source: str) -> ast.Module:
     """The ast.Module of a cell as `plain` reads it; SyntaxError."""
-    return ast.parse(plain(source))
+    return _read(source)[1]
 
 
 def plain(source: str) -> str:
@@ -34,10 +34,13 @@ def plain(source: str) -> str:
 
     A cell may be indented as a whole, or have the prompts of copied examples.
     """
+    return _read(source)[0]
+
+
+def _read(source: str) -> tuple[str, ast.Module]:
     while True:
         try:
-            ast.parse(source)
-            return source
+            return source, ast.parse(source)
         except SyntaxError as error:  # only there: elsewhere `% p` goes on with a line, and `# why?` is a comment
             mended = _mended(source, error.lineno or 0)
             if mended == source:
