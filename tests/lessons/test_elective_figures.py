@@ -56,13 +56,13 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
         and (len(set(y["scaled sign"])), len(set(y["ternary"]))) == (2, 3)
     ),
     "With error feedback, top-1 converges": lambda x, y: rises(y["no feedback"]) and y["feedback"][-1] < 0.01,
-    "Sparse messages grow when": lambda x, y: (
+    "Sparse messages grow if": lambda x, y: (
         rises(y["GPT-2"][:16]) and y["random vectors"][-1] > y["GPT-2"][-1] > y["uncompressed"][0]
     ),
-    "Requantizing at every hop": lambda x, y: (
+    "A requantizing ring": lambda x, y: (
         rises(y["ring"]) and all(y[name][-1] < 1.05 * y[name][0] for name in ("all-gather", "all-to-all"))
     ),
-    "Top 1% + momentum leaves": lambda x, y: (
+    "Momentum after compression hurts": lambda x, y: (
         sorted((name for name in y if "line" not in name), key=lambda name: y[name].min())
         == ["uncompressed + momentum", "top 1%", "uncompressed", "top 1% + momentum"]
     ),
