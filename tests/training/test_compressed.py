@@ -29,7 +29,7 @@ def train(compress, epochs=2, **settings):
 
 
 def test_momentum_is_corrected_by_having_it_before_compression():
-    """Lin et al. 2018, section 3.2, by hand: u = m u + g; v = v + u; the largest of v goes out."""
+    """Lin et al. 2018, section 3.2, written out: u = m u + g; v = v + u; the largest of v goes out."""
     plan = compression.plan(compression.top_k(k=1), correct=True)
     exchange = Exchange(Alone(), plan, momentum=0.5)
     gradient, sent = [np.array([4.0, 3.0])], []

@@ -58,7 +58,7 @@ def test_one_step_of_a_hub_is_one_step_of_a_ring():
 
 
 def test_who_has_more_images_counts_more():
-    """One step by hand: the mean of the ranks' weights, each as often as it has images."""
+    """One step, written out: the mean of the ranks' weights, each as often as it has images."""
     (images, labels), _ = split(*digits())
     shares, start, total = by_class(labels, 3, amounts=[1, 2, 4]), model.start(LAYERS), 0
     for mine in shares:

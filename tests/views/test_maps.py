@@ -1,4 +1,4 @@
-"""Roads, journeys, writes and curves: what is drawn are the messages of a run, counted by hand here."""
+"""Roads, journeys, writes and curves: what is drawn are the messages of a run, counted independently here."""
 
 import math
 import re

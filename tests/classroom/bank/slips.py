@@ -1,4 +1,4 @@
-"""Wrong answers for lessons 02 to 12b, as edits of the solutions, with their failing cases worked by hand."""
+"""Wrong answers for lessons 02 to 12b, as edits of the solutions, with failing cases worked out independently."""
 
 from typing import Any, NamedTuple
 
