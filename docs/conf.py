@@ -19,5 +19,11 @@ def visit_math(writer: Any, node: Any) -> None:
     raise nodes.SkipNode
 
 
+def link_changelog(app: object, page: str, source: list[str]) -> None:
+    """The changelog lies outside this folder, so the site offers it as a file."""
+    source[0] = source[0].replace("](../CHANGELOG.md)", "](path:../CHANGELOG.md)")
+
+
 def setup(app: Any) -> None:
+    app.connect("source-read", link_changelog)
     app.add_html_math_renderer("mathml", (visit_math, None), (visit_math, None))

@@ -9,7 +9,7 @@ bandwidth term W for each algorithm:
            T = t0 + L + (H/2)^0.1 (W + 2 sqrt(L W))
 
 LL never exceeds the bandwidth that NCCL allows it. The prediction is the smallest of the six.
-Lesson 15 derives the main terms, and `docs/validation.md` gives the errors.
+Lesson 15 derives the main terms, and `docs/cost-model.md` gives the errors.
 """
 
 import math

@@ -19,7 +19,7 @@ from ..scaling import alike
 
 LinkSource = Network | ClusterFit | LogSource | Sequence[LogSource]
 
-# Factors between the estimate and nine in ten real times; docs/validation.md has the evidence.
+# Factors between the estimate and nine in ten real times; docs/cost-model.md has the evidence.
 MEASURED, EXTRAPOLATED, UNVALIDATED = 1.25, 2.3, 3.0
 NOMINAL_LOW, NOMINAL_LARGE, NOMINAL_SMALL = 0.9, 2.3, 6.0  # from data sheets, for messages from `LARGE` up and below
 LARGE = 32 * 2**20
