@@ -225,7 +225,7 @@ def teachers_repository(folder, branch, subfolder):
     """A local repository with this project in it, and the environment in which Git takes it for REPOSITORY."""
     for name in ("ringlab", "notebooks"):
         shutil.copytree(ROOT / name, folder / subfolder / name, ignore=shutil.ignore_patterns("__pycache__"))
-    for name in ("pyproject.toml", "README.md", "LICENSE"):
+    for name in ("pyproject.toml", "README.md", "LICENSE", "_ringlab_pytest.py"):
         shutil.copy(ROOT / name, folder / subfolder)
     git = ["git", "-C", str(folder), "-c", "user.name=test", "-c", "user.email=test@example.org"]
     for words in (["init", "-qb", branch], ["add", "."], ["commit", "--no-gpg-sign", "-qm", "Add the course"]):

@@ -535,7 +535,7 @@ def test_saved_outputs_are_the_same_in_every_run_and_for_everybody(tmp_path):
     # with our settings nbval compares all of it, and nobody guesses there
     settings = Path(masters.__file__).with_name("nbval_sanitize.cfg")
     strict = [sys.executable, "-m", "pytest", "-p", "no:cacheprovider", "--nbval", "--nbval-current-env"]
-    strict += ["--nbval-sanitize-with", str(settings)]
+    strict += ["-p", "no:ringlab", "--nbval-sanitize-with", str(settings)]
     subprocess.run([*strict, "-c", os.devnull, str(tmp_path / "lesson.ipynb")], check=True, cwd=tmp_path)
 
     # a learner who guessed and answered saves the same outputs

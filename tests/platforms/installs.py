@@ -52,7 +52,7 @@ def run(what, python, folder):
     arguments = [COMMANDS]
     if what == "lessons":
         lessons = subprocess.check_output([python, "-c", PACKAGED_LESSONS], cwd=folder, env=environment, text=True)
-        arguments = ["-m", "pytest", "-q", "--nbval", "-p", "ringlab.classroom.lab.outputs", lessons.strip()]
+        arguments = ["-m", "pytest", "-q", "--nbval", lessons.strip()]
     return subprocess.call([python, *arguments], cwd=folder, env=environment)
 
 

@@ -4,5 +4,6 @@ copies.py    learners' copies of the lessons, without the outputs that give the 
 start.py     JupyterLab on this machine only, with no news, no update check and no outside request
 packing.py   a wheel has the lessons in it
 masters.py   the committed notebooks: run again, kept clean, checked
+outputs.py   a pytest plugin that applies the rules in _nbval.py to every notebook
 labconfig/   JupyterLab's own settings, found through JUPYTER_CONFIG_PATH
 """

@@ -1,0 +1,113 @@
+"""Plain `pytest --nbval` outside the clone, where only the installed entry point brings ringlab's rules."""
+
+import os
+import re
+import subprocess
+import sys
+from types import SimpleNamespace
+
+import nbformat
+import pytest
+
+import _ringlab_pytest
+
+
+def notebook_of(*sources):
+    return nbformat.v4.new_notebook(cells=[nbformat.v4.new_code_cell(source) for source in sources])
+
+
+def uses_ringlab(folder, source):
+    return _ringlab_pytest.uses_ringlab(SimpleNamespace(nb=notebook_of("x = 1", source), path=folder / "a.ipynb"))
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "import ringlab",
+        "import numpy as np, ringlab as rl",
+        "import os; import ringlab.algorithms.ring",
+        "from ringlab import (\n    run,\n)",
+        "from ringlab.algorithms import *",
+        "%pip install ringlab\nfiles = !ls\nimport ringlab",
+        "%%time\nimport ringlab",
+        "try:\n    import ringlab\nexcept ImportError:\n    !pip install ringlab",
+        "rl = importlib.import_module('ringlab')",
+        'rl = __import__("ringlab")',
+        "pattern = '\\d'\nimport ringlab",
+        "from course import rl",
+        "import helpers.figures",
+        "%run -i course.py",
+    ],
+)
+def test_a_notebook_that_imports_ringlab_is_recognized(tmp_path, source):
+    (tmp_path / "course.py").write_text("import ringlab as rl")
+    (tmp_path / "helpers").mkdir()
+    (tmp_path / "helpers" / "figures.py").write_text("import course")
+    assert uses_ringlab(tmp_path, source)
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "# import ringlab",
+        "text = '''\nimport ringlab\n'''",
+        "print('ringlab')",
+        "import ringlab_extras, stringlab",
+        "from other import ringlab",
+        "import other.ringlab",
+        "import circular",
+        "this is not Python (",
+    ],
+)
+def test_a_notebook_that_only_mentions_ringlab_is_not(tmp_path, source):
+    (tmp_path / "circular.py").write_text("import circular")
+    assert not uses_ringlab(tmp_path, source)
+
+
+def pytest_in(folder, *words):
+    """Run pytest in a folder without settings. Returns {file: outcome} for each file's last test."""
+    environment = {name: value for name, value in os.environ.items() if not name.startswith(("RINGLAB_", "PYTEST_"))}
+    command = [sys.executable, "-m", "pytest", "-v", "--color=no", "-p", "no:cacheprovider", *words]
+    done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, timeout=300)
+    outcomes = dict(re.findall(r"^(\w+)\S*::.* (PASSED|FAILED|ERROR)", done.stdout, re.M))
+    assert outcomes, done.stdout + done.stderr
+    return outcomes
+
+
+def save(path, source, text, html):
+    """A notebook whose one cell runs `source` and shows new HTML, with `text` and `html` as its saved outputs."""
+    notebook = notebook_of(f"{source}\ndisplay({{'text/html': 'new'}}, raw=True)")
+    notebook.cells[0].execution_count = 1
+    notebook.cells[0].outputs = [
+        nbformat.v4.new_output("stream", name="stdout", text=f"{text}\n"),
+        nbformat.v4.new_output("display_data", data={"text/html": html}),
+    ]
+    nbformat.write(notebook, path)
+
+
+@pytest.mark.slow
+def test_the_rules_reach_only_the_notebooks_that_use_ringlab(tmp_path):
+    progress = "import os; print(os.environ.get('RINGLAB_PROGRESS'))"
+    save(tmp_path / "a_ours.ipynb", f"import ringlab\n{progress}; print('pid 1')", "off\npid 2", "old")
+    save(tmp_path / "b_changed.ipynb", "import ringlab\nprint(1111)", "1112", "new")
+    save(tmp_path / "c_other.ipynb", f"{progress}; print(len(In))", "None\n1", "new")
+    save(tmp_path / "d_other_html.ipynb", "print(1)", "1", "old")
+    save(tmp_path / "e_other_text.ipynb", "print('pid 1')", "pid 2", "new")
+    outcomes = pytest_in(tmp_path, "--nbval", "--nbval-current-env")
+    assert [name for name, outcome in outcomes.items() if outcome == "PASSED"] == ["a_ours", "c_other"]
+    assert list(outcomes.values()).count("FAILED") == 3
+
+
+@pytest.mark.slow
+def test_the_named_plugin_still_reaches_every_notebook(tmp_path):
+    save(tmp_path / "ours.ipynb", "import ringlab\nprint(1)", "1", "old")
+    save(tmp_path / "other.ipynb", "print(1)", "1", "old")
+    outcomes = pytest_in(tmp_path, "--nbval", "-p", "ringlab.classroom.lab.outputs")
+    assert outcomes == {"ours": "PASSED", "other": "PASSED"}
+
+
+@pytest.mark.slow
+def test_another_projects_tests_do_not_import_ringlab(tmp_path):
+    check = "import sys\ndef test_it():\n    assert '_ringlab_pytest' in sys.modules and 'ringlab' not in sys.modules"
+    (tmp_path / "test_other.py").write_text(check)
+    assert pytest_in(tmp_path, "--nbval") == {"test_other": "PASSED"}
