@@ -6,20 +6,12 @@ import math
 from collections.abc import Sequence
 
 from ..views.figures.cost_model import CostModel, LinkPreset, Schedule
+from ..wires import presets
 from ..wires.network import Network
 from . import cost
 from .closed_forms import WITH_SWITCH
 
-_BEKMAN = "Nominal bandwidth quoted from Bekman, Machine Learning Engineering"
-_NCCL = "latency from NCCL 2.30's tuning.cc"  # its estimate of one ring step with the Simple protocol
-LINKS = (
-    LinkPreset("NVLink 4 (H100)", 3.4e-6, 450e9, f"{_BEKMAN}; {_NCCL}."),
-    LinkPreset("PCIe 5 x16", 5.7e-6, 63e9, f"{_BEKMAN}; {_NCCL}."),
-    LinkPreset("InfiniBand NDR", 14e-6, 50e9, f"{_BEKMAN}; {_NCCL}."),
-    LinkPreset("TPU v5e link", 1e-6, 45e9, "Both quoted from Austin et al., How to Scale Your Model (one direction)."),
-    LinkPreset("10 Gbit/s Ethernet", 50e-6, 1.25e9, "The nominal bandwidth; the latency, with TCP, is assumed."),
-    LinkPreset("Home upload", 20e-3, 2.5e6, "Both assumed: 20 Mbit/s, and 20 ms across a country."),
-)
+LINKS = tuple(LinkPreset(name, *fields) for name, fields in presets.LINKS.items())
 # With one port per rank: the number of rounds, and the size of a message.
 FORMULAS = {"ring": ("2(P − 1)", "S/P"), "tree": ("2⌈log₂P⌉", "S"), "star": ("2(P − 1)", "S")}
 MANTISSAS = (1, 1.25, 1.5, 2, 2.5, 3, 4, 5, 6, 8)

@@ -27,7 +27,7 @@ from .network_fields import (
     known,
     pairs,
 )
-from .presets import NOMINAL, bytes_per_second
+from .presets import LINKS, NOMINAL, bytes_per_second
 
 MASK = 2**64 - 1
 
@@ -153,13 +153,14 @@ class Network:
         Parameters
         ----------
         name
-            "10 GbE", "100G", "400G", "NVLink", "home upload" or "hospital site".
+            "10 GbE", "100G", "400G" or "NVLink", with an ideal latency of 1 µs; "home upload" or "hospital site"; or
+            a link from the menu of `rl.curves`, such as "InfiniBand NDR", with a realistic latency.
         """
         wanted = _key(name)
-        for title, network in PRESETS.items():
+        for title, network in NAMED.items():
             if _key(title) == wanted:
                 return network
-        raise BadInput(f"network {given.shown(name)} is not known", f"presets: {', '.join(PRESETS)}")
+        raise BadInput(f"network {given.shown(name)} is not known", f"presets: {', '.join(NAMED)}")
 
     def but(self, **changes):
         """Return a copy with the given fields changed, as in `network.but(alpha=5e-6)`."""
@@ -292,6 +293,13 @@ def _key(name):
     return str(name).replace(" ", "").replace("-", "").casefold()
 
 
+NAMED = PRESETS | {  # every name that `Network.preset` knows; "Home upload" is in both tables
+    name: Network(alpha, 1 / rate, name=name, source=source)
+    for name, (alpha, rate, source) in LINKS.items()
+    if _key(name) not in map(_key, PRESETS)
+}
+
+
 def need(network):
     """The `Network` meant by a `Network`, a preset's name, or a speed such as "25 GB/s" with a latency of 1 µs."""
     if isinstance(network, Network):
@@ -303,7 +311,7 @@ def need(network):
             return Network(1e-6, 1 / rate, name="" if network.strip().endswith(("B/s", "Bps")) else network)
     raise BadInput(
         f"network={given.shown(network)} is not a Network or the name of one",
-        f'use rl.Network(alpha, beta), a speed such as "25 GB/s", or one of the presets: {", ".join(PRESETS)}',
+        f'use rl.Network(alpha, beta), a speed such as "25 GB/s", or one of the presets: {", ".join(NAMED)}',
     )
 
 

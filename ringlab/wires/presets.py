@@ -1,9 +1,8 @@
 """Named networks: published numbers of machines that nobody in class has to own.
 
 All are models. Bandwidths are nominal line rates in one direction, taken from the document named; a library reaches
-less. The alphas are round figures, and they are the weakest part of every such table: a microsecond is what the
-texts that this lab teaches assume for a cluster, and a library on top of it takes several (NCCL's own tuning table
-starts at 14 microseconds for a large message over a network, `src/graph/tuning.cc`).
+less. `NOMINAL` gives a cluster's links the ideal latency of a microsecond, as textbooks do. `LINKS` is the menu of
+`rl.curves` and of the explorer, and has the latencies that NCCL expects (`src/graph/tuning.cc`), which are higher.
 """
 
 import re
@@ -52,6 +51,17 @@ NOMINAL: dict[str, dict[str, Any]] = {  # name -> fields of the `Network`; `netw
         "Technical Paper 5). alpha: a round 20 ms across a country. Its firewall lets calls out and none in: add "
         ".behind_nat(rank, ...).",
     },
+}
+
+_BEKMAN = "Nominal bandwidth quoted from Bekman, Machine Learning Engineering"
+_NCCL = "latency from NCCL 2.30's tuning.cc"  # its estimate of one ring step with the Simple protocol
+LINKS = {  # name -> (seconds per message, bytes per second, source)
+    "NVLink 4 (H100)": (3.4e-6, 450e9, f"{_BEKMAN}; {_NCCL}."),
+    "PCIe 5 x16": (5.7e-6, 63e9, f"{_BEKMAN}; {_NCCL}."),
+    "InfiniBand NDR": (14e-6, 50e9, f"{_BEKMAN}; {_NCCL}."),
+    "TPU v5e link": (1e-6, 45e9, "Both quoted from Austin et al., How to Scale Your Model (one direction)."),
+    "10 Gbit/s Ethernet": (50e-6, 1.25e9, "The nominal bandwidth; the latency, with TCP, is assumed."),
+    "Home upload": (20e-3, 2.5e6, "Both assumed: 20 Mbit/s, and 20 ms across a country."),
 }
 
 

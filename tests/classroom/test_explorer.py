@@ -1,19 +1,23 @@
 """The explorer without a browser: its numbers against `rl.run`, its code, its questions and its released interface."""
 
 import random
+import sys
 
+import ml_dtypes
 import numpy as np
 import pytest
 
 import ringlab as rl
-from ringlab.classroom.explorer import _cost, _drift, _runs
+from ringlab.classroom.explorer import _cost, _gradients, _runs
 from ringlab.classroom.explorer._answers import answers_of
-from ringlab.classroom.explorer._controls import FORMATS, NETWORKS
+from ringlab.classroom.explorer._controls import FORMATS, NETWORKS, network_label
 from ringlab.classroom.explorer._questions import QUESTIONS
 from ringlab.classroom.explorer._setting import KILLED_RANK, LATE_RANK, RING, SLOW_LINK, Algorithm, Fault, Setting
 from ringlab.classroom.explorer._sums import SUMS
+from ringlab.timing.panel_model import LINKS
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning", "ignore::RuntimeWarning")  # of low precision
+WITH_SWITCH = ("switch", "nvls")
 
 
 def move(explorer, **values):
@@ -36,17 +40,20 @@ def test_the_three_numbers_are_those_of_a_run(name):
         setting = Setting(Algorithm(name), RING, ranks, size, dtype, network, fault)
         if fault == SLOW_LINK:  # as in lesson 06
             network = network.but(links={(0, 1): (network.alpha, 10 * network.beta)})
+        if name in WITH_SWITCH:
+            network = network.but(multiport=[ranks - 1])
         options = {"wire": "virtual", "accumulate": dtype, "network": network}
         options["wraps"] = [rl.faults.delay(2, 1, 0.05)] * (fault == LATE_RANK)
-        x = _drift._gradients()[:ranks]
+        x = _gradients.exact(ranks, dtype)
         inputs = x.astype(rl.numerics.dtype_of(dtype))
         whole = rl.run(name, [np.resize(row, size) for row in inputs], **options)
         total = rl.run(name, list(inputs), **options).outputs[0].astype(float)
         steps, time, drift = answers_of(setting).values()
-        assert steps.text.startswith(f"{whole.trace.rounds} round")
-        assert steps.value == pytest.approx(max(whole.sent[:-1] if name in ("switch", "nvls") else whole.sent))
+        rounds = rl.cost.rounds(name, ranks) if name in WITH_SWITCH else whole.trace.rounds
+        assert steps.text.startswith(f"{rounds} round")
+        assert steps.value == pytest.approx(max(whole.sent[:-1] if name in WITH_SWITCH else whole.sent))
         assert time.value == pytest.approx(whole.seconds)
-        assert drift.value == np.linalg.norm(total - x.sum(0), 1) / np.linalg.norm(x.sum(0), 1)
+        assert drift.value == np.linalg.norm(total - x.sum(0)) / np.linalg.norm(x.sum(0))
 
 
 @pytest.mark.parametrize("ranks", [1, 2, 6, 7, pytest.param(72, marks=pytest.mark.slow)])
@@ -85,6 +92,8 @@ def test_where_the_model_is_an_estimate_it_says_so():
         {"ranks": 3, "dtype": "fp8", "slow": (0, 1)},
         {"ranks": 6, "algorithm": "halving", "fault": ("delay", 1, 0), "slow": (3, 1)},
         {"algorithm": my_ring, "dtype": np.float16, "network": rl.Network(1e-6, 1e-11, groups=(2, 1e-5, 1e-10))},
+        {"ranks": 8, "algorithm": "nvls", "network": "NVLink 4 (H100)", "dtype": "e5m2"},
+        {"ranks": 5, "algorithm": "switch", "size": 1001, "network": "InfiniBand NDR"},
         {"ranks": 1, "nbytes": 0, "network": None, "dtype": "float64"},
     ],
 )
@@ -93,13 +102,77 @@ def test_its_code_reproduces_the_numbers_and_its_line_reopens_it(arguments):
     exec(explorer._code.code, names)
     assert [names["sent"], names["seconds"], names["drift"]] == pytest.approx(move(explorer))
     assert f">{names['rounds']} rounds" in explorer.still()
+    assert f"{names['noise']:.0%}." in explorer._answers["Drift"].caveat
     assert move(eval(explorer.line, names)) == pytest.approx(move(explorer))
 
 
 def test_synthetic_ranks_are_reproduced_by_the_code_and_repeat_no_recorded_one():
     names = {"rl": rl, "np": np, "ranks": 300}
-    exec("\n".join(_drift.gradient_lines(300)), names)
-    assert np.array_equal(names["x"], _drift._gradients()[:300]) and len(np.unique(names["x"], axis=0)) == 300
+    exec("\n".join(_gradients.code_lines(300, "fp8")), names)
+    assert np.array_equal(names["x"], _gradients.exact(300, "fp8")) and len(np.unique(names["x"], axis=0)) == 300
+
+
+@pytest.mark.parametrize("dtype", ["fp8", "e5m2"])
+def test_eight_bit_gradients_are_scaled_so_that_precision_sets_their_error(dtype):
+    form = rl.numerics.dtype_of(dtype)
+    u = ml_dtypes.finfo(form).eps.astype(float) / 2
+    errors = [answers_of(Setting(ranks=ranks, dtype=dtype))["Drift"] for ranks in (2, 8, 32, 128, 1024)]
+    values = [error.value for error in errors]
+    assert values == sorted(values) and 0.3 * u < values[0] < u
+    assert all(error.unit == "scaled" for error in errors)
+
+
+def test_sampling_noise_is_the_spread_of_sums_over_other_batches():
+    record, rng = _gradients.exact(256, "fp64"), np.random.default_rng(0)
+    for ranks in (4, 64):
+        sums = np.array([record[rng.integers(256, size=ranks)].sum(0) for _ in range(300)])
+        spread = np.sqrt(sums.var(axis=0).sum()) / np.linalg.norm(record[:ranks].sum(0))
+        assert _gradients.sampling_noise(ranks) == pytest.approx(spread, rel=0.05)
+    assert "larger" in answers_of(Setting(ranks=256, dtype="bf16"))["Drift"].caveat
+    assert "smaller" in answers_of(Setting(ranks=256, dtype="fp8"))["Drift"].caveat
+
+
+@pytest.mark.parametrize("link", LINKS, ids=lambda link: link.name)
+def test_the_links_of_lesson_06_are_in_the_menu_and_break_even_where_its_formulas_do(link):
+    setting = rl.explore(network=link.name)._setting.but(ranks=1024)
+    assert setting.network in NETWORKS and network_label(setting.network).lower().startswith(link.name.lower())
+    nbytes = (2046 - 20) * link.alpha * link.rate / (20 - 2046 / 1024)
+    assert _cost.break_even(setting)[1] == pytest.approx(nbytes / 4)
+
+
+@pytest.mark.parametrize("name", ["400G", "100G", "NVLink", "10 GbE", "NDR", "200G"])
+def test_a_latency_that_is_assumed_to_be_one_microsecond_is_called_ideal(name):
+    assert f"ideal {name} · " in rl.explore(network=name).still()
+
+
+@pytest.mark.parametrize("ranks", [3, 8, 128])
+@pytest.mark.parametrize("name", WITH_SWITCH)
+def test_a_switch_has_a_port_per_worker_as_in_the_manual(name, ranks):
+    setting = Setting(Algorithm(name), RING, ranks)
+    steps, time, _ = answers_of(setting).values()
+    rounds = {"switch": ranks + 1, "nvls": 2 * ranks + 1}[name]
+    assert steps.text.startswith(f"{rounds} rounds")
+    assert time.value == pytest.approx(rounds * (1e-6 + setting.nbytes / ranks / 50e9))
+
+
+def test_what_differs_from_nccl_is_said_beside_the_number():
+    for arguments in ({}, {"algorithm": "tree"}, {"slow": (0, 1)}):
+        assert "NCCL's pipelined tree" in rl.explore(**arguments)._answers["Time"].caveat
+    assert "plain tree: 39.8 ms" in rl.explore()._headings["Time"].value
+    assert "NCCL" not in rl.explore(beside="star")._headings["Time"].value
+    for name in ("double_tree", *WITH_SWITCH):
+        assert "does not predict NCCL" in rl.explore(beside=name)._headings["Time"].value
+    many = rl.explore(8)
+    assert "All links work" in many._headings["Steps"].value and "No link is idle" in many._notes["Steps"].value
+
+
+def test_choosing_the_other_menus_algorithm_swaps_the_two():
+    explorer = rl.explore()
+    first = explorer._setting
+    move(explorer, algorithm=first.beside)
+    assert explorer._setting == first.rival
+    move(explorer, beside=first.beside)
+    assert explorer._setting == first
 
 
 def test_a_question_ends_when_another_control_is_moved():
@@ -128,12 +201,13 @@ def test_each_question_is_answered_by_its_control_as_explained():
 
     sent, time, drift = ratios(0, "fp16")
     assert sent == 0.5 == pytest.approx(time, rel=0.01) and 2**12 < drift < 2**14
-    assert "<mark>× 0.5</mark> was 14.9 ms" in explorer.still()
+    assert '<mark title="was 14.9 ms">× 0.5</mark>' in explorer.still()
     assert ratios(1, 8)[1] == pytest.approx(7 / 6, rel=0.01) and over_tree("Time") < 1
     assert ratios(2, 10_000)[2] == 1 and over_tree("Time") > 10
-    assert ratios(3, rl.Network.preset("NVLink"))[1] > 0.95
+    assert "Plain tree wins below 20 million parameters" in explorer.still()  # lesson 06's question
+    assert ratios(3, rl.Network.preset("400G"))[1] > 0.95
     assert ratios(4, 1024)[2] > 4 and over_tree("Drift") > 4
-    assert "Only 16 ranks drawn" in explorer.still() and "synthetic" in explorer.still()
+    assert "Only 16 ranks" in explorer.still() and "synthetic" in explorer.still()
     assert ratios(5, SLOW_LINK) == pytest.approx([1, 10, 1], rel=0.01)
     assert move(explorer, size=1024)[1] < 1.2 * move(explorer, fault=Fault())[1]
 
@@ -183,6 +257,65 @@ def test_a_function_is_judged_on_the_chosen_number_of_ranks():
     assert "WRONG_RESULT" in rl.explore(20, algorithm=small_only).still()
 
 
+def add_in_fp32(chunks, rank, send, recv, skipped=None):
+    peers = [(rank + k) % len(chunks) for k in range(1, len(chunks))]
+    for peer in peers:
+        send(chunks[peer], peer)
+    total = chunks[rank].astype(np.float32)
+    for peer in peers:
+        received = recv(peer).astype(np.float32)
+        if peer != skipped:
+            total += received
+    chunks[rank] = total.astype(chunks[rank].dtype)
+    for peer in peers:
+        send(chunks[rank], peer)
+    for peer in peers:
+        chunks[peer] = recv(peer)
+    return chunks
+
+
+@pytest.mark.parametrize("dtype", ["fp16", "bf16", "fp8"])
+def test_a_function_is_judged_in_the_chosen_format(dtype):
+    setting = Setting(Algorithm.of(add_in_fp32, "algorithm"), RING, 16, dtype=dtype)
+    assert answers_of(setting)["Drift"].value < 0.7 * answers_of(setting.rival)["Drift"].value
+    assert answers_of(setting.but(dtype="fp64"))["Steps"].text == "wrong result"
+
+
+@pytest.mark.parametrize("dtype", [*FORMATS, "e5m2", "int32"])
+@pytest.mark.parametrize("skipped", [0, 15])
+def test_a_short_format_does_not_hide_a_lost_input(dtype, skipped):
+    def loses_one(chunks, rank, send, recv):
+        return add_in_fp32(chunks, rank, send, recv, skipped)
+
+    setting = Setting(Algorithm.of(loses_one, "algorithm"), RING, 16, dtype=dtype)
+    assert answers_of(setting)["Steps"].text == "wrong result"
+
+
+def test_the_code_reproduces_a_failure_that_only_the_format_causes():
+    def no_halves(chunks, rank, send, recv):
+        assert chunks[0].dtype != np.float16, "too short"
+        return my_ring(chunks, rank, send, recv)
+
+    explorer = rl.explore(algorithm=no_halves, dtype="fp16")
+    assert "too short" in explorer.still()
+    with pytest.raises(rl.RinglabError, match="too short"):
+        exec(explorer._code.code, {"no_halves": no_halves})
+    assert None not in move(explorer, dtype="fp32")
+
+
+@pytest.mark.parametrize("argument", ["algorithm", "beside"])
+def test_prints_are_shown_once_per_rank_below_the_figures(argument, capsys):
+    def talks(chunks, rank, send, recv):
+        print("<MARK>")
+        print("<MARK>", file=sys.stderr)
+        return my_ring(chunks, rank, send, recv)
+
+    explorer = rl.explore(**{argument: talks})
+    move(explorer, dtype="bf16", ranks=3)
+    assert capsys.readouterr() == ("", "")
+    assert explorer.still().count("&lt;MARK&gt;") == 2 * 3 and "<MARK>" not in explorer.still()
+
+
 def test_a_students_ring_has_the_rings_numbers_as_far_as_it_is_simulated():
     explorer = rl.explore(6, algorithm=my_ring, size=7e9, dtype="bf16")
     assert move(explorer) == pytest.approx(move(rl.explore(6, size=7e9, dtype="bf16")))
@@ -204,6 +337,14 @@ def test_real_processes_get_what_fits_and_their_result_ends_with_the_setting(mon
     [
         ({"ranks": 1025}, "ranks=1025 is out of range"),
         ({"ranks": my_ring}, "algorithm="),
+        ({"ranks": np.ones((4, 8))}, "rl.show_drift"),
+        ({"ranks": [[1], [2, 3]]}, "rl.show_drift"),
+        ({"data": []}, "data= belongs to rl.show_drift"),
+        ({"view": "bits"}, "view= belongs to rl.show_drift"),
+        ({"accumulate": "fp32"}, "accumulate= belongs to rl.run"),
+        ({"wire_dtype": "bf16"}, "wire_dtype= belongs to rl.run"),
+        ({"format": "fp16"}, "do you mean dtype="),
+        ({"rank": 3}, "do you mean ranks="),
         ({"nbytes": 8, "size": 2}, "only one"),
         ({"beside": "rings"}, "'rings' is not known"),
         ({"algorithm": rl.reduce_scatter}, "not an all-reduce"),

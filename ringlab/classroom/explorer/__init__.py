@@ -1,4 +1,4 @@
 """`rl.explore`: one setting of an all-reduce, and its steps, time and drift.
 
-_controls -> _setting -> _cost, _drift, _runs -> _answers (words), _figures, _code -> panel
+_arguments, _controls -> _setting -> _gradients, _runs -> _cost, _drift -> _answers, _notes, _figures, _code -> panel
 """

@@ -10,19 +10,19 @@ from html import escape
 from ...verdicts import BadInput, Interrupted, RinglabError
 from ...views.scenes.drift_sums import number, percent
 from ...views.scenes.units import size_text, time_text
-from . import _drift, _runs
-from ._cost import break_even, cost_of
+from . import _drift, _gradients, _notes, _runs
+from ._cost import cost_of
 from ._setting import Setting
 
 
 @dataclass(frozen=True)
 class Answer:
-    """`text` shows `value`, which is None if there is no number. `source` is modelled, simulated or measured."""
+    """`text` shows `value`, which is None if there is no number. `caveat` stands under it, and `note` by its figure."""
 
     text: str
     value: float | None = None
-    source: str = ""
     unit: str = ""
+    caveat: str = ""
     note: str = ""
 
 
@@ -39,27 +39,16 @@ def duration(setting: Setting, seconds: float) -> str:
 def _steps(setting: Setting) -> Answer:
     found = cost_of(setting)
     text = f"{found.rounds:,} round{'s' * (found.rounds != 1)}, {size_text(found.sent)}"
-    note = ""
-    if setting.nbytes:
-        share = number(found.sent / setting.nbytes, 4)
-        note = f"The busiest rank sends {share} × its buffer of {size_text(setting.nbytes)}."
-    return Answer(text, found.sent, found.source, "per rank", note)
+    return Answer(text, found.sent, "per rank", _notes.steps_caveat(setting, found))
 
 
 def _time(setting: Setting) -> Answer:
-    found, network = cost_of(setting), setting.network
-    text, note = duration(setting, found.seconds), ""
+    found = cost_of(setting)
+    text = duration(setting, found.seconds)
     if not found.exact:
         sign = "≲" if setting.fault.injected else "≈"  # other ranks' work may hide some of a delay
         text = f"{sign} {text}"
-    if fault := setting.fault.on(setting.ranks):
-        note = f"{str(fault).capitalize()}."
-    elif found.seconds and network.plain and network.ports == 1 and not network.multiport and network.beta:
-        latency = min(1, found.rounds * float(network.alpha) / found.seconds)
-        note = f"Latency is {percent(latency)} of this time."
-        if even := break_even(setting):
-            note += f"\n{even[0].label.capitalize()} wins below {number(even[1], plain=1e-15)} parameters."
-    return Answer(text, found.seconds, found.source, note=note)
+    return Answer(text, found.seconds, caveat=_notes.time_caveat(setting), note=_notes.time_caption(setting, found))
 
 
 def _error(setting: Setting) -> Answer:
@@ -67,16 +56,9 @@ def _error(setting: Setting) -> Answer:
         return Answer("none", note="Integers are added without rounding.")
     error = _drift.error_of(setting.algorithm, setting.ranks, setting.dtype)
     if not math.isfinite(error):
-        return Answer("overflow", source="simulated", note=f"A sum is too large for {setting.dtype}.")
-    note = "Relative error of a sum of sampled GPT-2 gradients."
-    if setting.ranks > _drift.recorded_ranks():
-        note = "Relative error on GPT-2 and synthetic gradients."
-    if lost := _drift.underflow(setting.ranks, setting.dtype):
-        note += f" {percent(lost)} of them underflow."
-    if lost >= 0.1:
-        scaled = _drift.error_of(setting.algorithm, setting.ranks, setting.dtype, scaled=True)
-        note = f"{percent(lost)} of the sampled gradients underflow. With loss scaling, the error is {percent(scaled)}."
-    return Answer(percent(error), error, "simulated", note=note)
+        return Answer("overflow", note=f"A sum is too large for {setting.dtype}.")
+    unit = "scaled" if setting.dtype in _gradients.SCALED else ""
+    return Answer(percent(error), error, unit, _notes.drift_caveat(setting, error), _notes.drift_caption(setting))
 
 
 ANSWERS: dict[str, Callable[[Setting], Answer]] = {"Steps": _steps, "Time": _time, "Drift": _error}
@@ -85,7 +67,7 @@ ANSWERS: dict[str, Callable[[Setting], Answer]] = {"Steps": _steps, "Time": _tim
 def answers_of(setting: Setting) -> dict[str, Answer]:
     """The answers by their titles. One that has no number says why."""
     if setting.algorithm.own or setting.fault.fatal:
-        if failure := _runs.failure_of(_runs.example(setting)[1]):
+        if failure := _runs.example(setting).failure:
             return _failed(setting, failure)
     answers = {}
     for title, answer in ANSWERS.items():
@@ -99,12 +81,12 @@ def answers_of(setting: Setting) -> dict[str, Answer]:
 
 
 def _failed(setting: Setting, error: RinglabError) -> dict[str, Answer]:
-    source = "measured" if setting.fault.fatal else "simulated"
+    caveat = "This ran on real processes." if setting.fault.fatal else "This ran on simulated ranks."
     advice = "The sum needs the input of every rank."
     if setting.algorithm.own and not setting.fault.fatal:
         advice = "rl.check finds the first mistake in your function."
     return {
-        "Steps": Answer(error.verdict.replace("_", " ").lower(), source=source),
+        "Steps": Answer(error.verdict.replace("_", " ").lower(), caveat=caveat),
         "Time": Answer("no result", note=f"{error.verdict}: {error}"),
         "Drift": Answer("no result", note=advice),
     }
@@ -131,18 +113,21 @@ def change(now: Answer, before: Answer | None) -> tuple[str, str]:
 
 
 def heading(title: str, now: Answer, before: Answer | None, rival: str, then: str) -> str:
-    """The top of an answer's card, as HTML. `then` names the previous setting, where there is room."""
+    """An answer's card in the strip of numbers, as HTML. `then` names the previous setting."""
     factor, previous = change(now, before)
     if factor and title == "Steps":
         factor = f"bytes {factor}"
-    if previous.startswith("was") and title == "Steps":
-        previous += then
+    if previous == "unchanged":
+        changed = previous
+    elif factor:
+        changed = f'<mark title="{escape(previous + then)}">{factor}</mark>'
+    else:
+        changed = ""
     return (
         f'<div class="ringlab-headline"><b>{title}</b> '
-        f'<strong style="font-size:22px">{escape(now.text)}</strong> <span>{now.unit}</span> '
-        f"<small>{now.source}</small></div>"
-        f'<div class="ringlab-compared"><span><mark>{factor}</mark> {escape(previous)}</span> '
-        f"<span>{escape(rival)}</span></div>"
+        f"<strong>{escape(now.text)}</strong> <span>{now.unit}</span></div>"
+        f'<div class="ringlab-compared"><span>{changed}</span> <span>{escape(rival)}</span></div>'
+        f'<div class="ringlab-caveat">{escape(now.caveat)}</div>'
     )
 
 

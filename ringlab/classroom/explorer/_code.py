@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from ...timing.closed_forms import WITH_SWITCH
 from ...views.widgets.frontend import variable_of
-from ...wires.network import PRESETS, Network
-from . import _drift
+from ...wires.network import NAMED, Network
+from . import _gradients
 from ._answers import Answer
-from ._cost import cost_of, stand_in, stand_in_network
-from ._runs import MAX_SIMULATED, example
+from ._cost import cost_of, ports_of_rounds, stand_in, stand_in_network
+from ._runs import MAX_SIMULATED, example, on_gradients
 from ._setting import Algorithm, Setting
+
+RUN = "rl.run(algorithm, list(x.astype(dtype)), wire='virtual', accumulate=dtype)"
 
 
 def _algorithm(algorithm: Algorithm) -> str:
@@ -19,7 +21,7 @@ def _algorithm(algorithm: Algorithm) -> str:
 
 
 def _network(network: Network) -> str:
-    if network in PRESETS.values():
+    if network in NAMED.values():
         return repr(network.name)
     return f"rl.{network.but(name='', source='')!r}"
 
@@ -50,45 +52,64 @@ def code_of(setting: Setting, answers: dict[str, Answer]) -> str:
     name = _algorithm(setting.algorithm)
     if not timed and not summed:
         if setting.fault.fatal:
-            small = setting.but(ranks=example(setting)[0])
+            small = setting.but(ranks=example(setting).ranks)
             return f"import ringlab as rl\nrl.run({name}, ranks={small.ranks}{_wraps(small)})"
-        return f"import ringlab as rl\nrl.run({name}, ranks={setting.ranks}, wire='virtual')"
+        if setting.dtype == "int32" or not _failed_on_gradients(setting):
+            return f"import ringlab as rl\nrl.run({name}, ranks={setting.ranks}, wire='virtual')"
     lines = [f"algorithm, ranks, dtype = {name}, {setting.ranks}, rl.numerics.dtype_of({setting.dtype!r})"]
     if timed:
         lines += ["", *_cost_lines(setting), "print(f'{rounds} rounds, {sent:,.0f} bytes, {seconds:.3g} s')"]
     if summed:
-        lines += ["", *_drift.gradient_lines(setting.ranks)]
-        if setting.nbytes < 4 * setting.size:
-            lines.append("# Also try scaling x, or adding in fp32: accumulate='fp32', wire_dtype=dtype.")
-        if setting.ranks > 4 * MAX_SIMULATED:
-            lines.append("# Simulating every message of so many ranks can be slow.")
-        lines += [
-            "run = rl.run(algorithm, list(x.astype(dtype)), wire='virtual', accumulate=dtype)",
-            "drift = abs(run.outputs[0].astype(float) - x.sum(0)).sum() / abs(x.sum(0)).sum()",
-            "print(f'drift {100 * drift:.2g}%')",
-        ]
+        lines += ["", *_drift_lines(setting)]
+    elif not timed:
+        lines += [*_gradients.code_lines(setting.ranks, setting.dtype), RUN]
     if any("Fraction(" in line for line in lines):
         lines.insert(0, "from fractions import Fraction")
     return "\n".join(["import numpy as np, ringlab as rl", *lines])
 
 
+def _failed_on_gradients(setting: Setting) -> bool:
+    if not setting.algorithm.own or setting.ranks > MAX_SIMULATED:
+        return False
+    return bool(on_gradients(setting.algorithm, setting.ranks, setting.dtype).failure)
+
+
+def _drift_lines(setting: Setting) -> list[str]:
+    lines = _gradients.code_lines(setting.ranks, setting.dtype)
+    if setting.nbytes < 4 * setting.size:
+        lines.append("# Also try adding in fp32: accumulate='fp32', wire_dtype=dtype.")
+    if setting.ranks > 4 * MAX_SIMULATED:
+        lines.append("# Simulating every message of so many ranks can be slow.")
+    return [
+        *lines,
+        f"run = {RUN}",
+        "drift = np.linalg.norm(run.outputs[0].astype(float) - x.sum(0)) / np.linalg.norm(x.sum(0))",
+        "print(f'typical error {100 * drift:.2g}%, sampling noise {noise:.0%}')",
+    ]
+
+
 def _cost_lines(setting: Setting) -> list[str]:
     found = cost_of(setting)
+    counted = "rl.cost.rounds(algorithm, ranks)"
+    if ports := ports_of_rounds(setting.algorithm.builtin):
+        counted = f"rl.cost.rounds(algorithm, ranks, ports={ports})"
     if found.source == "modelled":
         nbytes = f"{setting.size:_} * dtype.itemsize"
         lines = [
             f"cost = rl.cost.cost(algorithm, ranks, {nbytes}, network={_network(setting.network)})",
-            "rounds, sent, seconds = rl.cost.rounds(algorithm, ranks, ports=1), float(cost.sent), float(cost.seconds)",
+            f"rounds, sent, seconds = {counted}, float(cost.sent), float(cost.seconds)",
         ]
         if found.penalty:
             lines.append(f"seconds += {found.penalty:.10g}  # {setting.fault.on(setting.ranks)}")
         return lines
     size, scale = stand_in(setting)
-    workers = "run.sent[:-1]" if setting.algorithm.builtin in WITH_SWITCH else "run.sent"
+    rounds, workers = "run.trace.rounds", "run.sent"
+    if setting.algorithm.builtin in WITH_SWITCH:
+        rounds, workers = counted, "run.sent[:-1]"
     return [
         f"scale = {scale:.10g}  # parameters per simulated element; beta is multiplied by it",
         f"network = {_network(stand_in_network(setting))}",
         f"inputs = [np.zeros({size}, dtype)] * ranks",
         f"run = rl.run(algorithm, inputs, wire='virtual', accumulate=dtype, network=network{_wraps(setting)})",
-        f"rounds, sent, seconds = run.trace.rounds, scale * max({workers}), float(run.seconds)",
+        f"rounds, sent, seconds = {rounds}, scale * max({workers}), float(run.seconds)",
     ]

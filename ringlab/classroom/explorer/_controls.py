@@ -8,7 +8,8 @@ from typing import Any
 import ipywidgets
 
 from ...views.scenes.units import size_text, time_text
-from ...wires.network import PRESETS, ROUNDS, Network
+from ...wires.network import NAMED, PRESETS, ROUNDS, Network
+from ...wires.presets import LINKS, bytes_per_second
 from ._setting import GPT2, KILLED_RANK, LATE_RANK, SLOW_LINK, Algorithm, Fault, Setting
 from ._sums import SUMS
 
@@ -24,13 +25,10 @@ MODELS = {
     70_000_000_000: "Llama 2 70B",
 }
 SIZES = (1024, *(10**power for power in range(4, 8)), *MODELS)
-NETWORKS = (
-    *(PRESETS[name] for name in ("NVLink", "400G", "100G")),
-    PRESETS["100G"].but(alpha=1e-5),
-    PRESETS["100G"].but(alpha=1e-4),
-    *(PRESETS[name] for name in ("10 GbE", "hospital site", "home upload")),
-)
+NETWORKS = tuple(map(Network.preset, ("NVLink", "400G", "100G", "10 GbE", *LINKS, "hospital site")))
+IDEAL_LATENCY = 1e-6  # of the presets for clusters, and of a speed such as "200G"
 FAULT_LABELS = {Fault(): "none", SLOW_LINK: "one slow link", LATE_RANK: "one late rank", KILLED_RANK: "one killed rank"}
+OTHER_MENU = {"algorithm": "beside", "beside": "algorithm"}
 
 
 def size_label(size: int) -> str:
@@ -49,11 +47,19 @@ def size_label(size: int) -> str:
 
 
 def network_label(network: Network) -> str:
-    """A network's name, bandwidth and latency."""
+    """A network's name, bandwidth and latency.
+
+    >>> network_label(Network.preset("400G")), network_label(Network.preset("InfiniBand NDR"))
+    ('ideal 400G · 50 GB/s, 1 µs', 'InfiniBand NDR · 50 GB/s, 14 µs')
+    """
     if network == ROUNDS:
         return "none: count rounds"
-    name = network.name or "yours"
-    if network.name and network not in NETWORKS:
+    name = network.name
+    if not name:
+        name = "yours"
+    elif network.alpha == IDEAL_LATENCY and (network in PRESETS.values() or bytes_per_second(name)):
+        name = f"ideal {name}"
+    elif network not in NAMED.values():
         name = f"your {name}"
     rate = f"{size_text(1 / float(network.beta))}/s" if network.beta else "unlimited"
     return f"{name} · {rate}, {time_text(float(network.alpha))}"
@@ -75,7 +81,7 @@ class Controls:
 
     def __init__(self, first: Setting, on_change: Callable[[str], None]) -> None:
         self._on_change, self._silent = on_change, False
-        algorithms = _options([*map(Algorithm, SUMS), first.algorithm, first.beside], lambda one: one.label)
+        algorithms = _options([*map(Algorithm, SUMS), first.algorithm, first.beside], lambda one: one.menu_label)
         faults = _options([*FAULT_LABELS, first.fault], lambda fault: FAULT_LABELS.get(fault, str(fault)))
         menu = ipywidgets.Dropdown
         kinds = {
@@ -90,14 +96,18 @@ class Controls:
         self.widgets: dict[str, Any] = {}
         for field, (kind, description, options) in kinds.items():
             widget = kind(options=options, value=getattr(first, field), description=description)
-            widget.observe(lambda _, field=field: self._changed(field), "value")
+            widget.observe(lambda change, field=field: self._changed(field, change.old), "value")
             self.widgets[field] = widget.add_class(f"ringlab-{field}")
         algorithm, beside, *others = self.widgets.values()
         self.bar = ipywidgets.Box([ipywidgets.Box([algorithm, beside]), *others]).add_class("ringlab-controls")
 
-    def _changed(self, field: str) -> None:
-        if not self._silent:
-            self._on_change(field)
+    def _changed(self, field: str, old: object) -> None:
+        if self._silent:
+            return
+        setting = self.read()
+        if field in OTHER_MENU and setting.algorithm == setting.beside:
+            self.write(setting.but(**{OTHER_MENU[field]: old}))  # swap the two, so that a comparison remains
+        self._on_change(field)
 
     def read(self) -> Setting:
         """The setting that the controls show."""

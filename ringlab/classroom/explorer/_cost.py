@@ -4,16 +4,16 @@ from __future__ import annotations
 
 import functools
 from dataclasses import dataclass
-from typing import Any
 
 import numpy as np
 
 from ...runs.probe import pieces_of
+from ...runs.result import Run
 from ...timing import cost
 from ...timing.closed_forms import WITH_SWITCH, square
 from ...wires.dtypes import dtype_of
 from ...wires.network import Network
-from ._runs import MAX_SIMULATED, simulate
+from ._runs import MAX_SIMULATED, finished, simulate
 from ._setting import DELAY, GPT2, LATE_RANK, SLOW_LINK, SLOWDOWN, Algorithm, Setting
 
 SMALL = 4096  # elements up to which unequal chunks show in three digits
@@ -40,10 +40,10 @@ def cost_of(setting: Setting) -> Cost:
         return model
     run = simulated(setting)
     _, scale = stand_in(setting)
-    workers = run.sent
-    if setting.algorithm.builtin in WITH_SWITCH:
-        workers = run.sent[:-1]
-    return Cost(run.trace.rounds, max(workers, default=0) * scale, float(run.seconds), "simulated")
+    rounds, workers = run.trace.rounds, run.sent
+    if setting.algorithm.builtin in WITH_SWITCH:  # a trace counts rounds as if the switch had one port
+        rounds, workers = cost.rounds(setting.algorithm.name, setting.ranks), run.sent[:-1]
+    return Cost(rounds, max(workers, default=0) * scale, float(run.seconds), "simulated")
 
 
 def modelled(setting: Setting) -> Cost | None:
@@ -51,7 +51,7 @@ def modelled(setting: Setting) -> Cost | None:
     name, ranks, network = setting.algorithm.builtin, setting.ranks, setting.network
     if not name or not network.plain or network.multiport or network.eager is not None:
         return None
-    form = cost.cost(name, ranks, setting.nbytes, network.alpha, network.beta, network.gamma, network.ports)
+    form = cost.cost(name, ranks, setting.nbytes, network=network)
     exact, penalty = form.least == form.most == 1, 0.0
     if setting.fault and ranks > 1:
         share = _share_of_first_link(name, ranks)
@@ -66,8 +66,13 @@ def modelled(setting: Setting) -> Cost | None:
         if setting.fault.slow and name in ("tree", "star") and network.ports == 1:
             critical = True  # rank 0 sends the sum to its children one after another
         exact = critical and not network.gamma
-    rounds = cost.rounds(name, ranks, ports=1)
+    rounds = cost.rounds(name, ranks, ports_of_rounds(name))
     return Cost(rounds, float(form.sent), float(form.seconds) + penalty, "modelled", exact, penalty)
+
+
+def ports_of_rounds(name: str) -> int | None:
+    """The `ports` with which `rl.cost.rounds` counts: one for each rank, but a switch has one for each worker."""
+    return None if name in WITH_SWITCH else 1
 
 
 def break_even(setting: Setting) -> tuple[Algorithm, float] | None:
@@ -110,6 +115,8 @@ def stand_in_network(setting: Setting) -> Network:
         links[slow] = alpha, SLOWDOWN * beta
     changes = {"beta": network.beta * scale, "gamma": network.gamma * scale, "name": "", "source": ""}
     changes["links"] = {link: (alpha, beta * scale) for link, (alpha, beta) in links.items()}
+    if setting.algorithm.builtin in WITH_SWITCH:
+        changes["multiport"] = tuple(sorted({*network.multiport, setting.ranks - 1}))
     if network.groups:
         changes["groups"] = (*network.groups[:2], network.groups[2] * scale)
     if network.eager:
@@ -118,7 +125,7 @@ def stand_in_network(setting: Setting) -> Network:
     return scaled
 
 
-def simulated(setting: Setting) -> Any:
+def simulated(setting: Setting) -> Run:
     """The run of a small buffer that has the setting's rounds and times."""
     inputs = np.zeros((setting.ranks, stand_in(setting)[0]), dtype_of(setting.dtype))
-    return simulate(setting.algorithm, inputs, network=stand_in_network(setting), wraps=setting.wraps())
+    return finished(simulate(setting.algorithm, inputs, network=stand_in_network(setting), wraps=setting.wraps()))

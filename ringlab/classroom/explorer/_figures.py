@@ -11,9 +11,9 @@ from ...views.scenes._small import Curve, curves_scene, sends_scene
 from ...views.scenes.drift_sums import percent
 from ...views.scenes.scene import Scene
 from ...views.scenes.units import time_text
-from . import _drift
+from . import _drift, _gradients
 from ._cost import cost_of, modelled, simulated
-from ._runs import MAX_DRAWN, example, failure_of
+from ._runs import MAX_DRAWN, example
 from ._setting import Setting
 from ._sums import SUMS
 
@@ -47,26 +47,26 @@ def _extreme_times(setting: Setting) -> list[float]:
 
 
 def drift_figure(setting: Setting) -> Scene | None:
-    """The relative error against ranks, dashed where some ranks are synthetic."""
+    """The typical error against ranks, dashed where some ranks are synthetic."""
 
     def error(one: Setting) -> float:
         return _drift.error_of(one.algorithm, one.ranks, one.dtype)
 
     curves = _curves(setting, error, lambda one: one.algorithm.builtin in SUMS)
-    return curves_scene("Rounding error", curves, setting.ranks, percent, _drift.recorded_ranks())
+    return curves_scene("Typical error", curves, setting.ranks, percent, _gradients.recorded_ranks())
 
 
 def _curves(setting: Setting, value: Callable[[Setting], float], quick: Callable[[Setting], bool]) -> list[Curve]:
     """A curve for each algorithm. One that is not `quick` needs a simulation for each point, so it gets fewer."""
     curves = []
     for one, spare_colour in {setting: BLUE, setting.rival: ROSE}.items():
-        if one.algorithm.own and failure_of(example(one)[1]):
+        if one.algorithm.own and example(one).failure:
             continue
         points = {}
         for ranks in sorted({*POWERS, setting.ranks} - {1}):
             if ranks <= MAX_DRAWN or ranks == setting.ranks or quick(one):
                 there = one.but(ranks=ranks)
-                if one.algorithm.own and failure_of(example(there)[1]):
+                if one.algorithm.own and example(there).failure:
                     continue
                 with contextlib.suppress(RinglabError):  # the answer explains it when this point is chosen
                     points[ranks] = value(there)

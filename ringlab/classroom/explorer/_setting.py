@@ -48,7 +48,14 @@ class Algorithm:
 
     @property
     def label(self) -> str:
-        """A short name for menus and figures."""
+        """A short name for answers and figures. The tree is called plain, to tell it from NCCL's pipelined one."""
+        if self.builtin == "tree":
+            return "plain tree"
+        return self.menu_label
+
+    @property
+    def menu_label(self) -> str:
+        """The name that `rl.run` knows, or a short one for the user's function."""
         if self.own and builtin_name(self.name):
             return f"your {self.name.removesuffix('_allreduce')}"
         if len(self.name) > 16:

@@ -15,7 +15,7 @@ from typing import Any
 import ipywidgets
 import traitlets
 
-from ...verdicts import BadInput, given
+from ...verdicts import given
 from ...verdicts.door import door
 from ...verdicts.wording import plural
 from ...views.built import script
@@ -26,23 +26,23 @@ from ...views.widgets.mounted import MountedScene
 from ...views.widgets.stills import paragraphs, typed
 from ...views.widgets.widget import Widget, text_of
 from ...wires import WIRES
-from ...wires.dtypes import dtype_of, short_name
-from ...wires.network import of
 from ._answers import ANSWERS, Answer, answers_of, heading, measurement
+from ._arguments import setting_of, with_advice
 from ._code import code_of, opening_line
-from ._controls import FORMATS, Controls
+from ._controls import Controls
 from ._figures import drift_figure, time_figure
+from ._notes import picture_caption
 from ._questions import QUESTIONS
 from ._runs import example
-from ._setting import GPT2, MAX_RANKS, RING, TREE, Algorithm, Fault, Setting
+from ._setting import Fault, Setting
 from ._stage import Stage
 
 NO_CONTROLS = "Run this cell again for the controls. If none appear, change the settings in this line and run it:"
 NO_QUESTION = "Change any setting, or choose a question here."
-MAX_SIZE = 10**14
 FIGURES = {"Time": time_figure, "Drift": drift_figure}
 
 
+@with_advice
 @door
 def explore(
     ranks: int = 4,
@@ -70,9 +70,10 @@ def explore(
     wire
         The transport for "Run on real processes". With "virtual", that button uses "pipe".
     network
-        A `Network`, a preset's name, a speed such as "25 GB/s", or None to count rounds.
+        A `Network`, a name such as "InfiniBand NDR", a speed such as "25 GB/s", or None to count rounds.
     dtype
         The format of the messages and the additions: "fp32", "fp16", "bf16", "fp8", "e5m2", "fp64" or "int32".
+        Gradients are scaled for the two 8-bit formats.
     slow
         ``(source, destination)`` of a link with a tenth of the bandwidth.
     fault
@@ -82,39 +83,8 @@ def explore(
     beside
         The algorithm to compare with. By default the tree for the ring, and the ring for any other.
     """
-    setting = _setting_of(ranks, nbytes, algorithm, network, dtype, slow, fault, size, beside)
+    setting = setting_of(ranks, nbytes, algorithm, network, dtype, slow, fault, size, beside)
     return Explorer(setting, given.choice("wire", wire, WIRES))
-
-
-def _setting_of(
-    ranks: Any,
-    nbytes: Any,
-    algorithm: Any,
-    network: Any,
-    dtype: Any,
-    slow: Any,
-    fault: Any,
-    size: Any = None,
-    beside: Any = None,
-) -> Setting:
-    if callable(ranks) or isinstance(ranks, str):
-        raise BadInput(
-            f"ranks={given.shown(ranks)} is not a number", "for an algorithm, write rl.explore(algorithm=...)"
-        )
-    ranks = given.whole("ranks", ranks, 1, MAX_RANKS)
-    dtype = given.choice("dtype", short_name(dtype), (*FORMATS, "e5m2", "fp64", "int32"))
-    if nbytes is not None:
-        if size is not None:
-            raise BadInput("size= and nbytes= both give the size of the buffer", "use only one of them")
-        size = given.whole("nbytes", nbytes, 0, MAX_SIZE) // dtype_of(dtype).itemsize
-    size = given.whole("size", GPT2 if size is None else size, 0, MAX_SIZE)
-    if slow is not None and network is None:
-        raise BadInput("a slow link needs a network", "choose one, for example network='400G'")
-    first = Algorithm.of(algorithm, "algorithm")
-    second = TREE if first == RING else RING
-    if beside is not None:
-        second = Algorithm.of(beside, "beside")
-    return Setting(first, second, ranks, size, dtype, of(network).check(ranks), Fault.of(slow, fault, ranks))
 
 
 class _Code(Widget):
@@ -132,6 +102,15 @@ class _Code(Widget):
 
 def _box(name: str, *children: Any) -> Any:
     return ipywidgets.Box(children).add_class(f"ringlab-{name}")
+
+
+def _printed_html(setting: Setting) -> str:
+    """What the user's functions printed in one run each. The many other runs of the explorer are silent."""
+    parts = []
+    for one in dict.fromkeys([setting, setting.rival]):
+        if one.algorithm.own and (printed := example(one).printed):
+            parts.append(f'<p>{escape(one.algorithm.label)} printed:</p><pre tabindex="0">{escape(printed)}</pre>')
+    return "".join(parts)
 
 
 class Panel:
@@ -174,10 +153,12 @@ class Explorer(Panel):
         self._why.observe(self._explain, "value")
         self._explanation = ipywidgets.HTML().add_class("ringlab-message")
 
-        self._headings = {title: ipywidgets.HTML() for title in ANSWERS}
+        self._headings = {title: ipywidgets.HTML().add_class("ringlab-card") for title in ANSWERS}
         self._notes = {title: ipywidgets.HTML().add_class("ringlab-note") for title in ANSWERS}
-        self._figures = {"Steps": self._stage.box, "Time": MountedScene(), "Drift": MountedScene()}
-        cards = [_box("card", self._headings[title], self._notes[title], self._figures[title]) for title in ANSWERS]
+        self._figures = {title: MountedScene().add_class("ringlab-plot") for title in FIGURES}
+        curves = [_box("card", self._notes[title], self._figures[title]) for title in FIGURES]
+        figures = _box("figures", _box("card", self._notes["Steps"], self._stage.box), _box("curves", *curves))
+        self._printed = ipywidgets.HTML().add_class("ringlab-printed")
 
         self._run = ipywidgets.Button(description="Run on real processes")
         self._run.on_click(self._measure)
@@ -191,7 +172,9 @@ class Explorer(Panel):
             _box("ask", self._question, self._why),
             self._explanation,
             self._bar,
-            _box("answers", *cards, _box("actions", self._run, python)),
+            _box("answers", _box("numbers", *self._headings.values()), figures),
+            _box("actions", self._run, python),
+            self._printed,
             self._measured,
             self._code,
         )
@@ -211,7 +194,7 @@ class Explorer(Panel):
         """The `Exploration` of earlier releases. The panel follows its changes. Kept for compatibility."""
 
         def follow(wire: str, **arguments: Any) -> None:
-            self._wire, self._controls = wire, Controls(_setting_of(**arguments), self._changed)
+            self._wire, self._controls = wire, Controls(setting_of(**arguments), self._changed)
             self._bar.children = [self._controls.bar]
             self._changed("")
 
@@ -231,7 +214,7 @@ class Explorer(Panel):
             for x in others
         )
         how = typed(library_call(self.line.removeprefix("rl.")), NO_CONTROLS)
-        return f"<p>{' | '.join(chosen)}</p>{steps}{columns}{self._measured.value}{how}"
+        return f"<p>{' | '.join(chosen)}</p>{steps}{columns}{self._printed.value}{self._measured.value}{how}"
 
     def _asked(self, _: object) -> None:
         question = self._question.value
@@ -283,17 +266,15 @@ class Explorer(Panel):
 
     def _show_figures(self) -> None:
         setting = self._setting
-        ranks, outcome = example(setting)
-        for title, answer in self._answers.items():
-            note = escape(answer.note)
-            if title == "Steps" and ranks < setting.ranks:
-                note = f"<b>Only {ranks} ranks drawn.</b> {note}"
-            elif title == "Steps" and answer.value and setting.nbytes < 4 * setting.size:
-                note += " The picture is not rounded."
-            self._notes[title].value = paragraphs(note)
+        drawn = example(setting)
         for title, figure in FIGURES.items():
-            self._figures[title].show(None if self._answers[title].value is None else figure(setting))
-        self._stage.show(outcome)
+            answer = self._answers[title]
+            self._notes[title].value = paragraphs(escape(answer.note))
+            self._figures[title].show(None if answer.value is None else figure(setting))
+        self._stage.show(drawn)
+        caption = self._answers["Steps"].note or picture_caption(setting, drawn.ranks, self._stage.follows_one_chunk)
+        self._notes["Steps"].value = paragraphs(escape(caption))
+        self._printed.value = _printed_html(setting)
         self._code.code = code_of(setting, self._answers)
 
     def _measure(self, _: object) -> None:

@@ -97,9 +97,10 @@ export function makeStage(run) {
     if (!plan.matrix) return null;
     const [x0, y0, col, row] = plan.matrix;
     const box = root.getBoundingClientRect();
-    const scale = plan.w / box.width;
-    const r = Math.floor(((event.clientX - box.left) * scale - x0) / col);
-    const c = Math.floor(((event.clientY - box.top) * scale - y0) / row);
+    const scale = Math.max(plan.w / box.width, plan.h / box.height); // the picture is centred in a box of any shape
+    const x = plan.w / 2 + (event.clientX - box.left - box.width / 2) * scale;
+    const y = plan.h / 2 + (event.clientY - box.top - box.height / 2) * scale;
+    const [r, c] = [Math.floor((x - x0) / col), Math.floor((y - y0) / row)];
     return r >= 0 && r < run.P && c >= 0 && c < run.C ? { kind: "cell", r, c } : null;
   }
 

@@ -10,7 +10,7 @@ from ...trace.trace import Trace
 from ..palette import PHASES
 from .scene import SPAN, Mark, Scene, dot, lines, rect, rule, text
 
-TOP, AXIS, HEIGHT = 20, 128, 148
+TOP, AXIS, HEIGHT = 12, 94, 114  # on a laptop; mounted.js stretches a scene to a taller card
 MARGINS = (66, 16)
 RANK_TICKS = (4, 16, 64, 256, 1024)
 Label = Callable[[float], str]
@@ -39,10 +39,10 @@ def _side_label(y: float, words: str) -> Mark:
 
 
 def _decades(values: list[float]) -> range:
-    """The exponents of at most five gridlines that enclose the values."""
+    """The exponents of at most four gridlines that enclose the values."""
     low = math.floor(math.log10(min(values)))
     high = max(low + 1, math.ceil(math.log10(max(values))))
-    step = math.ceil((high - low) / 4)
+    step = math.ceil((high - low) / 3)
     return range(low, high + step, step)
 
 
@@ -75,7 +75,7 @@ def curves_scene(
         marks += _curve(one, chosen, solid, main=one is placed[0])
     marks += _names(placed)
     if any(max(one.points) > solid for one in curves):
-        marks.append(text(0, TOP - 5, "dashed: synthetic data", anchor="start", colour="soft", size=12))
+        marks.append(text(0, TOP + 1, "dashed: synthetic", anchor="start", colour="soft", size=12, halo=True))
     rows = (f"{one.name}: " + ", ".join(f"{label(v)} on {p}" for p, v in one.points.items()) for one in curves)
     return _scene(f"{what} against the number of ranks, on log scales. {'. '.join(rows)}.", marks)
 
@@ -98,7 +98,7 @@ def _names(curves: list[Curve]) -> Iterator[Mark]:
     upper = min(curves, key=lambda one: one.points[max(shared or one.points)])
     for one in curves:
         last_ys = list(one.points.values())[-2:]
-        y = min(last_ys) - 7 if one is upper else min(AXIS + 2, max(last_ys) + 17)
+        y = max(TOP - 2, min(last_ys) - 7) if one is upper else min(AXIS + 2, max(last_ys) + 17)
         x = _x(max(one.points))
         anchor = "end" if x > SPAN / 2 else "start"
         yield text(x, y, one.name, anchor=anchor, colour=one.colour, bold=True, halo=True)
@@ -115,7 +115,7 @@ def sends_scene(trace: Trace, label: Label) -> Scene | None:
     marks = [
         text(0, TOP - 2, [("■ sending", PHASES["send"]), " (gaps are waits)"], anchor="start", colour="soft", size=12)
     ]
-    for rank in range(0, trace.ranks, math.ceil(trace.ranks / 8)):
+    for rank in range(0, trace.ranks, math.ceil(trace.ranks / 6)):
         marks.append(_side_label(top + (rank + 0.4) * pitch, f"rank {rank}"))
     busy = [0.0] * trace.ranks
     for event in sends:
