@@ -25,6 +25,9 @@ export function onDrag(node, follow) {
   for (const type of ["pointerdown", "pointermove", "pointerup"]) node.addEventListener(type, track);
 }
 
+// The height of the window in which a figure is seen: in JupyterLab, that of the notebook.
+export const windowHeight = (host) => host.closest(".jp-WindowedPanel-outer")?.clientHeight || innerHeight;
+
 // On a full screen the whole player grows until it meets an edge.
 export function fillScreen(host, frame) {
   frame.style.zoom = "";

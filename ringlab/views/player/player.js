@@ -6,7 +6,7 @@
 
 import { keepFigureInView } from "../widgets/in_view.js";
 import { keepToItself } from "../widgets/keeping.js";
-import { button, fillScreen, makeTheme } from "./frame.js";
+import { button, fillScreen, makeTheme, windowHeight } from "./frame.js";
 import { html } from "./glyphs.js";
 import { makeKeys } from "./keys.js";
 import { clamp, lookOf, pickPlan } from "./layout.js";
@@ -415,8 +415,7 @@ export function mountRing(host, data, options = {}) {
   function fit() {
     theme.watch();
     const room = parts.scenery.clientWidth;
-    const seen = host.closest(".jp-WindowedPanel-outer")?.clientHeight || innerHeight; // the notebook's window
-    const tallest = document.fullscreenElement || options.slide ? Infinity : seen - BELOW;
+    const tallest = document.fullscreenElement || options.slide ? Infinity : windowHeight(host) - BELOW;
     const wanted = [room, tallest, state.matrix, state.follow == null, parts.scrubber.root.clientWidth].join();
     if (!room || fitted === wanted) return; // not on the page, or as before
     fitted = wanted;
@@ -427,6 +426,7 @@ export function mountRing(host, data, options = {}) {
     runs.forEach((one, i) => (one.look = lookOf(plans[i])));
     // In a low window the picture shrinks a little, so that the buttons stay in sight.
     stages.forEach((stage, i) => stage.setPlan(plans[i], clamp(tallest / plans[i].h, 0.66, 1)));
+    parts.frame.classList.toggle("tight", plans[0].h > tallest);
     parts.legend.replaceChildren(...legendOf(runs, plans[0]));
     refresh();
   }

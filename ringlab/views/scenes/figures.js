@@ -3,7 +3,7 @@
 // data is { figures, first }, from animation.py. kinds[figure.kind](figure, parts) fills in the parts of the frame, and
 // gives { draw(width), stop(), clicks }, the last for takeClicks in presenting.js.
 
-import { button, makeTheme } from "../player/frame.js";
+import { button, makeTheme, windowHeight } from "../player/frame.js";
 import { html, svg } from "../player/glyphs.js";
 import { fillSlide, takeClicks } from "../player/presenting.js";
 import { keepFigureInView } from "../widgets/in_view.js";
@@ -11,6 +11,9 @@ import { keepToItself } from "../widgets/keeping.js";
 import CONTROLS from "./controls.css";
 import STYLE from "./figures.css";
 import { SLIDE, drawScene, layoutWidth, onSlide, phrases } from "./marks.js";
+
+const MARGIN = 8; // pixels that a figure leaves free in its window
+const SAVINGS = ["tight", "no-source", "no-subtitle"]; // classes that make a frame lower, the least missed first
 
 // Only what changes is written, so that a screen reader does not repeat it.
 export function write(node, words) {
@@ -40,6 +43,12 @@ export function menu(name, choices, chosen, choose) {
   return html("label", { class: "menu" }, `${name}`, select);
 }
 
+// Applies savings until the frame is no taller than `room`, and gives whether it is.
+function lowerTo(frame, room) {
+  for (const name of SAVINGS) if (frame.offsetHeight > room) frame.classList.add(name);
+  return frame.offsetHeight <= room;
+}
+
 // Replaces what the host shows, and gives a function that ends it.
 export function mountFigures(host, { figures, first }, kinds, { slide = false } = {}) {
   const [body, ended] = [html("div", {}), new AbortController()];
@@ -48,6 +57,7 @@ export function mountFigures(host, { figures, first }, kinds, { slide = false } 
     figures.length > 1 ? html("div", { class: "tabs", role: "group", "aria-label": "Figure" }, ...tabs) : null;
   const frame = html("div", { class: "frame" }, nav, body);
   let [width, figure, clicker] = [0, null, null];
+  let [fittedTo, fits] = ["", false];
 
   function open(index) {
     figure?.stop();
@@ -59,6 +69,9 @@ export function mountFigures(host, { figures, first }, kinds, { slide = false } 
       caption: html("p", { class: "say", role: "status" }),
       controls: html("div", { class: "bar" }),
     };
+    parts.title.addEventListener("pointerenter", () => {
+      parts.title.title = frame.classList.contains("no-subtitle") ? parts.subtitle.textContent : "";
+    });
     body.replaceChildren(...Object.values(parts));
     tabs.forEach((tab, i) => tab.setAttribute("aria-pressed", i === index));
     const paint = (scene, pixels) => drawScene(picture, slide ? onSlide(scene) : scene, pixels);
@@ -67,6 +80,20 @@ export function mountFigures(host, { figures, first }, kinds, { slide = false } 
     clicker?.abort();
     clicker = new AbortController();
     takeClicks(host, figure.clicks, clicker.signal);
+    fittedTo = "";
+    fitHeight();
+  }
+
+  // In a low window, text goes so that the title and the controls are seen together. It comes back only with another
+  // window or tab, not while a caption changes, and it stays where the reader would have to scroll anyway.
+  function fitHeight() {
+    if (slide || !body.clientWidth) return;
+    const room = windowHeight(host) - MARGIN;
+    if (fittedTo !== (fittedTo = `${body.clientWidth} ${room}`)) {
+      frame.classList.remove(...SAVINGS);
+      fits = lowerTo(frame, room);
+      if (!fits) frame.classList.remove(...SAVINGS);
+    } else if (fits) lowerTo(frame, room);
   }
 
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
@@ -87,10 +114,12 @@ export function mountFigures(host, { figures, first }, kinds, { slide = false } 
     if (!body.clientWidth) return;
     theme.watch();
     if (width !== (width = layoutWidth(body.clientWidth))) figure.draw(width);
+    fitHeight();
   }
   // On the next frame, because drawing changes the height of what is observed.
   const resized = new ResizeObserver(() => requestAnimationFrame(fit));
   resized.observe(body);
+  addEventListener("resize", () => requestAnimationFrame(fit), { signal: ended.signal });
   theme.watch();
   fit();
   return () => {
