@@ -157,13 +157,13 @@ def test_a_switch_has_a_port_per_worker_as_in_the_manual(name, ranks):
 
 def test_what_differs_from_nccl_is_said_beside_the_number():
     for arguments in ({}, {"algorithm": "tree"}, {"slow": (0, 1)}):
-        assert "NCCL's pipelined tree" in rl.explore(**arguments)._answers["Time"].caveat
+        assert "pipelined tree does scale" in rl.explore(**arguments)._headings["Time"].value
     assert "plain tree: 39.8 ms" in rl.explore()._headings["Time"].value
     assert "NCCL" not in rl.explore(beside="star")._headings["Time"].value
     for name in ("double_tree", *WITH_SWITCH):
-        assert "does not predict NCCL" in rl.explore(beside=name)._headings["Time"].value
+        assert "is not NCCL" in rl.explore(beside=name)._headings["Time"].value
     many = rl.explore(8)
-    assert "All links work" in many._headings["Steps"].value and "No link is idle" in many._notes["Steps"].value
+    assert "uses every link" in many._headings["Steps"].value and "No link is idle" in many._notes["Steps"].value
 
 
 def test_choosing_the_other_menus_algorithm_swaps_the_two():

@@ -1345,6 +1345,20 @@ BUGS = [
         "classroom/test_explorer.py::test_where_the_model_is_an_estimate_it_says_so",
     ),
     Bug(
+        "the explorer casts gradients to fp8 without scaling them",
+        "classroom/explorer/_gradients.py",
+        'SCALED = ("fp8", "e5m2")',
+        'SCALED = ("e5m2",)',
+        "classroom/test_explorer.py::test_eight_bit_gradients_are_scaled_so_that_precision_sets_their_error",
+    ),
+    Bug(
+        "the explorer lets a short format hide a lost input",
+        "classroom/explorer/_runs.py",
+        "if readable.failure and not _counts_every_rank_once(algorithm, ranks, dtype):",
+        "if False:",
+        "classroom/test_explorer.py::test_a_short_format_does_not_hide_a_lost_input",
+    ),
+    Bug(
         "buckets that queue up are told as hidden",
         "legacy/overlap/one_step.py",
         'f" {late}" if late > 1 else ""',

@@ -28,14 +28,14 @@ def steps_caveat(setting: Setting, cost: Cost) -> str:
         return ""
     share = number(cost.sent / setting.nbytes, 4)
     if name == "ring" and 1 < setting.ranks <= setting.size:
-        return f"{share} × its buffer. All links work in every round."
+        return f"{share} × its buffer. Every round uses every link."
     return f"The busiest rank sends {share} × its buffer."
 
 
 def time_caveat(setting: Setting) -> str:
     """How an algorithm on screen differs from NCCL's of the same name."""
     if _builtins(setting) & set(PATTERNS_ONLY):
-        return "This does not predict NCCL's time."
+        return "This is not NCCL's time."
     if "tree" in _builtins(setting):
         return "NCCL's pipelined tree does scale."
     return ""
@@ -74,10 +74,9 @@ def drift_caveat(setting: Setting, error: float) -> str:
 
 def drift_caption(setting: Setting) -> str:
     """What was summed. The noise falls with the size of a batch, so that is named."""
-    gradients = "GPT-2 gradients"
-    if setting.dtype in _gradients.SCALED:
-        gradients = "scaled GPT-2 gradients"
-    caption = f"Typical error, with input rounding, simulated on {gradients} (64 tokens per rank)."
+    caption = "Typical error, with input rounding, simulated on GPT-2 gradients (64 tokens per rank)."
+    if setting.ranks > _gradients.recorded_ranks():
+        caption += " Some ranks are synthetic."
     if (lost := _gradients.underflow(setting.ranks, setting.dtype)) >= 0.01:
         caption += f" {percent(lost)} underflow."
     return caption
@@ -94,7 +93,7 @@ def picture_caption(setting: Setting, drawn: int, one_chunk: bool) -> str:
     else:
         caption = ""
     if setting.algorithm.builtin in WITH_SWITCH:
-        caption += " The animation has more rounds: its switch has one port."
-    elif one_chunk and setting.algorithm.builtin == "ring":
+        caption += " The animation has more rounds, because its switch has one port."
+    elif one_chunk and setting.algorithm.builtin == "ring" and not setting.fault:
         caption += " No link is idle."
     return caption.strip()

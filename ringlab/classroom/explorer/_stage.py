@@ -6,6 +6,7 @@ from typing import Any
 
 import ipywidgets
 
+from ...verdicts import RinglabError
 from ...views.player.encoding import DRAWN
 from ...views.player.geometry import BOXES, Data, Layout, Plan
 from ...views.player.live import LivePlayer
@@ -17,16 +18,20 @@ WHOLE_BUFFERS = 4  # ranks whose chunks all fit the card
 LOW_BOX = (440, 220)  # pixels that a laptop has for the picture, which is lower than any of the player's own
 
 
-def _with_low_plans(data: Data) -> Data:
-    """The player's data, with its layouts for a medium width replaced by ones that fit `LOW_BOX`."""
+def _with_low_plans(data: Data, stopped: bool) -> Data:
+    """The player's data, with its layouts for a medium width replaced by ones that fit `LOW_BOX`.
+
+    Where cards do not fit, the player shows a matrix of chunks. Dots show more if only whole buffers are sent, or if
+    the run has `stopped` early, when the question is who waits for whom.
+    """
     if data["P"] > DRAWN:
         return data
     layout = Layout(data)
     low: dict[str, Plan | None] = {"buffers": layout.buffers(*LOW_BOX), "matrix": layout.matrix(*LOW_BOX)}
     if "single" in data["plans"]:
         low["single"] = layout.single(*LOW_BOX)
-    elif layout.whole:  # a tree stays a tree of dots when its cards do not fit
-        low["buffers"] = layout.single(*LOW_BOX)
+    if low["buffers"] is None and (layout.whole or stopped):
+        low["buffers"] = layout.network(layout.dots(complex(*LOW_BOX)), *LOW_BOX, crop=False)
     medium = [width for width, _ in BOXES].index(460)
     plans = {view: [*each[:medium], low[view], *each[medium + 1 :]] for view, each in data["plans"].items()}
     return data | {"plans": plans}
@@ -50,7 +55,7 @@ class Stage:
             self.box.children = []
             return
         player = Player(tried.outcome, source=False)
-        data = _with_low_plans(player.data())
+        data = _with_low_plans(player.data(), stopped=isinstance(tried.outcome, RinglabError))
         if trace.ranks > WHOLE_BUFFERS and not tried.failure and "single" in data["plans"]:
             player.follow = 0  # keeps the shape of the ring, where all chunks would need a matrix
         live = self._live = self._live or LivePlayer(tried.outcome)
