@@ -1,10 +1,11 @@
 """Lesson 09: low precision. Its numbers, and its exercise with solutions and wrong answers."""
 
+import json
 import re
 
 import numpy as np
 import pytest
-from lesson_definitions import definitions
+from lesson_definitions import NOTEBOOKS, definitions
 
 import ringlab as rl
 from ringlab import numerics
@@ -56,6 +57,70 @@ def test_the_titles_of_the_error_figures_hold_for_other_seeds(seed):
     assert error(numerics.uniforms, "bf16", 256) < 0.02 and error(numerics.uniforms, "bf16", 1024) > 0.45
     sums = lesson.ring_sum(numerics.uniforms(seed, (512, 256)).astype(numerics.dtype_of("bf16")))
     assert np.median(sums.astype(float)) == pytest.approx(256, rel=0.02)
+
+
+CELLS = json.loads((NOTEBOOKS / "09_low_precision.ipynb").read_text(encoding="utf-8"))["cells"]
+SOURCES = {cell["id"]: "".join(cell["source"]) for cell in CELLS}
+
+
+def trimmed_gradients():
+    names = {"np": np, "rl": rl}
+    exec(SOURCES["l09-13"], names)
+    return names["DATA"]["gradients"]
+
+
+@pytest.mark.parametrize("seed", [0, 1, 2])
+def test_the_drift_of_gpt2s_gradients_follows_the_formula_in_any_order_of_the_ranks(seed):
+    lesson, x = definitions("09"), np.random.default_rng(seed).permutation(trimmed_gradients())
+    variance = x.var(axis=0, ddof=1).mean()
+    moments = np.mean(x.mean(axis=0) ** 2) - variance / len(x), variance
+    for p in (4, 16, 64, 256):
+        rounded = x[:p].astype(numerics.dtype_of("bf16"))
+        for algorithm, simulate, within in (("ring", lesson.ring_sum, 0.4), ("tree", lesson.tree_sum, 0.6)):
+            expected = lesson.expected_error(algorithm, p, 2**-8, *moments)
+            assert lesson.relative_error(simulate(rounded), rounded) == pytest.approx(expected, rel=within)
+
+
+def test_the_saved_figure_shows_the_rings_error_rising_at_every_doubling():
+    plotly = "application/vnd.plotly.v1+json"
+    outputs = next(cell["outputs"] for cell in CELLS if cell["id"] == "l09-gpt2")
+    (traces,) = [output["data"][plotly]["data"] for output in outputs if plotly in output["data"]]
+    points = {trace["name"]: trace["y"] for trace in traces if trace["mode"] == "markers"}
+    assert len(points["ring"]) == 8 and all(np.diff(points["ring"]) > 0)
+    assert max(points["tree"][3:]) < 1.5 * min(points["tree"][3:])
+
+
+@pytest.mark.parametrize("p", [16, 256])
+def test_the_sampling_noise_is_the_distance_from_the_true_sum(p):
+    rng = np.random.default_rng(p)
+    true = rng.normal(size=4000)
+    x = true + rng.uniform(1, 5, 4000) * rng.normal(size=(p, 4000))
+    distance = np.linalg.norm(x.sum(axis=0) - p * true) / np.linalg.norm(x.sum(axis=0))
+    assert definitions("09").sampling_noise(x) == pytest.approx(distance, rel=0.05)
+
+
+def test_more_ranks_narrow_the_margin_between_noise_and_drift():
+    lesson, x = definitions("09", FORMATS={"bf16": numerics.dtype_of("bf16")}), trimmed_gradients()
+    noise = [lesson.sampling_noise(x[:p]) for p in (16, 64, 256)]
+    drift = [lesson.ring_drift(x[:p], "bf16") for p in (16, 64, 256)]
+    assert all(np.diff(noise) < 0) and all(np.diff(drift) > 0)
+    assert noise[-1] > 10 * drift[-1]
+
+
+@pytest.mark.slow
+def test_the_second_sitting_needs_only_the_imports(capsys):
+    start = next(i for i, source in enumerate(SOURCES.values()) if "\n## Part 2" in source)
+    names = {"__name__": "__main__"}
+    for cell in [CELLS[1], *CELLS[start:]]:
+        if cell["cell_type"] == "code":
+            exec(SOURCES[cell["id"]], names)
+    assert "computed: 256, exact: 300" in capsys.readouterr().out
+
+
+def test_the_sittings_add_up_to_the_estimated_time():
+    parts = re.findall(r"This part takes about (\d+) minutes", "".join(SOURCES.values()))
+    assert len(parts) == 2
+    assert f"**Estimated time:** {sum(map(int, parts))} minutes" in SOURCES["l09-00"]
 
 
 def test_what_the_lesson_says_about_fp8():
