@@ -356,3 +356,25 @@ def test_on_64_ranks_the_default_buckets_pay_only_if_the_backward_pass_is_long(b
     hidden = backward * (1 - rl.numerics.gpt2_record().ready["h.11.mlp.c_proj.weight"])
     assert default - single == pytest.approx(12 * 2 * 63 * 5e-5 - hidden, abs=1e-4)
     assert (default < single) == overlap_wins
+
+
+@pytest.mark.parametrize("model", ["gpt2-small", "resnet18"])
+@pytest.mark.parametrize("cap", [None, math.inf])
+def test_the_table_of_changes_agrees_with_the_slider(model, cap):
+    expected = rl.buckets.timeline(rl.buckets.plan(model, cap), 0.1, 64, 5e-5, 8e-11).exposed
+    assert definitions("10").exposed_ms(cap, model) == pytest.approx(1e3 * expected)
+
+
+def test_each_change_is_enough_to_make_the_default_buckets_win():
+    lesson = definitions("10")
+    changes = [{}, {"alpha": 5e-6}, {"backward": 0.15}, {"model": "resnet18"}, {"cost": lesson.ring_or_tree}]
+    wins = [lesson.exposed_ms(None, **change) < lesson.exposed_ms(math.inf, **change) for change in changes]
+    assert wins == [False, True, True, True, True]
+
+
+def test_the_tree_is_the_best_pipeline_and_wins_only_for_small_buffers():
+    lesson, links = definitions("10"), (64, 5e-5, 8e-11)
+    hops, transfer = 2 * 6, 2 * 25 * MIB * 8e-11
+    best = min((hops + pieces) * (5e-5 + transfer / pieces) for pieces in range(1, 200))
+    assert lesson.ring_or_tree(25 * MIB, *links) == pytest.approx(best, rel=1e-3)
+    assert lesson.ring_or_tree(475 * MIB, *links) == lesson.ring(475 * MIB, *links)
