@@ -9,6 +9,7 @@ import numpy as np
 from .._feedback.example import MAX_DEPTH, MAX_ITEMS, NO_RESULT, Example, literal
 from ._failure import NOT_RIGHT
 from ._feedback import point_to
+from ._tolerance import TOLERANCE, is_close
 from .outcome import Outcome, wrong
 
 
@@ -21,7 +22,7 @@ class Problem(NamedTuple):
     what: str = "result"
     rank: int = 0
     fix: str = ""
-    tolerance: float = 1e-6
+    tolerance: float = TOLERANCE
     event: tuple[str, int] | None = None
     argument: int = sys.maxsize  # which argument of the event's call is wrong, if any
     call: int | None = None
@@ -99,7 +100,9 @@ class Mistakes:
         return next((f"\n{text}" for text in matches[-1] if all(text in other for other in matches)), "")
 
 
-def compare_outputs(outputs: Sequence[Any], expected: Any, mistakes: Mistakes, fix: str) -> Problem | None:
+def compare_outputs(
+    outputs: Sequence[Any], expected: Any, mistakes: Mistakes, fix: str, tolerance: float = TOLERANCE
+) -> Problem | None:
     """Compare each rank's array with its part of `expected`. `mistakes` already has this case."""
     for rank, (got, right) in enumerate(zip(outputs, expected)):
         if not has_shape(got, right.shape):
@@ -108,9 +111,9 @@ def compare_outputs(outputs: Sequence[Any], expected: Any, mistakes: Mistakes, f
             )
             return Problem(text, right, got, f"result on rank {rank}", rank)
     for rank, (got, right) in enumerate(zip(outputs, expected)):
-        if not np.allclose(got, right, rtol=0, atol=1e-9):
+        if not is_close(got, right, tolerance):
             text = (
                 f"the outputs are wrong{mistakes.sentence()}" if np.isfinite(got).all() else "an output is not finite"
             )
-            return Problem(text, right, got, f"result on rank {rank}", rank, fix, 1e-12)
+            return Problem(text, right, got, f"result on rank {rank}", rank, fix, tolerance)
     return None

@@ -10,6 +10,8 @@ from ._cases import split
 from .case_checks import Answer, Case, check_cases, returned
 from .outcome import Outcome, judged
 
+TIE = 1e-6  # float32 cannot tell on which side of the target an efficiency this close lies
+
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:
     """Draw cases that can flag a graded answer, by milestone."""
@@ -48,9 +50,9 @@ def _diagnose(result: Any, compute: float, allreduce: float, target: float) -> s
 
     if type(result) is not int or result < 1:
         return returned(result, "A step has a whole number of microbatches, and at least one.")
-    if efficiency(result) < target - 1e-9:
+    if efficiency(result) < target - TIE:
         return returned(result, f"That gives an efficiency of {efficiency(result):.2%}, which is below the target.")
     is_exact = all(float(4 * x).is_integer() for x in (compute / 3, allreduce, target))  # else a tie can go either way
-    if result > 1 and efficiency(result - 1) >= target + (0 if is_exact else 1e-9):
+    if result > 1 and efficiency(result - 1) >= target + (0 if is_exact else TIE):
         return returned(result, "Fewer are enough to reach the target.")
     return None

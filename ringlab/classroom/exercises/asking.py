@@ -19,6 +19,7 @@ from ...verdicts.locations import Line, describe
 from .._feedback.recorder import Stopped
 from ._failure import Diagnosis
 from ._feedback import Attempt, point_to, register
+from ._heartbeat import Heartbeat
 from .arrays import _as_list
 from .outcome import Outcome, wrong
 from .playing import failure, takes
@@ -46,6 +47,7 @@ class Raised(NamedTuple):
 def ask(function, questions, timeout=10.0):
     """The answers of `function(*question)` to all questions, in order, or an Outcome that says why there are none.
 
+    Every call gets its own copy of the lists, dicts and arrays in its question.
     An answer is a plain number, text, bool, None, or a tuple or list of these; Raised where it raised (then the last
     answer). What no exercise can reckon with is text: "nan", "inf", and in brackets a number that is too large, or the
     type of anything else.
@@ -68,15 +70,16 @@ def _call(watch, function, question):
     """On a worker: repeat one question."""
     watch(0)
     with contextlib.suppress(Exception, SystemExit, Stopped):  # the record has it
-        return _told(guarded(function)(*question))
+        return _told(guarded(function)(*_own_copy(question)))
 
 
 def _tell(comm, function, questions):
     """On the rank: the answers as plain data."""
-    answers = []
+    answers, heartbeat = [], Heartbeat()
     for question in questions:
+        heartbeat.beat()
         try:
-            answers.append(_told(function(*question)))
+            answers.append(_told(function(*_own_copy(question))))
         except Exception as error:
             text = "; ".join(describe_exception(error)["instead"]) or error
             kind, line = type(error).__name__, _own_line(error, function)
@@ -85,6 +88,18 @@ def _tell(comm, function, questions):
             answers.append({"raised": (f"{kind}: {text}"[:LONGEST], where, exception, (int(line), line.file))})
             break
     return answers
+
+
+def _own_copy(value):
+    """Copy arguments, so that an answer may change them. Unlike after `deepcopy`, no two parts are the same object."""
+    kind = type(value)
+    if kind in (list, tuple):
+        return kind([item if type(item) in (int, float) else _own_copy(item) for item in value])
+    if kind is dict:
+        return {key: _own_copy(item) for key, item in value.items()}
+    if kind is np.ndarray:
+        return value.copy(order="K")
+    return value.copy() if kind is set else value
 
 
 def _own_line(error, function):

@@ -1,6 +1,5 @@
 """`least_exposed(ready, transfer, latency)`: the exposed time of the best division into unequal buckets."""
 
-import math
 from collections.abc import Sequence
 from typing import Any
 
@@ -8,6 +7,7 @@ import numpy as np
 
 from ._cases import seeded, split
 from ._failure import Diagnosis
+from ._tolerance import is_close
 from .case_checks import Answer, Case, check_cases, is_vector, returned, returned_but
 from .outcome import Outcome, judged
 
@@ -56,7 +56,7 @@ def _best(ready: list[int], transfer: list[int], latency: int) -> int:
 def _diagnose(result: Any, *case: Any) -> str | None:
     if not is_vector([result], 1):
         return returned_but(result, "the exposed time is one finite number")
-    if math.isclose(result, best := _best(*case)):
+    if is_close(result, best := _best(*case)):
         return None
     why = "no division is that fast" if result < best else f"one division exposes only {best} ms"
     return Diagnosis(f"{returned(result)}, but {why}", "the result is not the least exposed time")

@@ -8,6 +8,7 @@ import numpy as np
 from .._feedback.example import NO_RESULT, Example, call_of, literal
 from ._failure import WRONG_RESULT, Diagnosis
 from ._feedback import point_to
+from ._tolerance import TOLERANCE
 from .asking import Raised, ask
 from .outcome import Failed, Outcome, not_written, wrong
 
@@ -78,7 +79,7 @@ def _example_of(signature: str, expected: Answer, **options: Any) -> Callable[..
     return example
 
 
-def _is_close(result: Any, value: Any, rtol: float = 1e-9, atol: float = 0.0) -> bool:
+def _is_close(result: Any, value: Any, rtol: float = TOLERANCE, atol: float = 0.0) -> bool:
     """Compare numbers or nested lists of numbers. Anything else is unequal."""
     if isinstance(value, (list, tuple, np.ndarray)):
         same_length = isinstance(result, list) and len(result) == len(value)

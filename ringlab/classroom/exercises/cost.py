@@ -60,7 +60,7 @@ def check(cost, questions=CASES):
     def diagnose(said, *question):
         if not is_vector([said], 1):
             return returned_but(said, "it should return seconds")
-        if _is_close(said, right := expected(*question), rtol=1e-6, atol=1e-15):
+        if _is_close(said, right := expected(*question), atol=1e-15):
             return None
         point_to(needs=range(4) if right and all(question) else ())
         return Diagnosis(f"{returned(said)}, but the ring takes {right:.6g} seconds")

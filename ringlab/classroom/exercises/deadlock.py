@@ -57,8 +57,8 @@ def ring_of(exchange):
     exchange sends x to rank + 1 and returns what rank - 1 has sent; in which order is its own affair.
     """
 
-    def swap(*call):
-        came = exchange(*call)
+    def swap(x, *others):
+        came = exchange(x.copy(), *others)  # it may use its argument as a buffer
         if came is None:
             raise TypeError("the exchange returned None: return what recv gave")
         return came

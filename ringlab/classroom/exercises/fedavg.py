@@ -8,8 +8,9 @@ import numpy as np
 from .._feedback.example import literal
 from ._cases import seeded, split
 from ._failure import Diagnosis
+from ._tolerance import is_close
 from .arrays import listed
-from .case_checks import Answer, Case, _is_close, check_cases, is_vector, returned
+from .case_checks import Answer, Case, check_cases, is_vector, returned
 from .outcome import Outcome, judged
 
 
@@ -83,12 +84,12 @@ def _mistakes(weights: list[int], updates: list[list[int] | None], counts: list[
 
 def _diagnose(result: Any, weights: list[int], updates: list[list[int] | None], counts: list[int]) -> str | None:
     if not _samples(updates, counts):
-        return (
-            None if result == weights else returned(result, "No samples contributed, so the weights must not change.")
-        )
+        if is_close(result, weights):
+            return None
+        return returned(result, "No samples contributed, so the weights must not change.")
     if not is_vector(result, len(weights)):
         return returned(result, "The result must be an array of finite numbers with the shape of `weights`.")
     model = _model(weights, updates, counts)
-    return (
-        None if _is_close(result, model, 1e-5, 1e-8) else Diagnosis(f"{returned(result)} instead of {literal(model)}")
-    )
+    if is_close([result, weights], [model, weights]):  # the update may cancel the weights
+        return None
+    return Diagnosis(f"{returned(result)} instead of {literal(model)}")

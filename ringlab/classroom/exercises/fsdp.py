@@ -8,6 +8,7 @@ import numpy as np
 from .._feedback.example import literal
 from ._cases import seeded, split
 from ._failure import Diagnosis
+from ._tolerance import is_close
 from .case_checks import _example_of, check_cases, returned_but
 from .outcome import Outcome, judged
 
@@ -75,9 +76,9 @@ def _diagnose(answer: object, shapes: Shapes, p: int, reshard: bool) -> str | No
     if isinstance(answer, bool) or not isinstance(answer, (int, float)):
         return returned_but(answer, "it should return a number of bytes")
     expected = sent_bytes(shapes, p, reshard)
-    return (
-        None if math.isclose(answer, expected) else Diagnosis(f"gives {literal(answer)}, but a rank sends {expected}")
-    )
+    if is_close(answer, expected):
+        return None
+    return Diagnosis(f"gives {literal(answer)}, but a rank sends {expected}")
 
 
 def _mistakes(shapes: Shapes, p: int, reshard: bool) -> dict[str, float]:

@@ -15,6 +15,8 @@ from .._feedback.example import NO_RESULT, Example, Words, literal
 from ._failure import Diagnosis
 from ._feedback import point_to
 from ._steps import at_division, at_result, at_sum
+from ._tolerance import TOLERANCE, close_elements, is_close
+from ._traffic import float64_traffic
 from .outcome import Outcome, judged, not_written, wrong
 from .playing import play, takes
 
@@ -50,7 +52,7 @@ def _example(counts, rows_of, found=NO_RESULT, rank=0):
     grads = _grads(counts, rows_of)
     given = (f"`grad={literal(grad)}, count={count}` on rank {r}" for r, (grad, count) in enumerate(zip(grads, counts)))
     wanted = np.average(np.nan_to_num(grads), 0, counts)
-    return Example(f"`weighted_mean` with {listed(list(given))}", wanted, found, f"result on rank {rank}", 1e-12)
+    return Example(f"`weighted_mean` with {listed(list(given))}", wanted, found, f"result on rank {rank}", TOLERANCE)
 
 
 def _case(comm, weighted_mean, counts, rows_of=samples):
@@ -115,10 +117,13 @@ def check(weighted_mean, questions=None):
                 point_to(needs=(0, 1, 2), example=_example(counts, rows_of, results[rank], rank))
                 return outcome
         allowed = 2 * (ranks - 1) * (rows_of(1, 0).size + 1) * 8
+        sent, remark = float64_traffic(
+            sent, results, [example.expected] * ranks, _case, ranks, weighted_mean, counts, rows_of
+        )
         if sent > allowed:
             text = f"correct, but {ranks} ranks send {sent} bytes in total and the limit is {allowed}"
             point_to(rank=0, example=Example(example.call, Words(f"at most {allowed}"), sent, "bytes sent"))
-            return Outcome(False, f"{text}\nOne all-reduce is enough: the gradient plus one extra number.")
+            return Outcome(False, f"{text}\nOne all-reduce is enough: the gradient plus one extra number.{remark}")
     return Outcome(True, "passed: equal to one process with all samples, even when a rank has none")
 
 
@@ -131,9 +136,9 @@ def _compare(found, counts, rank, rows_of):
         kind = found if isinstance(found, str) else "None" if found is None else f"an array of shape {np.shape(found)}"
         point_to(locate=at_result)
         return wrong(f"{where} gives {kind} instead of {len(wanted)} numbers")
-    if np.allclose(found, wanted, rtol=1e-12, atol=1e-12):
+    if is_close(found, wanted):
         return None
-    at = int(np.argmin(np.isclose(found, wanted, rtol=1e-12, atol=1e-12)))
+    at = int(np.argmin(close_elements(found, wanted)))
     text = f"{where} gets {found[at]:.6g} in element {at}, but a single process computes {wanted[at]:.6g}"
     hint = _decompose(found, wanted, grads, counts, rank)
     return wrong(
@@ -170,7 +175,7 @@ def _decompose(found, wanted, grads, counts, rank):
         "multiplied by the total number of samples": 1 / total,
     }
     for (top, numerator), (bottom, denominator) in itertools.product(numerators.items(), denominators.items()):
-        if denominator and np.any(found) and np.allclose(found, numerator / denominator):
+        if denominator and np.any(found) and is_close(found, numerator / denominator):
             if top in (unweighted, weighted_late):
                 point_to(locate=at_sum, fix="Each rank has to contribute its `grad` times its `count` to the sum.")
             elif top is weighted:
@@ -178,5 +183,5 @@ def _decompose(found, wanted, grads, counts, rank):
             return f"That equals {top} {bottom}."
     if found[0] and np.allclose(found * (divisor := total * wanted[0] / found[0]), total * wanted):
         point_to(locate=division, rank=counts.index(0) if 0 in counts else rank)  # the rank that is new in this case
-        return f"That is the sum over all samples divided by {divisor:.4g}, and not by their number, {total}."
+        return f"That is the sum over all samples divided by {divisor:.6g}, and not by their number, {total}."
     return ""

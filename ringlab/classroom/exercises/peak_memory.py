@@ -1,6 +1,5 @@
 """`peak_bytes(layers, ranks, cap)`: the peak gradient memory of ZeRO-2 with buckets that reduce in the background."""
 
-import math
 from collections.abc import Sequence
 from itertools import pairwise
 from typing import Any
@@ -10,6 +9,7 @@ import numpy as np
 from ._cases import seeded, split
 from ._failure import Diagnosis
 from ._feedback import point_to
+from ._tolerance import is_close
 from .case_checks import Answer, Case, check_cases, is_vector, returned, returned_but
 from .outcome import Outcome, judged
 
@@ -60,7 +60,7 @@ def _peak(layers: list[int], ranks: int, cap: int) -> float:
 def _diagnose(result: Any, layers: list[int], ranks: int, cap: int) -> str | None:
     if not is_vector([result], 1):
         return returned_but(result, "the peak in bytes is one finite number")
-    if math.isclose(result, peak := _peak(layers, ranks, cap)):
+    if is_close(result, peak := _peak(layers, ranks, cap)):
         return None
     buckets = f"the buckets hold {_buckets(layers[::-1], cap)} bytes, in the order in which they fill"
     point_to(needs=(0, 1), fix=f"In this case the shards take {sum(layers) / ranks:g} bytes, and {buckets}.")

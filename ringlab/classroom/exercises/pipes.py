@@ -26,6 +26,7 @@ from ._cases import split
 from ._failure import Diagnosis
 from ._feedback import Attempt, point_to, register
 from ._pipe_ends import await_senders, inheriting_ranks, noting
+from ._tolerance import is_copy
 from .outcome import Outcome, judged, not_written, wrong
 from .playing import failure, takes
 
@@ -192,12 +193,12 @@ def _owners(result: Any, inputs: list[Any]) -> Any:
             if isinstance(result, np.ndarray)
             else f"a {type(result).__name__}"
         )
-    if np.array_equal(result, np.concatenate(inputs)):
+    if is_copy(result, np.concatenate(inputs)):
         return None
-    same_numbers = result.dtype.kind == "f" and np.array_equal(np.sort(result), np.sort(np.concatenate(inputs)))
+    same_numbers = result.dtype.kind == "f" and is_copy(np.sort(result), np.sort(np.concatenate(inputs)))
     owners: list[int] = []
     while len(result) and len(owners) < 4 * len(inputs):
-        whose = next((r for r, x in enumerate(inputs) if len(x) and np.array_equal(result[: len(x)], x)), None)
+        whose = next((r for r, x in enumerate(inputs) if len(x) and is_copy(result[: len(x)], x)), None)
         if whose is None:
             return [None] * (1 + same_numbers)
         owners.append(whose)

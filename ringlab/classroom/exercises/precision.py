@@ -6,8 +6,10 @@ all-reduces that it makes are watched: they must travel in float16, and their in
 was lost.
 """
 
+import contextlib
 import dataclasses
 import functools
+import io
 import itertools
 import sys
 import warnings
@@ -28,6 +30,7 @@ RANKS = (64, 16)
 VALUES = (2000.0, 1.0, 1e-6, -3e-5, 0.0)
 CLOSE = {2000.0: 0.01, 1.0: 0.01, 1e-6: 0.4, 3e-5: 0.05, 0.0: 0.01}  # relative; a millionth has 4 bits in float16
 _LARGEST = "fp16's largest number is 65,504"
+_NUDGE = 1 + 2.0**-9  # shows in fp16, but passes an assertion that allows for the rounding errors of fp16
 _NEGATIVE = (-VALUES[0], *VALUES[1:])  # the largest magnitude is not the largest value
 
 
@@ -130,8 +133,8 @@ class _AllReduce:
     results: np.ndarray
 
 
-def _watched(function, grads):
-    """On the rank: what the function returns, and its all-reduces."""
+def _watched(function, grads, nudge=False):
+    """On the rank: what the function returns, and its all-reduces. `nudge` changes the sums of those not in fp16."""
     seen = []
 
     def noted(spec, probe, execute=run.execute):
@@ -144,6 +147,9 @@ def _watched(function, grads):
         if not all(isinstance(x, np.ndarray) for x in outcome.returned):
             return outcome  # `rl.run` reports that
         with np.errstate(all="ignore"):
+            if nudge and spec.dtypes.wire.name != "float16":
+                for x in outcome.returned:
+                    x[...] = x * _NUDGE
             results = [run.result_of(x, x.shape, spec.dtypes.result, spec.op, spec.ranks) for x in outcome.returned]
         seen.append(_AllReduce(spec.dtypes.wire.name, np.array(spec.buffers, float), np.array(results, float)))
         return outcome
@@ -162,6 +168,16 @@ def _watched(function, grads):
         progress.PATIENCE = patience
 
 
+def _ignores_wide_calls(function, original, mean):
+    """On the rank: whether the all-reduces in other formats are only looked at, as in a print or an assertion."""
+    try:
+        with contextlib.redirect_stdout(io.StringIO()):  # the learner sees the first run
+            again, _ = _watched(function, list(original.astype(np.float16)), nudge=True)
+    except AssertionError:  # it checks their sums
+        return True
+    return np.array_equal(again, mean, equal_nan=True)
+
+
 def _problem(function, *case):
     """On the rank: None if the answer returns None, [] if it is right, else (text, what differs, expected, actual)."""
     rows, tolerance = _inputs(*case)
@@ -177,6 +193,9 @@ def _problem(function, *case):
         text += "\nYour result has one such array for every rank." * (mean.shape == original.shape)
         return text, "result", "", f"an array of shape {mean.shape}" if mean.ndim > 1 else f"`{literal(mean)}`"
     wide = next((call.wire for call in seen if call.wire != "float16"), "")
+    narrow = [call for call in seen if call.wire == "float16"]
+    if wide and (narrow or len(rows) == 1) and _ignores_wide_calls(function, original, mean):
+        wide, seen = "", narrow
     wire = f'all-reduce was sent in {wide}. To send fp16, that call of `rl.run` needs `wire_dtype="fp16"`.'
     with np.errstate(all="ignore"):
         exact = original.mean(axis=0)

@@ -11,6 +11,7 @@ import numpy as np
 from .._feedback.example import NO_RESULT, Example, call_of, literal
 from ._feedback import point_to
 from ._problems import Mistakes, as_array, as_data, has_shape
+from ._tolerance import TOLERANCE, close_elements
 from .outcome import Outcome, judged, not_written, wrong
 from .playing import play, takes, two
 
@@ -81,9 +82,8 @@ def _example(before, k, rank, result=NO_RESULT):
     (value, weight), sources = before[rank], _sources(k, rank)
     call = call_of("push_sum_step", value=value, weight=weight, to=calls(k)[rank], sources=sources)
     others = f" The sources start this round with `{literal([tuple(before[src]) for src in sources])}`."
-    return Example(
-        f"{call} on rank {rank} in round {k}." + others * bool(sources), tuple(_after(before, k)[rank]), result
-    )
+    case = f"{call} on rank {rank} in round {k}." + others * bool(sources)
+    return Example(case, tuple(_after(before, k)[rank]), result, tolerance=TOLERANCE)
 
 
 def _whole_run(values, rank):
@@ -102,9 +102,10 @@ def _mistakes(before, k):
 def _diagnose(held):
     """What is wrong, and the round and the rank that show it; or None."""
     totals, mistakes = held[0].sum(axis=0), Mistakes()
+    margins = TOLERANCE * abs(held[0]).sum(axis=0)
 
     def first_difference(rounds):
-        wrong = np.array([~np.isclose(held[k + 1], _after(held[k], k), rtol=1e-9, atol=0) for k in rounds])
+        wrong = np.array([~close_elements(held[k + 1], _after(held[k], k)) for k in rounds])
         index, rank, _ = np.unravel_index(wrong.argmax(), wrong.shape)
         return rounds[index], int(rank)
 
@@ -113,9 +114,9 @@ def _diagnose(held):
             if not isinstance(pair, tuple) or list(map(type, pair)) != [float, float]:
                 return f"rank {rank} returns {literal(pair)} in round {k}, not the pair (value, weight)", k, rank
         mistakes.add(pairs, _mistakes, held[k], k)
-        for found, right, name in zip(map(sum, zip(*pairs)), totals, ("values", "weights")):
-            if not np.isclose(found, right, rtol=1e-9):
-                text = f"after round {k} the {name} of all ranks add up to {found:.10g}, not {right:g}"
+        for found, right, margin, name in zip(map(sum, zip(*pairs)), totals, margins, ("values", "weights")):
+            if not abs(found - right) <= margin:
+                text = f"after round {k} the {name} of all ranks add up to {found:.7g}, not {right:g}"
                 return text + mistakes.sentence(), *first_difference([k])
     mean, estimates = totals[0] / totals[1], np.array([v / w if w else np.nan for v, w in held[-1]])
     worst = int(np.argmax(np.abs(estimates - mean)))

@@ -9,10 +9,12 @@ from .._feedback.example import NO_RESULT, Example, Words, literal
 from ._cases import split
 from ._failure import Diagnosis
 from ._feedback import point_to
+from ._heartbeat import Heartbeat
 from .case_checks import Answer, Case, check_cases, is_vector, returned_but
 from .outcome import Outcome, judged
 
 DRAWS = 1500
+RARE = 2  # of these draws
 TOLERANCE = 0.08  # of the spacing: over six standard errors of the mean, so a correct answer does not fail by chance
 
 
@@ -44,7 +46,9 @@ def check(quantize: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
         """The distinct results, each with the first call that gave it and its count; False if `rng` is ignored."""
         rng = np.random.default_rng(0)
         tally: dict[str, list[Any]] = {}
+        heartbeat = Heartbeat()
         for number in range(DRAWS):
+            heartbeat.beat()
             draw = np.asarray(quantize(np.array(x), levels, rng)).tolist()
             if draw is None and not number:
                 return None
@@ -108,6 +112,9 @@ def _fault(tally: Any, x: list[float], levels: int) -> tuple[str, int, Any, int 
         return None
     units, exact = np.array(draws, float) / spacing, np.array(x) / spacing
     misplaced = (np.abs(units - units.round()) > 1e-3) | (np.abs(units - exact) > 1 - 1e-3)
+    # In float32, an exact multiple can lie a hair beside its level, and is then rounded away once in a long while.
+    beside = (np.abs(units - units.round()) < 1e-3) & (np.abs(np.abs(units - exact) - 1) < 1e-3)
+    misplaced &= ~(beside & (np.dot(counts, beside) <= RARE))
     if misplaced.any():
         row, i = np.argwhere(misplaced)[0]
         nearest = "is not one of its two nearest multiples" if exact[i] % 1 else "changes an exact multiple"

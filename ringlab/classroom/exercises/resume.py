@@ -115,14 +115,15 @@ def _train(comm: Any, train: Answer, job: Job, checkpoint: Any) -> dict[str, Any
     def backward(comm: Any, params: Any, samples: Any) -> Iterator[Any]:
         recorder.note("backward")
         shard = [int(sample) for sample in samples]
-        this = {"number": len(log["passes"]), "shard": shard, "first_call": len(log["calls"]), "gradients": []}
+        this = {"number": len(log["passes"]), "shard": shard, "gradients": []}
         log["passes"].append(this)
         grads = [param - number * targets[shard].mean() for number, param in enumerate(params, 1)]
-        return numbered(stages.backward(comm, grads[::-1], [SECONDS] * len(grads)), this["gradients"])
+        return numbered(stages.backward(comm, grads[::-1], [SECONDS] * len(grads)), this)
 
-    def numbered(grads: Iterator[Any], numbers: Any) -> Iterator[Any]:
+    def numbered(grads: Iterator[Any], this: dict[str, Any]) -> Iterator[Any]:
+        this["first_call"] = len(log["calls"])
         for grad in grads:
-            numbers.append(next(yielded))
+            this["gradients"].append(next(yielded))
             yield grad
 
     def save(state: Any) -> None:
@@ -139,10 +140,12 @@ def _steps(log: dict[str, Any]) -> list[dict[str, Any]]:
     """Return a rank's backward passes that all-reduces follow, with the sizes of those as "buckets".
 
     Any other pass is a trial, and an all-reduce of one element is a count of samples. The exercise allows both.
+    A pass is lazy, so it counts from its first gradient and not from the call of `job.backward`.
     """
-    ends = [one["first_call"] for one in log["passes"][1:]] + [None]
-    buckets = ([n for n in log["calls"][one["first_call"] : end] if n > 1] for one, end in zip(log["passes"], ends))
-    return [one | {"buckets": sizes} for one, sizes in zip(log["passes"], buckets) if sizes]
+    passes = sorted((one for one in log["passes"] if one["gradients"]), key=lambda one: one["gradients"][0])
+    ends = [one["first_call"] for one in passes[1:]] + [None]
+    buckets = ([n for n in log["calls"][one["first_call"] : end] if n > 1] for one, end in zip(passes, ends))
+    return [one | {"buckets": sizes} for one, sizes in zip(passes, buckets) if sizes]
 
 
 def _describe(job: Job, ranks: int = 0, checkpoint: Any = None) -> str:
@@ -242,11 +245,8 @@ def _diagnose_communication(run: Any, job: Job) -> Problem | None:
             calls,
             "elements per run of `job.algorithm`",
         )
-    numbers = steps[0]["gradients"] or list(range(len(sizes)))
-    ready, starts = (
-        1e3 * np.array(stages.ready_times(run, 0))[numbers],
-        [1e3 * one.start for one in run.trace.collectives],
-    )
+    numbers = steps[0]["gradients"]
+    ready, starts = 1e3 * np.array(stages.ready_times(run, 0))[numbers], _starts_on_rank_0(run)
     if (start := min((one for one in starts if one > ready[0] - 1e-3), default=math.inf)) > ready[-1] - 1e-3:
         text = f"{lead} no all-reduce overlaps with the backward pass"
         fix = "`job.backward` is lazy: a gradient is computed when it is first asked for, also by a list or a loop."
@@ -264,6 +264,15 @@ def _diagnose_communication(run: Any, job: Job) -> Problem | None:
             event=("gradient", numbers[gaps.argmax() + 1]),
         )
     return None
+
+
+def _starts_on_rank_0(run: Any) -> list[float]:
+    """When rank 0 enters each collective, in ms. A trial pass on one rank puts it behind the others."""
+    starts: dict[int, float] = {}
+    for event in run.trace.events:
+        if event.rank == 0 and event.call is not None:
+            starts[event.call] = min(1e3 * event.start, starts.get(event.call, math.inf))
+    return list(starts.values())
 
 
 def _check_checkpoints(run: Any, train: Answer, job: Job, warm_up: int, start: int = 0, origin: Any = None) -> None:

@@ -12,6 +12,7 @@ from ._cases import split
 from ._failure import Diagnosis
 from ._feedback import point_to
 from ._problems import as_array, as_data, call_on_ranks, has_shape
+from ._tolerance import is_copy
 from .case_checks import Answer
 from .outcome import Outcome, judged, not_written, wrong
 from .playing import play, takes, two
@@ -52,7 +53,7 @@ def check(resync: Answer, questions: Sequence[Sequence[int]] = QUESTIONS) -> Out
             return played
         results = [result for (result,) in played[0]]
         for rank, result in enumerate(results):
-            if problem := _diagnose(result, steps, small):
+            if problem := _diagnose(result, steps, small, results):
                 fix = "Any rank may be the one that is ahead, or several may be. All need a copy of the state of one."
                 point_to(rank=rank, example=example(rank, result), fix=fix)
                 if all(one is None for one in results):
@@ -80,7 +81,7 @@ def _call(comm: Any, resync: Answer, steps: Sequence[int], small: bool) -> Any:
     return step.item() if isinstance(step, np.ndarray) and step.size == 1 else step, w
 
 
-def _diagnose(result: Any, steps: Sequence[int], small: bool) -> str | None:
+def _diagnose(result: Any, steps: Sequence[int], small: bool, everyone: Sequence[Any]) -> str | None:
     newest, (step, w) = max(steps), two(result) or (None, result)
     expected = _weights(newest, small)
     if not isinstance(step, float) or not has_shape(w, expected.shape):
@@ -88,6 +89,11 @@ def _diagnose(result: Any, steps: Sequence[int], small: bool) -> str | None:
     if step != newest:
         return f"returns step {step:g}, which is not the newest"
     if np.array_equal(w, expected):
+        return None
+    if is_copy(w, expected):  # in float32, which is fine if no rank keeps more digits
+        others = [pair[1] for pair in map(two, everyone) if pair and has_shape(pair[1], w.shape)]
+        if any(is_copy(other, expected) and (other != w).any() for other in others):
+            return "returns the weights rounded to float32, but another rank returns other bits"
         return None
     if np.isnan(w).any():
         return "returns NaN\nA spare's weights are NaN, and so is any sum or product with them."

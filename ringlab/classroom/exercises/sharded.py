@@ -15,6 +15,8 @@ from .._feedback.example import NO_RESULT, Example, Words, literal
 from ._cases import split
 from ._failure import NOT_RIGHT, Diagnosis
 from ._feedback import point_to
+from ._tolerance import TOLERANCE, close_elements
+from ._traffic import float64_traffic
 from .outcome import Outcome, judged, not_written, wrong
 from .playing import play, takes, two
 
@@ -107,7 +109,7 @@ def check(sharded_step, questions=None):
             return played
         returned, sent = played
         answers = [answer for (answer,) in returned]
-        outcome = _judge(answers, sent, ranks, length)
+        outcome = _judge(sharded_step, answers, sent, ranks, length)
         if answers[0][0] is None:
             return not_written("sharded_step(comm, params, grad, state) gives None", sharded_step)
         if outcome is not None:
@@ -124,12 +126,12 @@ def _inputs(ranks, length, last):
     )
 
 
-def _judge(answers, sent, ranks, length):
+def _judge(sharded_step, answers, sent, ranks, length):
     def failed(text, step, rank, right, actual, what, lead=""):
         fix = "Each rank updates its own shard of the velocity and the weights, between a reduce-scatter of the "
         fix += "gradients and an all-gather of the weights."
         point_to(
-            rank=rank, call=step, fix=fix, example=Example(_inputs(ranks, length, step), right, actual, what, 1e-12)
+            rank=rank, call=step, fix=fix, example=Example(_inputs(ranks, length, step), right, actual, what, TOLERANCE)
         )
         return wrong(text, lead)
 
@@ -141,10 +143,10 @@ def _judge(answers, sent, ranks, length):
         elif (params := answer[0]).shape != (length,):
             text = f"{where}: rank {rank} returns params of shape {params.shape}"
             text += "\nThat is the length of one shard." * (length // ranks <= params.size <= shard)
-        elif not (right := np.isclose(params, wanted[step], rtol=1e-12, atol=1e-12)).all():
-            text = f"{ranks} ranks, step {step}, rank {rank}: weight {(i := right.argmin())} is {params[i]:.13g}"
+        elif not (right := close_elements(params, wanted[step])).all():
+            text = f"{ranks} ranks, step {step}, rank {rank}: weight {(i := right.argmin())} is {params[i]:.7g}"
             hint = "\nThe weights were right after step 0." if step else _known_mistake(answers, ranks, length)
-            text = Diagnosis(f"{text}, not {wanted[step][i]:.13g}{hint}", f"the weights differ from DDP's{hint}")
+            text = Diagnosis(f"{text}, not {wanted[step][i]:.7g}{hint}", f"the weights differ from DDP's{hint}")
         else:
             continue
         what = f"params on rank {rank} after step {step}"
@@ -155,8 +157,10 @@ def _judge(answers, sent, ranks, length):
             text += f"\nA shard of {shard} is enough."
             return failed(text, step, rank, Words(f"at most {shard}"), size, f"size of the state on rank {rank}")
     allowed = 2 * (ranks - 1) * length * 8 * STEPS
+    finals = [answer[-1][0] for answer in answers]
+    sent, remark = float64_traffic(sent, finals, [wanted[-1]] * ranks, _case, ranks, sharded_step, _start(length))
     if sent > allowed:
-        text = f"right, but with {where} it sends {sent} bytes in {STEPS} steps, where DDP sends only {allowed}"
+        text = f"right, but with {where} it sends {sent} bytes in {STEPS} steps, where DDP sends only {allowed}{remark}"
         return failed(text, STEPS - 1, 0, Words(f"at most {allowed}"), sent, "bytes sent by all ranks")
     return None
 
@@ -187,4 +191,4 @@ def _known_mistake(answers, ranks, length):
         (own, "That equals a step with each rank's own gradient, not the mean."),
         *((-RATE * _not_summed(ranks, length) / by, NOT_SUMMED) for by in (1, ranks)),
     ]
-    return next((f"\n{words}" for guess, words in guesses if np.allclose(moves, guess)), "")
+    return next((f"\n{words}" for guess, words in guesses if np.allclose(moves, guess, atol=TOLERANCE)), "")

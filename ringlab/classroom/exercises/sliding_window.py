@@ -9,6 +9,8 @@ import numpy as np
 from .._feedback.example import Example
 from ._cases import split
 from ._problems import Mistakes, Problem, as_array, call_on_ranks, compare_outputs
+from ._tolerance import TOLERANCE
+from ._traffic import float64_traffic
 from .outcome import Outcome, judged, not_written
 from .playing import play, takes
 
@@ -60,14 +62,19 @@ def check(window_attention: Callable[..., Any], questions: Sequence[Case] = CASE
         outputs, sent = [output for (output,) in played[0]], played[1]
         where = f"with {ranks} ranks of {tokens} tokens and a window of {window}, "
         mistakes.add(outputs, _mistakes, qkv, window)
-        if problem := compare_outputs(outputs, _attention(qkv, window), mistakes, _RULE):
+        expected = _attention(qkv, window)
+        tolerance = TOLERANCE * max(1, scale / 20)  # the absolute error of a score is the relative error of its weight
+        if problem := compare_outputs(outputs, expected, mistakes, _RULE, tolerance):
             outcome = problem.outcome(example(0).call, where)
             stub = "window_attention(comm, Q, K, V, window) gives None"
             return not_written(stub, window_attention) if all(output is None for output in outputs) else outcome
+        if small:
+            continue
         blocks, size = [min(rank, -(-(window - 1) // tokens)) for rank in range(ranks)], 16 * tokens * width
-        if not small and sent > sum(blocks) * (size + 16 * tokens):  # with room for positions
+        sent, remark = float64_traffic(sent, outputs, expected, _call, ranks, window_attention, qkv, window)
+        if sent > sum(blocks) * (size + 16 * tokens):  # with room for positions
             text = f"{sent:,} bytes are sent, where {sum(blocks) * size:,} are enough"
-            text += f"\nBy rank, the numbers of other ranks' blocks that are needed are {blocks}."
+            text += f"\nBy rank, the numbers of other ranks' blocks that are needed are {blocks}.{remark}"
             fix = "A rank needs a block only if the window of its first token reaches back into it."
             call = f"`window_attention` {where}where a block of `K` and `V` has {size} bytes."
             return Problem(text, sum(blocks) * size, sent, "bytes sent by all ranks", fix=fix).outcome(

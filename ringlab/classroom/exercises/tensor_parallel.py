@@ -14,6 +14,8 @@ from numpy.typing import NDArray
 from .._feedback.example import Example
 from ._cases import split
 from ._problems import Mistakes, Problem, as_array, call_on_ranks, has_shape
+from ._tolerance import is_close
+from ._traffic import float64_traffic
 from .outcome import Outcome, judged, not_written
 from .playing import play, takes, two
 
@@ -67,8 +69,10 @@ def check(gated_block: Callable[..., Any], questions: Sequence[Case] = CASES) ->
             outcome = problem.outcome(example(0).call, f"on rank {problem.rank} of {ranks}, ")
             stub = "gated_block(comm, X, A, C, B, b, dY) gives None"
             return not_written(stub, gated_block) if all(answer is None for answer in answers) else outcome
+        expected = [_expected(shards)] * ranks
+        sent, remark = float64_traffic(sent, answers, expected, _call, ranks, gated_block, shards)
         if sent > (budget := 4 * (ranks - 1) * shards[0][0].nbytes):
-            text = f"{ranks} ranks send {sent:,} bytes, where two all-reduces send {budget:,}"
+            text = f"{ranks} ranks send {sent:,} bytes, where two all-reduces send {budget:,}{remark}"
             fix = "A rank can add its own terms first, so that `Y` and `dX` take one all-reduce each."
             return Problem(text, budget, sent, "bytes sent by all ranks", fix=fix).outcome(
                 example(0).call, "correct, but ", lead=""
@@ -147,7 +151,7 @@ def _diagnose(answers: list[Any], shards: list[list[Array]], mistakes: Sequence[
     for name, parts, right, known in zip(("Y", "dX"), zip(*answers), expected, mistakes):
         known.add(parts, _mistakes, shards, name)
         for rank, got in enumerate(parts):
-            if not np.allclose(got, right):
+            if not is_close(got, right):
                 fix = "A matrix product that sums over the hidden units gives each rank one term of the result."
                 return Problem(f"`{name}` is wrong{known.sentence()}", right, got, f"`{name}`", rank, fix)
     return None

@@ -10,6 +10,7 @@ from ...verdicts.wording import plural
 from .._feedback.example import Example
 from ._cases import split
 from ._problems import Mistakes, Problem, as_array, call_on_ranks, compare_outputs
+from ._traffic import float64_traffic
 from .outcome import Outcome, judged, not_written
 from .playing import play, takes
 
@@ -50,13 +51,17 @@ def check(top_k_layer: Callable[..., Any], questions: Sequence[Case] = CASES) ->
         outputs, sent = [output for (output,) in played[0]], played[1]
         where = f"with {ranks} ranks, {plural(m, 'expert')} per rank and k = {choices.shape[-1]}, "
         mistakes.add(outputs, _mistakes, *case)
-        if problem := compare_outputs(outputs, _layer(x, choices, gates), mistakes, _RULE):
+        expected = _layer(x, choices, gates)
+        if problem := compare_outputs(outputs, expected, mistakes, _RULE):
             outcome = problem.outcome(example(0).call, where)
             stub = "top_k_layer(comm, X, choices, gates, experts) gives None"
             return not_written(stub, top_k_layer) if all(output is None for output in outputs) else outcome
+        if small:
+            continue
+        sent, remark = float64_traffic(sent, outputs, expected, _call, ranks, top_k_layer, *case)
         trips = sum(len(set(row) - {rank}) for rank in range(ranks) for row in (choices[rank] // m).tolist())
-        if not small and sent > (2 * trips + 1) * 8 * WIDTH + 16 * ranks * choices.size:  # room for choices and gates
-            text = f"about {sent // (8 * WIDTH)} vectors are sent, where {2 * trips} are enough"
+        if sent > (2 * trips + 1) * 8 * WIDTH + 16 * ranks * choices.size:  # room for choices and gates
+            text = f"about {sent // (8 * WIDTH)} vectors are sent, where {2 * trips} are enough{remark}"
             fix = "A token travels once to each other rank that has one of its experts, and one sum comes back."
             call = call_on_ranks("top_k_layer", [{"len(experts)": m, "choices": own} for own in choices])
             problem = Problem(text, 2 * trips, sent // (8 * WIDTH), "vectors sent by all ranks", fix=fix)

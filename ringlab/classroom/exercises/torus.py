@@ -15,6 +15,7 @@ from ...wires.network import Network
 from ._cases import split
 from ._failure import Diagnosis
 from ._feedback import point_to
+from ._tolerance import TOLERANCE
 from .case_checks import _example_of, check_cases, returned, returned_but
 from .outcome import Outcome, judged
 
@@ -73,7 +74,7 @@ def _diagnose(answer: object, *case: Any) -> str | None:
     if isinstance(answer, bool) or not isinstance(answer, (int, float)):
         return returned_but(answer, "it should return a number of seconds")
     expected = simulated_seconds(*case)
-    if math.isclose(answer, expected, rel_tol=1e-6, abs_tol=1e-15):
+    if math.isclose(answer, expected, rel_tol=TOLERANCE, abs_tol=1e-15):
         return None
     point_to(needs=range(5) if min(case[:2]) > 1 and all(case) else ())
     return Diagnosis(f"{returned(answer)}, but the simulated run takes {expected:.6g} seconds")

@@ -1,6 +1,7 @@
 """`train_replica(comm, w, batches, gradient, learning_rate)`: data-parallel SGD that matches one process."""
 
 import functools
+import itertools
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
@@ -12,8 +13,11 @@ from ...verdicts.wording import plural
 from .._feedback import phrases
 from .._feedback.example import Example, Words, call_of, literal
 from .._feedback.recorder import note
+from .._feedback.repeat import capturing_prints
 from . import _steps
 from ._feedback import point_to
+from ._tolerance import TOLERANCE, close_elements, is_close
+from ._unused_calls import includes_even_shards, unused_calls
 from .case_checks import Answer
 from .outcome import Outcome, judged, not_written, wrong
 from .stages import one_process, simulate
@@ -95,11 +99,15 @@ def check(train_replica: Answer) -> Outcome:
     """Train a least-squares model in cases of rising difficulty, and compare every replica with one process."""
     for model, ranks, sizes, rate, alike, what in CASES:
         batches = np.split(model.samples(ranks), np.cumsum(sizes))[:-1]
-        run = simulate(_replica, ranks, model, train_replica, batches, rate, alike)
+        arguments = model, train_replica, batches, rate, alike
+        run = simulate(_replica, ranks, *arguments)
+        are_shards = True
+        if not isinstance(run, Outcome) and _may_have_unused_calls(run, batches):
+            run, are_shards = _without_unused_calls(run, *arguments)
         call = call_of("train_replica", w=model.start(0), batches=batches, learning_rate=rate)
         call += f" on {plural(ranks, 'rank')}, where `gradient(w, samples)` is {model.rule}"
         call += f". Rank 1 is given `w={literal(model.start(1))}`" * (not alike)
-        example = Example(call, model.descend(batches, rate)[-1])
+        example = Example(call, model.descend(batches, rate)[-1], tolerance=TOLERANCE)
         point_to(needs=range(5), unit="step", example=example)
         if isinstance(run, Outcome):
             outcome = Outcome(False, f"{run.text}\nIn this case {what}.")
@@ -107,28 +115,37 @@ def check(train_replica: Answer) -> Outcome:
             return outcome
         if run[0][0] is None:
             return not_written("train_replica(comm, w, batches, gradient, learning_rate) gives None", train_replica)
-        if problem := _diagnose(model, run, batches, rate):
+        if problem := _diagnose(model, run, batches, rate, are_shards):
             rank = next((r for r, (w, _) in enumerate(run) if not _close(w, example.expected)), None)
             if rank is None:
                 used = [[samples for _, samples in calls] for _, calls in run]
-                point_to(
-                    example=Example(call, Words("each sample once, shared evenly"), used, "shards, by rank and step")
-                )
+                what = "shards, by rank and step" if are_shards else "samples, by rank and call of `gradient`"
+                point_to(example=Example(call, Words("each sample once, shared evenly"), used, what))
             else:
-                point_to(example=Example(call, example.expected, run[rank][0], f"result on rank {rank}"))
+                point_to(example=replace(example, actual=run[rank][0], what=f"result on rank {rank}"))
             return wrong(f"when {what}, {problem}")
     return Outcome(True, "passed: the ranks share the work, and every replica ends where one process does")
 
 
 def _replica(
-    comm: Any, model: _Model, train_replica: Answer, batches: Any, rate: float, alike: bool
+    comm: Any,
+    model: _Model,
+    train_replica: Answer,
+    batches: Any,
+    rate: float,
+    alike: bool,
+    unused: Sequence[set[int]] = (),
 ) -> tuple[Any, Calls]:
+    """On a rank: the result, and the calls of `gradient` apart from those whose numbers are in this rank's `unused`."""
     calls: Calls = []
+    numbers = itertools.count()
 
     def gradient(w: Any, samples: Sequence[int]) -> Any:
         if np.asarray(samples).size and np.asarray(samples).dtype.kind not in "iu":
             raise TypeError("gradient(w, samples) takes the weights first, and then sample indices, which are integers")
         result = model.gradient(w, samples)
+        if unused and next(numbers) in unused[comm.rank]:
+            return result
         note("gradient", number=len(calls), samples=len(samples))
         calls.append((np.array(w), [int(sample) for sample in samples]))
         return result
@@ -138,27 +155,70 @@ def _replica(
     ), calls
 
 
-def _diagnose(model: _Model, run: Any, batches: Any, rate: float) -> str | None:
+def _may_have_unused_calls(run: Any, batches: Any) -> bool:
+    """Whether a rank calls `gradient` more often than there are steps, or the ranks give it too many samples."""
+    samples = sum(len(shard) for _, calls in run for _, shard in calls)
+    return samples > sum(map(len, batches)) or any(len(calls) > len(batches) for _, calls in run)
+
+
+def _without_unused_calls(
+    run: Any, model: _Model, train_replica: Answer, batches: Any, rate: float, alike: bool
+) -> tuple[Any, bool]:
+    """Return the run with only the calls that reach its result, and whether its calls can be judged as the shards."""
+    arguments = model, train_replica, batches, rate, alike
+    right = model.descend(batches, rate)[-1]
+    is_right = all(_close(w, right) for w, _ in run)
+    given = [sample for _, calls in run for _, samples in calls for sample in samples]
+    if is_right and sorted(given) == sorted(np.concatenate(batches)):  # every sample was needed
+        return run, True
+    unused = unused_calls([len(calls) for _, calls in run], *arguments)
+    if unused is None:
+        return run, False
+    if not any(unused):
+        return run, True
+    with capturing_prints():  # the student has the first run's
+        run = simulate(_replica, len(run), *arguments, unused)
+    if isinstance(run, Outcome) or is_right:
+        return run, True
+    # A wrong loop may also lose the gradient of a shard, so its remaining calls count only if no step lacks one.
+    return run, all(len(calls) == len(batches) for _, calls in run)
+
+
+def _diagnose(model: _Model, run: Any, batches: Any, rate: float, are_shards: bool) -> str | None:
     replicas, calls = zip(*run)
     for rank, w in enumerate(replicas):
         if not isinstance(w, np.ndarray) or w.shape != model.start(0).shape:
             point_to(rank=rank)
             return f"rank {rank} does not return an array like `w`\nEvery rank must return its final weights."
-    if problem := _diagnose_shards(calls, [batch.tolist() for batch in batches]):
+    if are_shards and (problem := _diagnose_shards(calls, [batch.tolist() for batch in batches])):
         return problem
     weights = model.descend(batches, rate)
     if not np.isfinite(replicas).all():
         empty = any(not samples for mine in calls for _, samples in mine)
         return "the weights are not finite" + "\nThe gradient of an empty shard is NaN." * empty
-    if np.allclose(replicas, weights[-1], rtol=1e-9, atol=1e-12):
-        return None
-    if problem := _diagnose_steps(model, run, batches, weights, rate):
+    if all(_close(w, weights[-1]) for w in replicas):
+        return None if are_shards else _diagnose_calls(calls, batches)
+    if are_shards and (problem := _diagnose_steps(model, run, batches, weights, rate)):
         return problem
-    if not np.allclose(replicas, replicas[0], rtol=1e-9, atol=1e-12):
+    if not all(_close(w, replicas[0]) for w in replicas):
         return "the replicas end with different weights\nThey must start equal, and then take the same steps."
-    return (
-        f"the first weight ends at {replicas[0][0]:.5g}, but one process with rank 0's start gets {weights[-1][0]:.5g}"
-    )
+    w = next(w for w in replicas if not _close(w, weights[-1]))
+    index, name = _first_wrong(w, weights[-1])
+    return f"{name} ends at {w[index]:.6g}, but one process with rank 0's start gets {weights[-1][index]:.6g}"
+
+
+def _first_wrong(w: Any, right: Any) -> tuple[int, str]:
+    """Return the index of the first wrong weight, and what to call it."""
+    index = int(close_elements(w, right).argmin()) if np.shape(w) == right.shape else 0
+    return index, f"weight {index}" if index else "the first weight"
+
+
+def _diagnose_calls(calls: Sequence[Calls], batches: Any) -> str | None:
+    """Check the sharing of the work as far as that is possible if any of the calls may be unused."""
+    for batch in batches:
+        if not includes_even_shards([[samples for _, samples in mine] for mine in calls], batch.tolist()):
+            return f"the calls of `gradient` do not divide batch {batch.tolist()} evenly among the ranks"
+    return None
 
 
 def _diagnose_shards(calls: Sequence[Calls], batches: list[list[int]]) -> str | None:
@@ -247,8 +307,9 @@ def _diagnose_steps(model: _Model, run: Any, batches: Any, weights: list[Any], r
             return f"in step {step}, `gradient` is given the initial weights again"
         point_to(rank=rank, locate=functools.partial(_steps.at_update, step - 1))
         shards = [calls[step - 1][1] for _, calls in run]
-        text = f"step {step - 1} takes the first weight on rank {rank} from {before[0]:.5g} to {np.ravel(w)[0]:.5g}"
-        return f"{text}, but one process gets {right[0]:.5g}{_name_the_step(model, before, w, shards, rank, rate)}"
+        index, name = _first_wrong(w, right)
+        text = f"step {step - 1} takes {name} on rank {rank} from {before[index]:.6g} to {np.ravel(w)[index]:.6g}"
+        return f"{text}, but one process gets {right[index]:.6g}{_name_the_step(model, before, w, shards, rank, rate)}"
     return None
 
 
@@ -282,8 +343,4 @@ def _name_the_step(model: _Model, before: Any, after: Any, shards: list[list[int
 
 
 def _close(one: Any, other: Any) -> bool:
-    return (
-        isinstance(one, np.ndarray)
-        and one.shape == np.shape(other)
-        and bool(np.allclose(one, other, rtol=1e-9, atol=1e-12))
-    )
+    return isinstance(one, np.ndarray) and is_close(one, other)

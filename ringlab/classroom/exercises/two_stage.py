@@ -12,7 +12,8 @@ from .._feedback.example import NO_RESULT, Example, Words, literal
 from ._cases import seeded, split
 from ._failure import Diagnosis
 from ._feedback import point_to
-from .case_checks import Answer, Case, _is_close, check_cases, is_vector, returned
+from ._tolerance import TOLERANCE, is_close
+from .case_checks import Answer, Case, check_cases, is_vector, returned
 from .outcome import Outcome, judged
 
 Array = NDArray[np.float64]
@@ -73,7 +74,7 @@ def check(two_stage_updates: Answer, questions: Sequence[Case] = QUESTIONS) -> O
         call,
         example=_example,
         mistakes=_mistakes,
-        same=lambda runs, value: bool(runs) and _near(runs[0], value),
+        same=lambda runs, value: bool(runs) and is_close(runs[0], value),
         fix="Each rank and the owner need a residual: what they had to send, minus what they sent. It keeps its "
         "learning rate if it is measured as a change of the weights.",
     )
@@ -103,10 +104,6 @@ def _compressed(steps: Array, feedback: bool = True) -> Array:
     return np.array(messages)
 
 
-def _near(result: Any, value: Array) -> bool:
-    return _is_close(result, value, 1e-5, 1e-8)
-
-
 def _mean_message(grads: list[Any], rates: list[float], feedback: bool = True) -> Array:
     by_rank = np.array(grads, float).swapaxes(0, 1) * np.array(rates)[:, None]
     return np.asarray(np.mean([_compressed(own, feedback) for own in by_rank], axis=0))
@@ -119,11 +116,11 @@ def _diagnose(runs: Any, grads: list[Any], rates: list[float]) -> str | None:
         return returned(result, f"The result needs one vector of {n} finite numbers for each step.")
     if np.count_nonzero(result, axis=1).max() > 1:
         return returned(result, "A vector that top-1 has compressed has at most one nonzero element.")
-    if not _near(result[0], first := _top_1(_mean_message(grads, rates)[0])):
+    if not is_close(result[0], first := _top_1(_mean_message(grads, rates)[0])):
         return returned(result, f"With top-1, the first update should be {literal(first)}.")
     if calls < len(rates) * (len(grads[0]) + 1):
         return returned(result, "It calls `compress` less often than once per step for each rank and the owner.")
-    if _near(total, np.dot(rates, np.mean(grads, axis=1))):
+    if is_close(total, np.dot(rates, np.mean(grads, axis=1))):
         return None
     lost = "it fails" if total is None else "the updates do not add up to the mean gradients times their rates"
     text = f"goes wrong after its first update\nWhen {IDLE_STEPS} steps with zero gradients follow, {lost}."
@@ -135,13 +132,13 @@ def _example(runs: Any, grads: list[Any], rates: list[float]) -> Example:
     result, calls, total = runs if isinstance(runs, list) else (runs, 0, None)
     updates, least = _compressed(_mean_message(grads, rates)), len(rates) * (len(grads[0]) + 1)
     point_to(call=0)
-    if not _near(result, updates):
-        return Example(call, updates, result, "updates", 1e-5)
+    if not is_close(result, updates):
+        return Example(call, updates, result, "updates", TOLERANCE)
     if calls < least:
         return Example(call, Words(f"at least {least}"), calls, "calls of compress")
     point_to(call=1)
     call += f". Then {IDLE_STEPS} steps follow with zero gradients and a rate of 1"
-    return Example(call, np.dot(rates, np.mean(grads, axis=1)), total or NO_RESULT, "sum of the updates", 1e-5)
+    return Example(call, np.dot(rates, np.mean(grads, axis=1)), total or NO_RESULT, "sum of the updates", TOLERANCE)
 
 
 def _mistakes(grads: list[Any], rates: list[float]) -> dict[str, Array]:

@@ -23,6 +23,7 @@ from .._feedback.repeat import capturing_prints
 from .._feedback.report import Report
 from ..exercises import _feedback
 from ..exercises._failure import Failure, exception_of
+from ..exercises._heartbeat import Heartbeat
 from ..exercises.asking import Raised, ask
 from ..exercises.case_checks import is_vector
 from ._magnitudes import is_misscaled, wrong_factor
@@ -188,8 +189,9 @@ def _try(comm, method, first):
     if method.squeeze(np.arange(1.0, 5)) is None:
         return None
     memory, last, totals = Memory(), [], [np.zeros((3, size)) for size in SIZES]
-    trips = []
+    trips, heartbeat = [], Heartbeat()
     for step in range(first, first + STEPS):
+        heartbeat.beat()
         gradients = {i: _gradient(np.arange(size), comm.rank, step) for i, size in enumerate(SIZES)}
         corrected = memory.corrected(gradients)
         last = [*last[1 - SHARED :], [method.compress(x) for x in corrected.values()]]
@@ -199,6 +201,7 @@ def _try(comm, method, first):
         for i, total in enumerate(totals):
             total[1:] += sent[i], gradients[i]
     for messages in itertools.chain(*hand_round(last, comm.rank, comm.size, comm.send, comm.recv)):
+        heartbeat.beat()
         for total, message in zip(totals, messages, strict=True):
             total[0] += method.decompress(message)
     sums = [[*total, memory.owed.get(i, np.full(SIZES[i], np.nan))] for i, total in enumerate(totals)]

@@ -7,6 +7,7 @@ import math
 
 from ...classroom.exercises._cases import split
 from ...classroom.exercises._feedback import point_to
+from ...classroom.exercises._tolerance import TOLERANCE
 from ...classroom.exercises.case_checks import _example_of, results_of
 from ...classroom.exercises.outcome import Outcome, judged, wrong
 from ...training.buckets import ring_seconds, timeline
@@ -51,7 +52,8 @@ def check(exposed, questions=QUESTIONS):
         right = account(*question)
         if isinstance(said, bool) or not isinstance(said, (int, float)):
             return wrong(f"exposed{question} gives {said}, but must return seconds")
-        if not math.isclose(said, right, rel_tol=1e-6):
+        rounding = 1e-6 * question[2]  # of float32, in a formula that subtracts the backward pass
+        if not math.isclose(said, right, rel_tol=TOLERANCE, abs_tol=rounding):
             text = f"{question[0]} buckets: you say {1e3 * said:.3f} ms, but the recurrence gives {1e3 * right:.3f}"
             return wrong(f"{text}{_hint(said, *question)}")
     return Outcome(True, "passed: 35.01, 8.76, 3.51, 0.89 and 0.36 ms for 1, 4, 10, 40 and 100 buckets; never 0")
@@ -70,5 +72,5 @@ def _hint(said, n, nbytes, backward, ranks, alpha, beta):
         (n * one, "That assumes no overlap. All buckets but the last can start during the backward pass."),
     ]
     return next(
-        (f"\n{words}" for guess, words in guesses if math.isclose(said, guess, rel_tol=1e-6, abs_tol=1e-15)), ""
+        (f"\n{words}" for guess, words in guesses if math.isclose(said, guess, rel_tol=TOLERANCE, abs_tol=1e-15)), ""
     )

@@ -6,6 +6,8 @@ what `compress` lets through; and the three ranks that fly off without a memory 
 
 import numpy as np
 
+from ...classroom.exercises._heartbeat import Heartbeat
+from ...classroom.exercises._tolerance import is_close
 from ...classroom.exercises.outcome import Outcome, judged, not_written, wrong
 from ...classroom.exercises.playing import ended_by, takes, two
 from ...compression.sparse import top_k
@@ -60,8 +62,10 @@ def _tell(comm, step, gradients):
         steps[0].append(sent)
         steps[1].append(memory)
     point, memories = np.ones(3), [np.zeros(3) for _ in range(3)]
+    heartbeat = Heartbeat()
     with np.errstate(all="ignore"):
         for _ in range(STEPS):
+            heartbeat.beat()
             pairs = [step(slope(point), mine, compress) for slope, mine in zip(three_slopes(), memories)]
             memories = [np.array(mine) for _, mine in pairs]
             point = point - RATE * sum(np.array(sent) for sent, _ in pairs) / 3
@@ -75,7 +79,7 @@ def _wrong(gradients, sent, kept):
         where = f"in step {number}, with gradient {_shown(grad)} and memory {_shown(owed)}, you send {_shown(out)}"
         if np.count_nonzero(out) > 1:
             return f"{where}\nThat vector is not compressed. Send what `compress` returns."
-        if np.allclose(out + left, grad + owed):
+        if is_close(out + left, grad + owed):
             owed = left
             continue
         text = f"{where} and keep {_shown(left)}: their sum must equal gradient + memory"
@@ -88,7 +92,7 @@ def _wrong(gradients, sent, kept):
         ]
         hint = next((words for guess, words in guesses if np.allclose(left, guess)), None)
         return f"{text}\n{hint}" if hint else text
-    if not np.allclose(sent, _sent_with_a_memory(gradients)):
+    if not is_close(sent, _sent_with_a_memory(gradients)):
         return "nothing is lost, but the residual is never sent\nCompress the sum of gradient and residual."
     return None
 

@@ -7,6 +7,7 @@ against `ringlab.training.sharding.memory`, which the sharded training was measu
 import math
 
 from ...classroom.exercises._feedback import point_to
+from ...classroom.exercises._tolerance import TOLERANCE, is_close
 from ...classroom.exercises.case_checks import _example_of, results_of
 from ...classroom.exercises.outcome import Outcome, judged, wrong
 from ...training.sharding import NAMES, STAGES, memory
@@ -36,15 +37,16 @@ def check(kept, questions=QUESTIONS):
         point_to(example=example(said, *question))
         if isinstance(said, bool) or not isinstance(said, (int, float)):
             return wrong(f"kept{question} gives {said}, but must return a number of bytes")
-        if not math.isclose(said, float(memory(*question)), rel_tol=1e-9):
+        if not is_close(said, float(memory(*question))):
             return wrong(_wrong(said, *question))
     return Outcome(True, "passed: 7.5 billion parameters on 64 devices keep 120, 31.41, 16.64 and 1.875 GB on each")
 
 
 def _wrong(said, params, ranks, stage):
     right = float(memory(params, ranks, stage))
+    digits = 4 if abs(said - right) > 1e-3 * right else 7
     text = f"{NAMES[stage]}, {params} parameters on {ranks}: "
-    text += f"you say {said / 1e9:.4g} GB, it is {right / 1e9:.4g}"
+    text += f"you say {said / 1e9:.{digits}g} GB, it is {right / 1e9:.{digits}g}"
     per, n = said / params, ranks
     guesses = [
         (16 / n, "Only stage 3 shards everything."),
@@ -57,6 +59,6 @@ def _wrong(said, params, ranks, stage):
         (right / params * 1e-9, "Return bytes, not GB."),
     ]
     hint = next(
-        (words for guess, words in guesses if guess is not None and math.isclose(per, guess, rel_tol=1e-9)), None
+        (words for guess, words in guesses if guess is not None and math.isclose(per, guess, rel_tol=TOLERANCE)), None
     )
     return f"{text}\n{hint}" if hint else text
