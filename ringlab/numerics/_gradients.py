@@ -1,18 +1,21 @@
-"""Gradients of any size: a sample of their elements, and counts of overflow and underflow over all of them.
+"""Gradients of any size: errors and counts over all their elements, and a sample to draw.
 
 The caller's arrays are read in blocks and never copied whole, whatever their dtype and strides.
 """
 
 from __future__ import annotations
 
+import contextlib
+import itertools
 import math
-from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Iterator, Sequence
 
 import numpy as np
 
+from ..ranks.progress import Progress
 from ..verdicts import BadInput
 from ..wires.dtypes import dtype_of, format_of
+from ._errors import RangeCounts, Summation, Totals, measure
 from .additions import Array
 from .seeded import uniforms
 
@@ -55,12 +58,21 @@ class Layer:
         text = f"{where} is {block[rank, element]:g}, so its rounding error is undefined"
         return BadInput(text, "give finite numbers that fit in fp32")
 
-    def blocks(self, ranks: int | None = None) -> Iterator[Array]:
-        """Consecutive elements of the first `ranks` ranks, as a row per rank."""
+    def blocks(self, ranks: int | None = None, most: int | None = None) -> Iterator[Array]:
+        """Consecutive elements of the first `ranks` ranks, as a row per rank, in blocks of at most `most` numbers."""
         dtype = np.float32 if all(np.can_cast(array.dtype, np.float32) for array in self._arrays) else np.float64
-        for index in _slices(self._arrays[0].shape, BLOCK // self.ranks):
+        for index in _slices(self._arrays[0].shape, (most or BLOCK) // self.ranks):
             block = np.array([array[index] for array in self._arrays[:ranks]], dtype)
             yield block.reshape(len(block), -1)
+
+    def sharing_ranks(self) -> tuple[int, int] | None:
+        """Two ranks whose nonzero gradients lie in the same memory, if there are any."""
+        ranks = sorted(np.flatnonzero(self.nonzero).tolist(), key=lambda rank: self._arrays[rank].ctypes.data)
+        for one, other in itertools.pairwise(ranks):
+            with contextlib.suppress(np.exceptions.TooHardError):
+                if np.shares_memory(self._arrays[one], self._arrays[other], max_work=1000):  # type: ignore[call-overload]
+                    return one, other
+        return None
 
     def underflows(self, form: str, ranks: int) -> int:
         """How many nonzero inputs the format rounds to zero."""
@@ -103,31 +115,45 @@ def _slices(shape: tuple[int, ...], most: int) -> Iterator[tuple[int | slice, ..
         yield from ((slice(first, first + step),) for first in range(0, shape[0], step))
 
 
-@dataclass(frozen=True)
-class RangeCounts:
-    """Of `sums` elements, `overflows` are not finite. Of `inputs` nonzero inputs, `underflows` round to zero."""
-
-    overflows: int
-    sums: int
-    underflows: int
-    inputs: int
-
-    def __str__(self) -> str:
-        parts = []
-        if self.overflows:
-            parts.append(f"{self.overflows:,} of {self.sums:,} sums overflow")
-        if self.underflows:
-            parts.append(f"{self.underflows:,} of {self.inputs:,} nonzero inputs underflow")
-        return " and ".join(parts) or "all values are in range"
-
-
 class Gradients:
-    """One or several layers, taken as one buffer per rank."""
+    """One or several layers, taken as one buffer per rank. `name` is what a figure calls them."""
 
-    def __init__(self, layers: Sequence[Layer]) -> None:
-        self.layers = layers
+    def __init__(self, layers: Sequence[Layer], name: str = "") -> None:
+        self.layers, self.name = layers, name
+        self.measured: dict[Summation, Totals] = {}
         self.ranks = min(layer.ranks for layer in layers)
         self.size = sum(layer.size for layer in layers)
+        self.used = sum(layer.used for layer in layers)
+
+    def blocks(self, ranks: int | None = None) -> Iterator[Array]:
+        """Consecutive elements of the first `ranks` ranks. Small layers share a block, to save calls."""
+        # Larger blocks are faster, but measuring one takes over ten times its memory.
+        most = min(2 * BLOCK, max(BLOCK // 4, self.size * self.ranks // 64))
+        waiting: list[Array] = []
+        size = 0
+        for layer in self.layers:
+            for block in layer.blocks(ranks or self.ranks, most):
+                if waiting and size + block.size > most:
+                    yield _joined(waiting)
+                    waiting, size = [], 0
+                waiting.append(block)
+                size += block.size
+        yield _joined(waiting)
+
+    def totals(self, summation: Summation) -> Totals:
+        """The errors and counts over all elements. `measure_together` finds many of them in one pass."""
+        if summation not in self.measured:
+            measure_together([self], [summation])
+        return self.measured[summation]
+
+    def largest_sum(self, ranks: int) -> Array:
+        """The inputs of the element whose sum over the first `ranks` ranks has the largest magnitude."""
+        best, inputs = -1.0, np.zeros(self.ranks)
+        for block in self.blocks():
+            sizes = np.abs(block[:ranks].sum(axis=0, dtype=np.float64))
+            if sizes.max() > best:
+                best, inputs = sizes.max(), block[:, sizes.argmax()]
+        return inputs
 
     def sample(self, most: int, seed: int = 0) -> Array:
         """All elements or, if there are more than `most`, a stratified random sample, as a float64 row per rank.
@@ -137,18 +163,18 @@ class Gradients:
         blocks = (block for layer in self.layers for block in layer.blocks())
         if self.size <= most:
             return np.hstack([block[: self.ranks] for block in blocks], dtype=np.float64)
-        used = sum(layer.used for layer in self.layers)
-        if not used:
+        if not self.used:
             return np.zeros((self.ranks, 1))
-        count = min(most, used)
-        edges = np.arange(count + 1) * used // count
+        count = min(most, self.used)
+        edges = np.arange(count + 1) * self.used // count
         chosen = edges[:-1] + (uniforms(seed, count) * np.diff(edges)).astype(np.int64)
         parts, start = [], 0
-        for block in blocks:
-            columns = np.flatnonzero((block != 0).any(axis=0))
-            low, high = np.searchsorted(chosen, [start, start + len(columns)])
-            parts.append(block[: self.ranks, columns[chosen[low:high] - start]])
-            start += len(columns)
+        with Progress("Sampling the gradients", self.size, "elements") as progress:
+            for block in _reported(blocks, progress, 0):
+                columns = np.flatnonzero((block != 0).any(axis=0))
+                low, high = np.searchsorted(chosen, [start, start + len(columns)])
+                parts.append(block[: self.ranks, columns[chosen[low:high] - start]])
+                start += len(columns)
         return np.hstack(parts, dtype=np.float64)
 
     def count(self, form: str, ranks: int, add: Add) -> RangeCounts:
@@ -159,3 +185,34 @@ class Gradients:
             underflows=sum(layer.underflows(form, ranks) for layer in self.layers),
             inputs=sum(int(layer.nonzero[:ranks].sum()) for layer in self.layers),
         )
+
+
+def measure_together(data_sets: Iterable[Gradients], summations: Sequence[Summation]) -> None:
+    """Find the totals of all data sets for all summations, reading each layer once even if several sets hold it."""
+    owners: dict[Layer, list[Gradients]] = {}
+    for gradients in data_sets:
+        gradients.measured |= dict.fromkeys(summations, Totals())
+        for layer in gradients.layers:
+            owners.setdefault(layer, []).append(gradients)
+    groups: dict[tuple[Gradients, ...], list[Layer]] = {}
+    for layer, sets in owners.items():
+        groups.setdefault(tuple(sets), []).append(layer)
+    ranks, done = max(one.ranks for one in summations), 0
+    with Progress("Measuring the errors", sum(layer.size for layer in owners), "elements") as progress:
+        for holders, layers in groups.items():
+            group = Gradients(layers)
+            found = measure(_reported(group.blocks(ranks), progress, done), summations)
+            done += group.size
+            for gradients, (summation, totals) in itertools.product(holders, found.items()):
+                gradients.measured[summation] = gradients.measured[summation].plus(totals)
+
+
+def _joined(blocks: list[Array]) -> Array:
+    return blocks[0] if len(blocks) == 1 else np.hstack(blocks)
+
+
+def _reported(blocks: Iterable[Array], progress: Progress, done: int) -> Iterator[Array]:
+    for block in blocks:
+        yield block
+        done += block.shape[1]
+        progress.reach(done)

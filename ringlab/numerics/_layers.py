@@ -6,11 +6,12 @@ import contextlib
 import itertools
 import re
 import warnings
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 import numpy as np
 
+from ..ranks.progress import Progress
 from ..ranks.reduction import numbers
 from ..verdicts import BadInput, given
 from ..wires.tensors import is_tensor
@@ -35,10 +36,27 @@ def read_layers(data: Any, most_ranks: int) -> dict[Any, Layer]:
     else:
         _check_first_axes({None: data})
         named = _by_layer(_per_rank(data, most_ranks))
-    layers = {name: layer for name, rows in named.items() if (layer := _layer(name, rows))}
+    layers = {}
+    with Progress("Reading the gradients", len(named), "layers") as progress:
+        for done, (name, rows) in enumerate(named.items(), 1):
+            if layer := _layer(name, rows):
+                layers[name] = layer
+            progress.reach(done)
     if not layers:
         raise BadInput("data has 0 elements per rank", "if every gradient is None, call backward() first")
+    _warn_of_shared_memory(layers.values())
     return layers
+
+
+def _warn_of_shared_memory(layers: Iterable[Layer]) -> None:
+    for layer in layers:
+        if ranks := layer.sharing_ranks():
+            warnings.warn(
+                f"ranks {min(ranks)} and {max(ranks)} share the memory of {layer.name or 'their data'}, so they are "
+                "not independent gradients. Give each rank its own copy, for example p.grad.clone().",
+                stacklevel=5,
+            )
+            return
 
 
 def _check_first_axes(named: Mapping[Any, Any]) -> None:

@@ -15,11 +15,13 @@ import numpy as np
 
 from ..algorithms import ALGORITHMS
 from ..algorithms.chunks import bounds
+from ..ranks.progress import Progress
 from ..runs.arguments import algorithm_name, builtin_name
 from ..verdicts import BadInput, given
 from ..verdicts.door import door
 from ..wires.dtypes import dtype_of, format_of
 from ..wires.virtual.wire import VirtualWire
+from ._errors import RangeCounts
 from ._gradients import Gradients
 from ._layers import read_layers
 from .seeded import normals, uniforms
@@ -27,13 +29,14 @@ from .sums import fsum
 
 RANKS = (2, 4, 8, 16, 32, 64, 128)
 DATA = {"uniform": uniforms, "normal": normals}
+HEADING = "RMS backward error (each element's error over its sum|x|)"
 SAVED = Path(__file__).with_name("data") / "drift.json"
 
 
 class Row(NamedTuple):
-    """Errors of one algorithm, dtype and P as shares of sum|x|: root mean square over the elements, and largest.
+    """Backward errors of one algorithm, dtype and P: root mean square over the elements, and largest.
 
-    Infinite when a sum overflowed.
+    An element's backward error is its error over sum|x|. Both are infinite when a sum overflowed.
     """
 
     algorithm: str
@@ -42,11 +45,27 @@ class Row(NamedTuple):
     rms: float
     largest: float
 
+    @property
+    def counts(self) -> RangeCounts | None:
+        """For your own data, the `overflows` among all `sums`, and the `underflows` among all nonzero `inputs`."""
+        return getattr(self, "_counts", None)
+
+
+class _CountedRow(Row):
+    """A row that has counts. They are no field, so that every row unpacks into five values."""
+
+    _counts: RangeCounts
+
+    def __repr__(self) -> str:
+        return repr(Row(*self))
+
 
 class Drift(NamedTuple):
-    """Rounding errors of all-reduces, as `rows` over `n` elements. Prints the RMS.
+    """Backward errors of all-reduces, as `rows` over `n` elements. Prints their root mean square.
 
-    `data` is "uniform", "normal" or "your". The last is followed by lines on the sample, overflow and underflow.
+    A row has `algorithm`, `dtype`, `p`, `rms` and `largest`. For your own data, its `counts` has the `overflows` among
+    all `sums`, and the `underflows` among all nonzero `inputs`. `data` is "uniform", "normal" or "your". The last is
+    followed by the lines that are printed below the table.
     """
 
     rows: tuple
@@ -74,15 +93,18 @@ class Drift(NamedTuple):
         algorithms, dtypes = given.several("algorithms", algorithms, "names"), given.several("dtypes", dtypes, "dtypes")
         ranks = None if ranks is None else given.several("ranks", ranks, "numbers of ranks")
         rows = [row for dtype in dtypes for algorithm in algorithms for row in self.curve(algorithm, dtype)]
-        return self._replace(rows=tuple(row for row in rows if ranks is None or row.p in ranks))
+        return _with_notes(self._replace(rows=tuple(row for row in rows if ranks is None or row.p in ranks)))
 
     def __str__(self):
         names, cells = self.names(), {(f"{row.algorithm} {row.dtype}", row.p): _shown(row.rms) for row in self.rows}
         width = max(map(len, names), default=0) + 3
-        lines = ["P".rjust(5) + "".join(name.rjust(width) for name in names)]
+        lines = [HEADING, "P".rjust(5) + "".join(name.rjust(width) for name in names)]
         for p in sorted({row.p for row in self.rows}):
             lines.append(f"{p:>5}" + "".join(cells.get((name, p), "").rjust(width) for name in names))
-        return "\n".join(lines + self.data.splitlines()[1:])
+        notes = self.data.splitlines()[1:]
+        if self.data in DATA:
+            lines[0] += ", without the rounding of the inputs"
+        return "\n".join(lines + notes)
 
     def __repr__(self):
         return str(self)
@@ -91,6 +113,23 @@ class Drift(NamedTuple):
         """Return the plain data that `saved_drift` reads."""
         rows = [[*row[:3], *(x if math.isfinite(x) else None for x in row[3:])] for row in self.rows]
         return {**self._asdict(), "rows": rows}
+
+
+def _with_notes(drift: Drift) -> Drift:
+    """Describe the sample and the counts of exactly these rows in `data`."""
+    counted = [(row, row.counts) for row in drift.rows if getattr(row, "counts", None)]
+    if not counted:
+        return drift
+    ranks, size = max(row.p for row, _ in counted), counted[0][1].sums
+    notes = [
+        "This is not the typical error, which rl.show_drift gives: here small elements count as much as large ones.",
+        "It includes the rounding of the inputs only where they are subnormal or underflow.",
+    ]
+    if drift.n < size:
+        notes.append(f"It is from a sample of {drift.n:,} of {size:,} elements.")
+    notes.append(f"Over all elements, on {ranks} ranks:")
+    notes += [f"  {row.algorithm} {row.dtype}: {counts}" for row, counts in counted if row.p == ranks]
+    return drift._replace(data="\n".join(["your", *notes]))
 
 
 def _shown(error):
@@ -111,11 +150,12 @@ def saved_drift():
 def measure_drift(
     algorithms=("ring", "tree"), dtypes=("float16", "float32"), ranks=RANKS, n=1024, data="uniform", seed=0
 ):
-    """Simulate all-reduces that accumulate in low precision, and return their errors as a `Drift`.
+    """Simulate all-reduces that accumulate in low precision, and return their backward errors as a `Drift`.
 
     Each element is compared with the exact sum of the inputs as `dtype` represents them, and its error is divided by
     the sum of their magnitudes. For your own data, the error includes what inputs lose by underflow, and a row is
-    infinite if any sum overflows, even outside the sample.
+    infinite if any sum overflows, even outside the sample. Small elements count as much as large ones, so use
+    `rl.show_drift` for the typical error of a model's gradients.
 
     Parameters
     ----------
@@ -157,21 +197,26 @@ def _measure_own(gradients, algorithms, dtypes, ranks, n, seed):
         ranks = [p for p in RANKS if p < gradients.ranks] + [gradients.ranks]
     ranks = _rank_counts(ranks, gradients.ranks, f"the data have {gradients.ranks} ranks")
     sample = gradients.sample(n, seed)
-    rows, notes = [], ["Errors include underflow, and small elements count as much as large ones."]
-    if sample.shape[1] < gradients.size:
-        notes.append(f"They are from a sample of {sample.shape[1]:,} of {gradients.size:,} elements.")
-    notes.append(f"Over all elements, on {max(ranks)} ranks:")
-    for p in ranks:
-        inputs = sample[:p]
-        with np.errstate(all="ignore"):
-            short = [inputs.astype(dtype) for dtype in dtypes]
-        references = [np.where(np.abs(inputs) < format_of(x.dtype).smallest_normal, inputs, x) for x in short]
-        for row in _rows(algorithms, short, references):
-            counts = gradients.count(row.dtype, p, functools.partial(_total, ALGORITHMS[row.algorithm]))
-            rows.append(row._replace(rms=math.inf, largest=math.inf) if counts.overflows else row)
-            if p == max(ranks):
-                notes.append(f"  {row.algorithm} {row.dtype}: {counts}")
-    return Drift(_by_curve(rows), sample.shape[1], "\n".join(["your", *notes]), seed)
+    rows = []
+    with Progress("Measuring the errors", len(ranks) * len(algorithms) * len(dtypes), "results") as progress:
+        for p in ranks:
+            inputs = sample[:p]
+            with np.errstate(all="ignore"):
+                short = [inputs.astype(dtype) for dtype in dtypes]
+            references = [np.where(np.abs(inputs) < format_of(x.dtype).smallest_normal, inputs, x) for x in short]
+            for row in _rows(algorithms, short, references):
+                counts = gradients.count(row.dtype, p, functools.partial(_total, ALGORITHMS[row.algorithm]))
+                rows.append(_counted(row, counts))
+                progress.reach(len(rows))
+    return _with_notes(Drift(_by_curve(rows), sample.shape[1], "your", seed))
+
+
+def _counted(row: Row, counts: RangeCounts) -> Row:
+    if counts.overflows:
+        row = row._replace(rms=math.inf, largest=math.inf)
+    counted = _CountedRow(*row)
+    counted._counts = counts
+    return counted
 
 
 def _rank_counts(ranks, most, advice=None):

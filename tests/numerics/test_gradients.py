@@ -3,13 +3,16 @@
 import functools
 import importlib
 import os
+import pickle
+import re
 
 import numpy as np
 import pytest
 
 import ringlab as rl
-from ringlab.numerics import _gradients, dtype_of, format_of, measure_drift, normals
-from ringlab.numerics._gradients import Gradients, RangeCounts
+from ringlab.numerics import Drift, _gradients, dtype_of, format_of, measure_drift, normals
+from ringlab.numerics._errors import RangeCounts
+from ringlab.numerics._gradients import Gradients
 from ringlab.numerics._layers import read_layers
 from ringlab.verdicts import BadInput
 
@@ -82,11 +85,30 @@ def test_own_data_are_measured_like_generated_data_and_underflow_is_an_error():
     assert measure_drift(data=1e-9 * values).curve(rl.ring_allreduce, "fp16")[-1][2:] == (6, 1, 1)
 
 
-def test_one_outlier_in_a_sample_does_not_decide_between_algorithms():
-    values = np.zeros((9, 20_000))
-    values[:, :100] = normals(0, (9, 100))
-    values[:, 0] = [2048, *[0.75] * 8]
-    assert "A few large elements" in repr(rl.show_drift(values, view="order"))
+def test_a_subset_reports_its_own_counts():
+    values = np.full((4, 100), 3e4)
+    values[3, 0] = 1e-9
+    drift = measure_drift(data=values)
+    for copied in (drift, pickle.loads(pickle.dumps(drift)), Drift(*drift)):
+        assert [row.counts for row in copied.curve("ring", "fp16")] == [
+            RangeCounts(0, 100, 0, 200),
+            RangeCounts(100, 100, 1, 400),
+        ]
+    for subset in (drift.only(dtypes=["fp32"]), drift.only(ranks=[2])):
+        assert not re.search("overflow|inputs underflow", str(subset) + str(subset.to_dict()))
+    assert "ring" not in str(drift.only(["tree"])).split()
+    assert "drifts less" not in str(rl.drift_curves(measure_drift(data=normals(0, (64, 64)))).layout)
+
+
+def test_ranks_that_share_memory_get_a_warning():
+    values = normals(0, (9, 12))
+    for shared in ([*values, values[2]], [{"a": row, "b": values[0, ::2]} for row in values]):
+        with pytest.warns(UserWarning, match=r"ranks \d and \d share the memory") as caught:
+            rl.show_drift(shared, ranks=9, view="rounding")
+        assert [one.filename for one in caught] == [__file__]
+    zeros = np.zeros(12)
+    for separate in (values.T, list(values.T), [values[0], zeros, zeros, None, None]):
+        read(separate)  # a warning would be an error here
 
 
 @pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.LowPrecision")

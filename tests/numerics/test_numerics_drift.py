@@ -84,6 +84,7 @@ def test_what_can_be_read_only_once_is_measured_too():
 
 def test_a_drift_is_a_table_and_has_parts(measured):
     assert str(measured.only(("ring",), ("fp16", "bf16"), (4, 64))) == (
+        "RMS backward error (each element's error over its sum|x|), without the rounding of the inputs\n"
         "    P    ring float16   ring bfloat16\n"
         "    4         3.1e-04         2.5e-03\n"
         "   64         8.9e-04         7.4e-03"

@@ -66,7 +66,17 @@ def test_lines_can_be_seen_on_white_and_on_dark():
 def test_a_drift_that_was_not_measured_is_refused():
     drift = numerics.measure_drift(("ring",), ("fp16",), (2,))
     with pytest.raises(BadInput, match="tree in float16 was not measured"):
-        rl.drift_curves(drift)
+        rl.drift_curves(drift, algorithms=["ring", "tree"])
+
+
+def test_drift_curves_draw_whatever_was_measured():
+    drift = numerics.measure_drift(("star", "halving"), ("bf16", "fp16", "fp32"), (2, 4), n=16)
+    assert [trace["name"].replace(",", "") for trace in rl.drift_curves(drift).data] == drift.only().names()
+    assert [trace["name"] for trace in rl.drift_curves(drift, dtypes=["bf16"]).data] == [
+        "star, bfloat16",
+        "halving, bfloat16",
+    ]
+    assert len(rl.drift_curves().data) == len(rl.drift_curves(numerics.saved_drift()).data) == 4
 
 
 def test_the_ulp_map_of_two_runs(inputs):

@@ -94,7 +94,9 @@ def test_ring_and_tree_are_on_one_scale_and_differ_as_their_runs_do():
     shown, errors = figure(values, "order"), [rms(errors_of_run(name, values, "fp16")) for name in ("ring", "tree")]
     ring, tree = map(spread_of, marks(shown, fill=True))
     assert ring / tree == pytest.approx(errors[0] / errors[1], rel=0.1)
-    assert [percent(error / rms(values.sum(axis=0))) for error in errors] == re.findall(r"[\d.]+%", repr(shown))
+    assert [
+        percent(error / rms(in_format(values, "fp16").astype(float).sum(axis=0))) for error in errors
+    ] == re.findall(r"[\d.]+%", repr(shown))
     assert shown._scene.title.startswith("The tree drifts less")
     assert "about equally" in figure(values, "order", rl.ALGORITHMS["star"])._scene.title
 
@@ -144,7 +146,7 @@ def test_a_sum_that_underflowed_is_drawn_away_from_the_exact_sum(tiny):
 @pytest.mark.parametrize("form", ["bf16", "fp8", "e5m2"])
 def test_other_formats_are_drawn_and_named(form):
     values = default_data()["positive"][:9, :64]
-    error = percent(rms(errors_of_run("ring", values, form)) / rms(values.sum(axis=0)))
+    error = percent(rms(errors_of_run("ring", values, form)) / rms(in_format(values, form).astype(float).sum(axis=0)))
     assert f"{form}: {error}" in repr(rl.show_drift(values, dtype=form, view="spread"))
     for scale in (1, 1e6):
         said = json.dumps(rl.show_drift(scale * values, dtype=form, view="rounding").script_data(), allow_nan=False)
@@ -167,6 +169,7 @@ def test_stagnation_is_named():
 def test_every_data_set_has_its_own_label_and_numbers(names):
     data = {name: numerics.normals(seed, (9, 16)) for seed, name in enumerate(names)}
     (shown,) = rl.show_drift(data, view="rounding").script_data()["figures"]
+    assert all(str(name).strip() in label for name, label in zip(names, shown["menus"][0]["choices"], strict=True))
     assert len(set(shown["menus"][0]["choices"])) == len({one["description"] for one in shown["scenes"]}) == len(names)
 
 

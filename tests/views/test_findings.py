@@ -1,6 +1,7 @@
 """Whatever the data, the words of the cost and drift figures agree with NumPy and with the closed forms."""
 
 import itertools
+import json
 import re
 from xml.etree import ElementTree
 
@@ -81,7 +82,8 @@ def assert_spread_is_true(scene, values, form):
         assert "partly cancel" not in caption or ((ring.made > 0).any(axis=0) & (ring.made < 0).any(axis=0)).any()
         assert f"No addition in {form}" not in caption or not ring.made.any()
     if ring.spoilt and ring.inputs.any():
-        said = re.search(rf"{form}: (\S+)% \(inputs\)", scene["description"])[1].replace("−", "-")
+        labels = json.dumps(scene["marks"], ensure_ascii=False)
+        said = re.search(r'([^"]+)% lost in rounding the inputs', labels)[1].replace("−", "-").replace(",", "")
         assert float(said) == pytest.approx(100 * rms(ring.lost) / rms(values.sum(axis=0)), rel=0.06)
 
 

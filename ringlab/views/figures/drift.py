@@ -22,23 +22,25 @@ from .slider import one_at_a_time, slider
 LINES = {name: colour_of(name) for name in SHORT_NAMES.values()}
 LOOKS = {"ring": ("solid", "circle"), "tree": ("dash", "square")}
 OTHER_LOOKS = (("dot", "diamond"), ("dashdot", "triangle-up"), ("longdash", "x"), ("longdashdot", "star"))
+MEASURED = "measured"
 LOSSY = FAILED
 MOST_ELEMENTS = 64  # of a map with a tree for each: more would be too much to look at, and to save
 LETTERS, RANK = 88, 7  # of the texts side by side below a tree, and of "rank 10"
 
 
 @door
-def drift_curves(drift=None, algorithms=("ring", "tree"), dtypes=("float16", "float32"), limits=False):
-    """Plot rounding error against the number of ranks on log-log axes: a colour per dtype, a dash per algorithm.
+def drift_curves(drift=None, algorithms=MEASURED, dtypes=MEASURED, limits=False):
+    """Plot backward error against the number of ranks on log-log axes: a colour per dtype, a dash per algorithm.
 
-    The text version is a table of the errors.
+    An element's backward error is its error over the sum of its inputs' magnitudes. The text version is a table.
 
     Parameters
     ----------
     drift
         The result of `numerics.measure_drift`. The default is a stored simulation of 2 to 1,024 ranks.
     algorithms, dtypes
-        The curves to draw.
+        The curves to draw. By default, all that were measured; of the stored simulation, the ring and the tree in
+        fp16 and fp32.
     limits
         Also draw the theoretical errors as thin lines, in terms of the unit roundoff u.
     """
@@ -46,6 +48,11 @@ def drift_curves(drift=None, algorithms=("ring", "tree"), dtypes=("float16", "fl
     drift = saved_drift() if drift is None else drift
     if not isinstance(drift, Drift):
         raise BadInput(f"drift={given.shown(drift)} is not a Drift", "give what rl.numerics.measure_drift returned")
+    stored = drift == saved_drift()
+    if isinstance(algorithms, str) and algorithms == MEASURED:
+        algorithms = ("ring", "tree") if stored else None
+    if isinstance(dtypes, str) and dtypes == MEASURED:
+        dtypes = ("float16", "float32") if stored else None
     drift = drift.only(algorithms, dtypes)
     algorithms, dtypes = (list(dict.fromkeys(row[i] for row in drift.rows)) for i in (0, 1))
     data, names, ranks = [], [dtype_of(dtype).name for dtype in dtypes], sorted({row.p for row in drift.rows})
@@ -68,23 +75,25 @@ def drift_curves(drift=None, algorithms=("ring", "tree"), dtypes=("float16", "fl
                     "hovertemplate": f"{algorithm}, {name}<br>P = %{{x}}: %{{y:.1e}}<extra></extra>",
                 }
             )
-    x, y = {**log("ranks (P)"), "tickvals": ranks}, log("RMS error / Σ|x|")
+    x, y = {**log("ranks (P)"), "tickvals": ranks}, log("RMS backward error (error / Σ|x|)")
     origin = "stored simulation" if set(drift.rows) <= set(saved_drift().rows) else "simulated"
-    kind, _, notes = drift.data.partition("\n")
-    if notes:
+    kind = drift.data.partition("\n")[0]
+    if kind == "your":
         origin += f" on {drift.n:,} of their elements"
-    heading = titled(_finding(drift), f"Rounding error of a sum of {kind} inputs ({origin})")
+    heading = titled(_finding(drift, kind), f"Backward error of a sum of {kind} inputs ({origin})")
     look = layout(heading, x, y, height=480 if limits else 420)
-    text = f"error of a sum of P terms as a share of sum|x|, root mean square of {drift.n} elements\n{drift}"
+    text = f"sums of P terms, for {drift.n:,} elements\n{drift}"
     return Figure(text, data, look)
 
 
-def _finding(drift):
+def _finding(drift, kind):
     """What the curves of the first dtype show on the most ranks, or None if they show nothing definite."""
     rows = [row for row in drift.rows if row.dtype == drift.rows[0].dtype]
     form, ranks = short_name(rows[0].dtype), max(row.p for row in rows)
     if overflows := [row.p for row in rows if not math.isfinite(row.rms)]:
         return f"Sums of these inputs overflow {form} on {min(overflows):,} ranks"
+    if kind == "your":  # an unweighted sample cannot tell which algorithm drifts less on the whole
+        return None
     last = sorted((row for row in rows if row.p == ranks), key=lambda row: row.rms)
     if len(last) < 2 or not last[-1].rms:
         return None

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import functools
+import itertools
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 import numpy as np
 
 from ...numerics import normals, uniforms
-from ...numerics._gradients import Gradients, Layer
+from ...numerics._errors import Summation
+from ...numerics._gradients import Gradients, Layer, measure_together
 from ...numerics._layers import read_layers
 from ...numerics.additions import Array
 from ...runs.arguments import resolve
@@ -20,13 +22,14 @@ from ...wires.dtypes import short_name
 from ..scenes.animation import Animation, Data, Menu, scene_figure
 from ..scenes.drift_orders import orders_scene
 from ..scenes.drift_spread import PAIRS, spread_scenes
-from ..scenes.drift_sums import FORMATS, Sums, Traced, size_of_sum, traced
+from ..scenes.drift_sums import FORMATS, Sums, Traced, in_format, traced
 from ..scenes.drift_ticks import ticks_scene
 from ..scenes.scene import Scene
 
 VIEWS = {"rounding": "Why it drifts", "spread": "How far", "order": "Order of additions"}
 RANKS, ALGORITHMS = (4, 8, 16, 32, 64), ("tree", "hierarchical", "star")  # what the menus offer
-MAX_DATA_SETS, MAX_ELEMENTS, MAX_LABEL = 6, 16_384, 24
+MAX_DATA_SETS, MAX_DRAWN, MAX_LABEL = 6, 2048, 120
+LARGE = 16_384  # elements; larger data are taken for real gradients, and open with all their ranks
 DTYPES = (*FORMATS, "fp8", "e5m2")
 
 
@@ -36,21 +39,20 @@ def show_drift(
 ) -> DriftPlayer:
     """Animate how rounding makes the sum of an all-reduce drift.
 
-    The figures follow the first chunk through the additions in an algorithm's trace. A typical error is the root mean
-    square over the chunk's elements, relative to the final sum, and leaves out the rounding of the inputs. Where
-    that loses over three times as much, the figures give this loss instead, marked "inputs". Up to 8 ranks, the results
-    are checked bit for bit against runs on real processes; beyond that they are labelled simulated.
+    The typical error is the norm of the error over the norm of the exact sum. It is computed over all elements, each
+    added in the order of the first chunk, and leaves out the rounding of the inputs. For your own data, the error with
+    that rounding is given too. Up to 8 ranks, the elements that are drawn are checked bit for bit against runs on real
+    processes; beyond that they are labelled simulated.
 
     Parameters
     ----------
     data
         A list with one array, tensor or ``{layer: gradient}`` dict per rank; an array of shape (ranks, elements); or a
-        dict of such arrays or lists by name. P ranks use the first P entries, and None counts as zeros. Above 16,384
-        elements, errors come from a sample, but overflow and underflow are counted over all elements. By default,
-        random numbers.
+        dict of such arrays or lists by name. P ranks use the first P entries, and None counts as zeros. Of more
+        than 2,048 elements, the pictures draw a sample. By default, random numbers.
     ranks
         The number of ranks to start with, from 2 to 64. By default 16, and 32 in the "order" view; or all ranks, if
-        there are fewer or the data are a model's layers or are sampled.
+        there are fewer or the data are a model's layers or have over 16,384 elements.
     algorithm
         The algorithm beside the ring in the "order" view: a name from `rl.ALGORITHMS`, or your own function.
     view
@@ -78,15 +80,12 @@ def show_drift(
     if data is not None:
         wholes = _data_sets(read_layers(data, MAX_RANKS), isinstance(data, Mapping), form)
     most = min([MAX_RANKS // pieces_of(function), *(whole.ranks for whole in wholes.values())])
-    if ranks is None and any(whole.size > MAX_ELEMENTS or len(whole.layers) > 1 for whole in wholes.values()):
+    if ranks is None and any(whole.size > LARGE or len(whole.layers) > 1 for whole in wholes.values()):
         ranks = most
     advice = f"use 2 to {most}: each rank needs a row of data, and traces follow at most {MAX_RANKS} chunks"
     ranks = None if ranks is None else given.whole("ranks", ranks, 2, most, advice)
     counts = [ranks or min(16, most), *(p for p in RANKS if p <= most)]
-    sets = {name: whole.sample(MAX_ELEMENTS) for name, whole in wholes.items()}
-    for name in list(sets)[1:]:
-        if len(next(iter(wholes.values())).layers) > 1 and not size_of_sum(sets[name][:ranks]):
-            del sets[name]  # a layer that these ranks did not use has no relative error
+    sets = {name: whole.sample(MAX_DRAWN) for name, whole in wholes.items()}
     algorithms = [function, *map(resolve, ALGORITHMS)]
     return DriftPlayer(sets, counts, algorithms, True, views, ranks or min(32, most), form, wholes)
 
@@ -105,29 +104,33 @@ def _data_sets(layers: dict[Any, Layer], separate: bool, form: str) -> dict[str,
     names = [name for name, layer in layers.items() if layer.used] or list(layers)[:1]
     sets = {}
     if len(layers) > (MAX_DATA_SETS if separate else 1):
-        sets[f"all {len(layers):,} layers"] = Gradients(list(layers.values()))
+        label = f"all {len(layers):,} layers"
+        sets[label] = Gradients(list(layers.values()), label)
     if len(sets) + len(names) > MAX_DATA_SETS:
         largest = max(names, key=lambda name: layers[name].peaks.sum())
         names.remove(largest)
         names.sort(key=lambda name: layers[name].underflows(form, MAX_RANKS), reverse=True)
         names = [largest, *names[: MAX_DATA_SETS - 2]]
-    return sets | {label: Gradients([layers[name]]) for label, name in zip(_labels(names), names, strict=True)}
+    for label, name in zip(_labels(names, taken=list(sets)), names, strict=True):
+        sets[label] = Gradients([layers[name]], label)
+    return sets
 
 
-def _labels(names: list[Any]) -> list[str]:
-    """Short labels that all differ. Long names keep the part in which they begin to differ."""
-    whole = [" ".join(str(name).encode(errors="replace").decode().split()) for name in names]
-    while max(map(len, whole)) > MAX_LABEL:  # drop modules that all names share, such as "transformer."
-        heads, _, tails = zip(*(name.partition(".") for name in whole), strict=True)
-        if len(set(heads)) > 1 or not all(tails):
-            break
-        whole = list(tails)
-    longest = max(map(len, whole))
-    shared = next((i for i in range(longest) if len({name[i : i + 1] for name in whole}) > 1), 0)
-    skip = max(0, min(shared - 6, longest - MAX_LABEL + 1)) if longest > MAX_LABEL else 0
-    cut = ["…" * (skip > 0) + name[skip:] for name in whole]
-    short = [name if len(name) <= MAX_LABEL else name[: MAX_LABEL - 1] + "…" for name in cut]
-    return short if len(set(short)) == len(short) else [f"{i}: {name}" for i, name in enumerate(short, 1)]
+def _labels(names: list[Any], taken: list[str]) -> list[str]:
+    """The names in full, on one line each. They are numbered if that leaves two alike."""
+    labels = []
+    for name in names:
+        label = " ".join(str(name).encode(errors="replace").decode().split())
+        if len(label) > MAX_LABEL:
+            label = f"{label[: MAX_LABEL // 2]}…{label[-MAX_LABEL // 2 :]}"
+        labels.append(label)
+    if len({*labels, *taken}) < len(labels) + len(taken):
+        return [f"{i}: {label}" for i, label in enumerate(labels, 1)]
+    return labels
+
+
+def _is_zero_sum(values: Array) -> bool:
+    return not in_format(values, "fp32").astype(np.float64).sum(axis=0).any()
 
 
 class DriftPlayer(Animation):
@@ -154,23 +157,55 @@ class DriftPlayer(Animation):
         self._forms = list(dict.fromkeys([*FORMATS, form]))
         beside = {form: "fp16" if form == "fp32" else "fp32"} | dict(PAIRS)
         self._pairs = list(beside.items())
-        self._data, self._real = data or default_data(), real
-        self._own = list(self._data) if data else ["positive"]  # the first and last view have no menu by default
+        self._data, self._real = dict(data or default_data()), real
         self._ranks, self._order_ranks = ranks[0], order_ranks or ranks[0]
-        self._counts = sorted(
-            p for p in {*ranks, self._order_ranks} if all(size_of_sum(x[:p]) for x in self._data.values())
-        )
-        for p in {self._ranks, self._order_ranks}.difference(self._counts):
+        self._counts = sorted({*ranks, self._order_ranks})
+        self._ring, self._others = resolve("ring"), list(dict.fromkeys(algorithms))
+        self._traced = functools.cache(self._trace)
+        self._views = list(views)
+        if self._wholes:
+            measure_together(self._wholes.values(), self._summations())
+        self._leave_out_zero_sums()
+        self._own = list(self._data) if data else ["positive"]  # the first and last view have no menu by default
+        self._first = len(views) - 1 if self._others[0] is not resolve("tree") else 0
+        self._figures = [self._figure(view) for view in views]
+        self._scene = self._opening(self._views[self._first])
+
+    def _summations(self) -> list[Summation]:
+        """All that the figures and the table show, so that one pass over the data measures them."""
+        ring_forms = {"fp32", "fp16" if self._form == "fp32" else self._form, self._form}
+        if "spread" in self._views:
+            ring_forms.update(self._forms)
+        wanted = list(itertools.product([self._ring], self._counts, sorted(ring_forms)))
+        if "order" in self._views:
+            wanted += itertools.product(self._others, [self._order_ranks], [self._form])
+        if len(self._views) > 1:
+            wanted += itertools.product(self._others[:1], [self._order_ranks], self._forms)
+        return [Summation(form, self._traced(function, p).reduction) for function, p, form in wanted]
+
+    def _leave_out_zero_sums(self) -> None:
+        """A sum of zero has no relative error. Drop such layers and numbers of ranks from the menus."""
+        opening = {self._ranks, self._order_ranks}
+        first, *others = self._data
+        if first in self._wholes and len(self._wholes[first].layers) > 1:
+            for name in others:
+                if any(self._sums_to_zero(name, p) for p in opening):
+                    del self._data[name]
+        self._counts = [p for p in self._counts if not any(self._sums_to_zero(name, p) for name in self._data)]
+        for p in opening.difference(self._counts):
             raise BadInput(
                 f"the data of {p} ranks sum to zero in every element, so there is no relative error",
                 "give numbers that do not cancel exactly, and that are not too small for fp32",
             )
-        self._ring, self._others = resolve("ring"), list(dict.fromkeys(algorithms))
-        self._traced = functools.cache(self._trace)
-        self._views = list(views)
-        self._first = len(views) - 1 if self._others[0] is not resolve("tree") else 0
-        self._figures = [self._figure(view) for view in views]
-        self._scene = self._opening(self._views[self._first])
+        for name, values in self._data.items():
+            if _is_zero_sum(values[: self._ranks]):  # the sample has missed the few elements that do not cancel
+                values[:, 0] = self._wholes[name].largest_sum(self._ranks)
+
+    def _sums_to_zero(self, name: str, ranks: int) -> bool:
+        if name not in self._wholes:
+            return _is_zero_sum(self._data[name][:ranks])
+        totals = self._wholes[name].totals(Summation("fp32", self._traced(self._ring, ranks).reduction))
+        return not (totals.exact and totals.original)
 
     def _trace(self, function: Any, ranks: int) -> Traced:
         check = np.hstack([values[:ranks] for values in self._data.values()]) if self._real else None
@@ -221,16 +256,19 @@ class DriftPlayer(Animation):
     def __repr__(self) -> str:
         if len(self._views) == 1:
             return self._scene.description
-        functions, ranks = dict.fromkeys([self._ring, self._others[0]]), self._order_ranks
-        table = [["data", "algorithm", *self._forms]] + [
-            [name, self._traced(f, ranks).name, *(self._sums(f, ranks, name, form).typical() for form in self._forms)]
-            for name in self._data
-            for f in functions
-        ]
+        ranks = self._order_ranks
+        table = [["data", "algorithm", *self._forms, f"{self._form} with inputs"]]
+        notes = []
+        for name, function in itertools.product(self._data, dict.fromkeys([self._ring, self._others[0]])):
+            sums = {form: self._sums(function, ranks, name, form) for form in self._forms}
+            chosen = sums[self._form]
+            table.append([name, chosen.algorithm.name, *(one.typical() for one in sums.values()), chosen.with_inputs()])
+            out_of_range = chosen.counts.overflows or chosen.counts.underflows
+            if name in self._wholes and function is self._ring and out_of_range:
+                notes.append(f"{name}, ring: in {self._form}, {chosen.counts}.")
         widths = [max(map(len, column)) for column in zip(*table, strict=True)]
-        head = f"drift on {ranks} ranks ({self._traced(self._ring, ranks).source}): relative error of the sum"
-        lines = [head, *("  ".join(map(str.ljust, row, widths)).rstrip() for row in table)]
-        for name in self._own:
-            if note := self._sums(self._ring, ranks, name, self._form).note():
-                lines.append(f"{name}, ring:{note}")
-        return "\n".join(lines)
+        head = (
+            f"drift on {ranks} ranks ({self._traced(self._ring, ranks).source}): typical error over all elements. "
+            "Only the last column includes the rounding of the inputs."
+        )
+        return "\n".join([head, *("  ".join(map(str.ljust, row, widths)).rstrip() for row in table), *notes])

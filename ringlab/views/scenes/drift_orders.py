@@ -44,8 +44,8 @@ def orders_scene(pair: tuple[Sums, Sums]) -> Scene:
         colour, centre = colour_of(sums.algorithm.name) or CYAN, histogram.centre
         marks.append(text(centre - HALF, 20, sums.algorithm.name, anchor="start", colour=colour, size=16, bold=True))
         marks += _diagram(sums.algorithm.reduction, centre, colour, np.sqrt(size / largest), times)
-        typical = rms(sums.errors[-1]) / sums.size if sums.typical().endswith("%") else 0
-        marks += histogram.marks(list(zip(times, each, strict=True)), sums.typical(), colour, typical)
+        typical = sums.rms_error / sums.size if sums.label().endswith("%") else 0
+        marks += histogram.marks(list(zip(times, each, strict=True)), sums.label(), colour, typical)
         look = {"anchor": "start", "colour": "soft", "size": 12, "only": "wide"}
         label = "errors in the sample" if sums.sampled else "errors of all elements"
         marks.append(text(centre - HALF, BOTTOM + 17, label, **look))
@@ -53,14 +53,14 @@ def orders_scene(pair: tuple[Sums, Sums]) -> Scene:
     return Scene(
         title,
         f"{ring.ranks} ranks add in {ring.form} ({source}). Each disc is a partial sum, and its area is its size."
-        + ring.note(),
-        f"Typical {ring.form} error on {ring.ranks} ranks ({source}): {results}. {outcome}{ring.note()}",
+        + ring.footnote(),
+        f"Typical {ring.form} error on {ring.ranks} ranks ({source}): {results}. {outcome}{ring.note()}{ring.scope()}",
         HEIGHT,
         ((4, 4), (2, 2)),
         marks,
         steps,
         opens=additions,
-        key=f"{ring.ranks} ranks add in {ring.form}. The area of a disc is the size of a partial sum.{ring.note()}",
+        key=f"{ring.ranks} ranks add in {ring.form}. The area of a disc is the size of a partial sum.{ring.footnote()}",
     )
 
 
@@ -81,29 +81,26 @@ def _verdict(pair: tuple[Sums, Sums], sizes: list[Array]) -> tuple[str, str]:
     lopsided = bool(ring.input_loss) != bool(other.input_loss)  # the inputs dwarf the error of only one
     if not lopsided and (trouble := ring.trouble() or other.trouble()):
         return _shared_trouble(pair) or neutral, trouble
-    ours, theirs = (rms(one.errors[-1]) for one in pair)
-    if lopsided or not (ours and theirs):
-        told = (f"{percent(one.input_loss)}, from the inputs," if one.input_loss else one.typical() for one in pair)
-        outcome = "The typical error is {} for the ring, and {} for the {}.".format(*told, name)
-        comparable = ours != theirs and not (ring.overflowed or other.overflowed)
-        return f"Here the {'ring' if ours < theirs else name} drifts less" if comparable else neutral, outcome
-    if 1 / 1.15 < ours / theirs < 1.15:
+    outcome = f"The typical error is {ring.typical()} for the ring, and {other.typical()} for the {name}."
+    if ring.overflowed or other.overflowed:
+        return neutral, outcome
+    ours, theirs = ring.rms_error, other.rms_error
+    if not (ours or theirs):
+        return neutral, outcome
+    if max(ours, theirs) < 1.15 * min(ours, theirs):
         return f"Here the ring and the {name} drift about equally far", "Their errors differ by less than 15%."
-    if ring.sampled and abs(math.log(ours / theirs)) < 2 * math.hypot(*map(_sampling_error, pair)):
-        return f"This sample cannot tell the ring from the {name}", "A few large elements make up most of the error."
+    if lopsided or not (ours and theirs):
+        if loss := ring.input_loss or other.input_loss:
+            outcome += f" Rounding the inputs loses {percent(loss)} in both."
+        return f"Here the {'ring' if ours < theirs else name} drifts less", outcome
     if ours < theirs:
         return "Here the ring drifts less", f"The error of the {name} is {theirs / ours:.1f} times that of the ring."
     outcome = f"The ring's error is {ours / theirs:.1f} times that of the {name}."
-    if sizes[0].mean() < 1.15 * sizes[1].mean() or ring.errors.shape[1] < MANY:
+    enough = ring.errors.shape[1] >= MANY and ring.representative and other.representative
+    if sizes[0].mean() < 1.15 * sizes[1].mean() or not enough:
         return f"Here the {name} drifts less", outcome
     reason = f"Both make {ring.ranks - 1} additions, but the ring forms more large sums, which lose the most."
     return f"The {name} drifts less, because its partial sums stay smaller", f"{reason} {outcome}"
-
-
-def _sampling_error(sums: Sums) -> float:
-    """The relative standard error of a typical error that is estimated from a sample."""
-    squares = np.square(sums.errors[-1])
-    return float(squares.std() / squares.mean() / (2 * math.sqrt(len(squares))))
 
 
 def _shared_trouble(pair: tuple[Sums, Sums]) -> str | None:

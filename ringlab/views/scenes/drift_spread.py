@@ -46,15 +46,17 @@ def _scene(pair: tuple[Sums, Sums], panels: list[Histogram]) -> Scene:
     source, trouble = first.algorithm.source, first.trouble() or pair[1].trouble()
     return Scene(
         _title(first),
-        f"Each line is the rounding error of one element on its way round the ring ({drawn}{source}).{first.note()}",
+        f"Each line is the rounding error of one element on its way round the ring ({drawn}{source})."
+        + first.footnote(),
         f"Rounding errors of the sum on a ring of {ranks} ranks ({source}). {results} {trouble or ''}".strip()
-        + first.note(),
+        + first.note()
+        + first.scope(),
         HEIGHT,
         ((62, 4), (54, 2)),
         marks,
         steps,
         opens=ranks,
-        key="Each line is the rounding error of one element on its way round the ring." + first.note(),
+        key="Each line is the rounding error of one element on its way round the ring." + first.footnote(),
     )
 
 
@@ -66,6 +68,8 @@ def _title(sums: Sums) -> str:
         return f"These inputs are too small for {form}"
     if sums.input_loss:
         return f"Here rounding the inputs to {form} loses more than adding them"
+    if not sums.representative:
+        return f"A few elements make up most of the {form} error"
     if sums.sampled and not sums.errors.any():
         return f"In this sample, {form} can store every partial sum"
     if not sums.errors.any():
@@ -74,7 +78,7 @@ def _title(sums: Sums) -> str:
     if min(high, low) >= 0.2 * (high + low) > 0.05:
         return f"Rounding errors in {form} go both ways, and spread out"
     if max(high, low) > 0.5:
-        which = f"Every {form} sum ends" if max(high, low) == 1 else f"Most {form} sums end"
+        which = f"Every {form} sum ends" if max(high, low) == 1 and not sums.sampled else f"Most {form} sums end"
         return f"{which} too {'high' if high > low else 'low'}"
     if high + low < 0.5:
         return f"Here the additions in {form} leave most sums without an error"
@@ -88,6 +92,8 @@ def _roundings(sums: Sums) -> tuple[str, str]:
     made = np.nan_to_num(made, posinf=0, neginf=0)
     if not made.any():
         none = f"No addition {'before the overflow' if sums.overflowed else f'in {sums.form}'} needs rounding."
+        if sums.sampled:
+            none = f"In this sample, no addition in {sums.form} needs rounding."
         return none, none
     up, down = float(np.mean(made > 0)), float(np.mean(made < 0))
     ways = f"In {sums.form}, {percent(up)} of the additions round up and {percent(down)} down"
@@ -146,4 +152,4 @@ def _panel(sums: Sums, histogram: Histogram, ys: Array, steps: list[Step]) -> It
         yield text(centre + half, max(TOP + 8, ys[max(0, min(lost) - 1)] - 6), beyond, **words)
     counts = histogram.counts(errors[-1])
     heights = (BASE - BOTTOM - 8) * counts / max(1, counts.max())
-    yield from histogram.marks([(result.begin, 0 * heights), (result.end, heights)], sums.typical(), colour)
+    yield from histogram.marks([(result.begin, 0 * heights), (result.end, heights)], sums.label(), colour)

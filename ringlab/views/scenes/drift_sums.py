@@ -12,7 +12,8 @@ from typing import Any
 
 import numpy as np
 
-from ...numerics._gradients import Gradients, RangeCounts
+from ...numerics._errors import RangeCounts, Summation, Totals, measure
+from ...numerics._gradients import Gradients
 from ...numerics.additions import Array, Reduction, reduction_of, replay
 from ...runs.probe import pieces_of
 from ...runs.run import run
@@ -81,15 +82,10 @@ def rms(values: Array) -> float:
     return float(np.sqrt(np.mean(np.square(values))))
 
 
-def size_of_sum(values: Array) -> float:
-    """What errors are relative to: the root mean square of the exact sum. It is the same for all formats."""
-    return rms(in_format(values, "fp32").astype(np.float64).sum(axis=0))
-
-
 class Sums:
     """One all-reduce of `values` in one format. Arrays are float64, with a column for each element.
 
-    If `values` were taken from `whole`, overflow and underflow are counted over all of that.
+    If `values` were taken from `whole`, they are only what is drawn: `totals` is over all of `whole`.
 
     Attributes
     ----------
@@ -97,12 +93,23 @@ class Sums:
         The P inputs and then the P - 1 partial sums: as the format holds them, and without rounding the additions.
     errors
         Their difference, which is not finite after an overflow.
+    totals
+        The typical error, and the counts of overflow and underflow.
+    size
+        The unit of the errors that are drawn: the root mean square of the exact sum, before any rounding.
     """
 
     def __init__(self, algorithm: Traced, values: Array, form: str, whole: Gradients | None = None) -> None:
         self._whole = whole
         self.algorithm, self.form, self.ranks, self._values = algorithm, form, len(values), values
-        self.size = size_of_sum(values)
+        summation = Summation(form, algorithm.reduction)
+        self.totals: Totals
+        if whole:
+            self.totals = whole.totals(summation)
+        else:
+            self.totals = measure([np.asarray(values, np.float64)], [summation])[summation]
+        self._population = whole.used if whole and self.sampled else values.shape[1]
+        self.size = math.sqrt(self.totals.original / self._population)
         with np.errstate(all="ignore"):
             replayed = replay(algorithm.reduction, in_format(values, form))
             self.stored, self.exact = replayed.nodes.astype(np.float64), replayed.exact
@@ -119,14 +126,22 @@ class Sums:
         left, right, _ = np.array(self.algorithm.reduction.additions).T
         return self.stored[left], self.stored[right]
 
-    @functools.cached_property
+    @property
     def counts(self) -> RangeCounts:
         """How many sums overflow, and how many inputs underflow."""
-        if self._whole:
-            return self._whole.count(self.form, self.ranks, self.algorithm.reduction)
-        overflows = ~np.isfinite(self.stored[-1])
-        underflows = self.stored[: self.ranks][self._values != 0] == 0
-        return RangeCounts(int(overflows.sum()), overflows.size, int(underflows.sum()), underflows.size)
+        return self.totals.counts
+
+    @property
+    def rms_error(self) -> float:
+        """The root mean square of the additions' errors over all elements, or 0 after an overflow."""
+        if self.overflowed:
+            return 0
+        return math.sqrt(self.totals.from_additions / self._population)
+
+    @property
+    def representative(self) -> bool:
+        """Whether the errors that are drawn are about as large as those of all elements."""
+        return not self.sampled or 0.8 * self.rms_error <= rms(self.errors[-1]) <= 1.25 * self.rms_error
 
     @property
     def sampled(self) -> bool:
@@ -134,14 +149,30 @@ class Sums:
         return bool(self._values.shape[1] < self.counts.sums)
 
     def note(self) -> str:
-        """For a user's data, sentences on the sample and on what leaves the format's range, each after a space."""
-        counts = self.counts
+        """For a user's data, sentences on its name, the sample and what is out of range, each after a space."""
+        if not self._whole:
+            return ""
+        note, counts = "", self.counts
+        if self._whole.name:
+            note += f" Data: {self._whole.name}."
         if self.sampled:
-            sample = f"a sample of {self._values.shape[1]:,} of {counts.sums:,} elements"
-            return f" Errors are from {sample}. Over all elements of {self.ranks} ranks in {self.form}, {counts}."
-        if self._whole and (counts.overflows or counts.underflows):
-            return f" In {self.form}, {counts}."
-        return ""
+            note += f" The picture is from a sample of {self._values.shape[1]:,} of {counts.sums:,} elements."
+        if self.sampled or counts.overflows or counts.underflows:
+            note += f" Over all elements of {self.ranks} ranks in {self.form}, {counts}."
+        return note
+
+    def scope(self) -> str:
+        """After a space, what the typical errors include and, for a user's data, the error with the inputs."""
+        if not self._whole:
+            return " Typical errors leave out the rounding of the inputs."
+        scope = " Typical errors are over all elements, and leave out the rounding of the inputs."
+        if not self.overflowed:
+            scope += f" With it, the {self.algorithm.name}'s error is {self.with_inputs()}."
+        return scope
+
+    def footnote(self) -> str:
+        """What a figure with typical errors says about a user's data."""
+        return self.note() + self.scope() if self._whole else ""
 
     @property
     def overflowed(self) -> float:
@@ -168,10 +199,9 @@ class Sums:
     @property
     def input_loss(self) -> float:
         """The relative error from rounding the inputs if it dwarfs that of the additions, and otherwise 0."""
-        if self.overflowed:
+        if self.overflowed or self.totals.from_inputs <= DWARFS**2 * self.totals.from_additions:
             return 0
-        lost = rms(self.converted)
-        return lost / self.size if lost > DWARFS * rms(self.errors[-1]) else 0
+        return self.totals.input_loss
 
     @functools.cached_property
     def original(self) -> Array:
@@ -185,12 +215,24 @@ class Sums:
         return np.where(underflowed | bool(self.input_loss), self.stored - self.original, self.errors)
 
     def typical(self) -> str:
-        """The final relative error as a percentage, or why there is none."""
+        """The typical error as a percentage, or why there is none. It leaves out the rounding of the inputs."""
         if self.overflowed:
             return "overflow"
         if self.underflowed == 1:
             return "underflow"
-        return f"{percent(self.input_loss)} (inputs)" if self.input_loss else percent(rms(self.errors[-1]) / self.size)
+        if math.isinf(self.totals.typical):  # the rounded inputs cancel exactly
+            return "undefined"
+        return percent(self.totals.typical)
+
+    def with_inputs(self) -> str:
+        """The typical error with the rounding of the inputs."""
+        return "overflow" if self.overflowed else percent(self.totals.with_inputs)
+
+    def label(self) -> str:
+        """What stands below a histogram: the typical error, or the loss from rounding the inputs if that dwarfs it."""
+        if self.input_loss and self.underflowed < 1:
+            return f"{percent(self.input_loss)} (inputs)"
+        return self.typical()
 
     def trouble(self) -> str | None:
         """A sentence on overflow, underflow, the inputs' rounding or stagnation, if one of them dominates."""
@@ -204,7 +246,7 @@ class Sums:
                 f"{_share(self.underflowed)} of the inputs underflow to zero in {self.form} before anything is added."
             )
         if self.input_loss:
-            tiny = np.abs(self._values).max() < format_of(self.form).smallest * 2.0 ** (format_of(self.form).digits - 1)
+            tiny = self._peak() < format_of(self.form).smallest_normal
             inputs = f"The inputs are subnormal in {self.form}, so rounding them" if tiny else None
             return (
                 f"{inputs or f'Rounding the inputs to {self.form}'} changes the sum by {percent(self.input_loss)}. "
@@ -212,8 +254,15 @@ class Sums:
             )
         if self.swamped > 0.5:
             lost = f"{percent(self.swamped)} of the additions lose their smaller operand completely"
+            if self.sampled:
+                return f"The sums of the sample stagnate: in {self.form}, {lost}."
             return f"The sum stagnates: in {self.form}, {lost}."
         return None
+
+    def _peak(self) -> float:
+        if self._whole:
+            return float(max(layer.peaks[: self.ranks].max() for layer in self._whole.layers))
+        return float(np.abs(self._values).max())
 
 
 def _share(fraction: float) -> str:

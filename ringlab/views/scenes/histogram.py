@@ -18,9 +18,12 @@ BIN = 14  # its width
 
 
 def reach_of(every: Iterable[Sums]) -> float:
-    """A round relative error that at most one element in 500 exceeds at any time."""
-    worst = (np.abs(np.nan_to_num(sums.drawn, posinf=0, neginf=0)).max(axis=0) / sums.size for sums in every)
-    most = max(float(np.quantile(one, 0.998, method="higher")) for one in worst) or 1e-3
+    """A round relative error above the typical ones, which at most one element in 500 exceeds at any time."""
+    most = 0.0
+    for sums in every:
+        worst = np.abs(np.nan_to_num(sums.drawn, posinf=0, neginf=0)).max(axis=0)
+        most = max(most, float(np.quantile(worst, 0.998, method="higher")) / sums.size, sums.rms_error / sums.size)
+    most = most or 1e-3
     decade = 10.0 ** math.floor(math.log10(most))
     return next(k * decade for k in (1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10, 12) if k * decade > most)
 
