@@ -286,7 +286,11 @@ REDUCE = {"sum": np.add, "mean": np.add, "max": np.maximum, "min": np.minimum}  
 def viewed(message, adder, integers=True):
     """A message whose data is of the class `adder`, so that `+` means its operation. Labels stay ordinary numbers.
 
-    integers: whether the buffer may hold integers. docs/algorithms.md says which numbers count as labels.
+    integers: whether the buffer may hold integers.
+
+    Every number that is the value of a key in a dict is a label. In a list or tuple inside a dict, integers are labels
+    if the message has an array or the buffer holds floats. Elsewhere, Python integers are labels if the message has an
+    array, except that with an integer buffer a list of nothing but integers is data.
     """
     if isinstance(message, np.ndarray):
         return message.view(adder)
