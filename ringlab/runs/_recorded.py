@@ -1,31 +1,43 @@
-"""From the value logs of the ranks to the `Numbers` of a trace. Values are only selected here, never computed."""
+"""From the value logs of the ranks to the `Numbers` of a trace.
+
+A value is shown if it was read from where the code keeps it, or if the recording confirms it:
+
+1. If the code works in its buffer, the values are the recorded samples of the buffer.
+2. Otherwise they are those that `_confirmed` can confirm, which needs a dry run.
+3. Everything else is masked. The inputs, the messages and what a rank returns are always known.
+"""
 
 import functools
 import itertools
-from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
-from typing import Any
 
 import numpy as np
 
 from ..algorithms.chunks import bounds
 from ..trace._numbers import UNKNOWN, Array, Numbers, RankNumbers, Sample, Step, same_bits
 from ..trace.provenance import Provenance
-from ..wires._value_log import BUFFER, KEPT, RECEIVED, SENT, WIRE_IN, WIRE_OUT, Entries, Sampling, read
-from ..wires.record import SEND
-from ._holdings import Holdings, Sighting, own_terms
+from ..trace.source import is_builtin
+from ..wires._value_log import MANY, Entries, Sampling, read
+from ._confirmed import Evidence, History, confirmed, is_result
+from ._holdings import Holdings
+from ._rank_log import Parts, RankLog, Split
 from .spec import RunSpec
+
+Log = bytes | bytearray | Callable[[], Entries]
 
 
 @dataclass(frozen=True)
 class Logs:
-    """The logs of the recorded ranks, and the sampled elements of each one's arrays before and after the run."""
+    """The logs of the recorded ranks, and the elements at `positions` of each one's arrays before and after the run."""
 
-    logs: Sequence[Any]  # bytes, or a function that returns their entries
+    logs: Sequence[Log]
     plan: Sampling
     size: int
+    op: str
+    builtin: bool
     tapped: bool  # whether a cast or a wrap stood between the algorithm and the wire
+    positions: Array
     inputs: list[Array]
     buffers: list[Array]
     returned: list[Array]
@@ -33,212 +45,204 @@ class Logs:
 
     @classmethod
     def of(
-        cls, spec: RunSpec, logs: Sequence[Any], returned: Sequence[Array] = (), outputs: Sequence[Array] = ()
+        cls, spec: RunSpec, logs: Sequence[Log], returned: Sequence[Array] = (), outputs: Sequence[Array] = ()
     ) -> "Logs | None":
         """Keep what the trace will need, without holding on to large arrays."""
-        plan, size = spec.sampling, spec.buffers[0].size
+        plan, size, builtin = spec.sampling, spec.buffers[0].size, is_builtin(spec.function)
         if plan is None or not logs:
             return None
+        positions = plan.positions
+        if not (plan.whole or builtin) and size % spec.ranks and spec.ranks <= MANY:
+            # Code that cuts the buffer itself moves the edge of a chunk by fewer elements than there are ranks.
+            nearby = np.add.outer(positions, np.arange(-spec.ranks, spec.ranks))
+            positions = np.unique(nearby.clip(0, size - 1))
 
         def sampled(arrays: Sequence[Array]) -> list[Array]:
             found = [UNKNOWN] * plan.ranks
             for rank, array in enumerate(arrays[: plan.ranks]):
                 if array.size == size and array.dtype.kind in "iufcV":
-                    found[rank] = array.flat[plan.positions]
+                    found[rank] = array.flat[positions]
                     if not array.dtype.isnative:
                         found[rank] = found[rank].astype(array.dtype.newbyteorder("="))
             return found
 
+        tapped = bool(spec.wraps or spec.dtypes.cast)
         arrays = map(sampled, (spec.inputs, spec.buffers, returned, outputs))
-        return cls(logs[: plan.ranks], plan, size, bool(spec.wraps or spec.dtypes.cast), *arrays)
+        return cls(logs[: plan.ranks], plan, size, spec.op, builtin, tapped, positions, *arrays)
 
 
 class Recorded:
     """Decodes the logs on first use. `probe` is None unless it knows the chunks of every message."""
 
-    def __init__(self, logs: Logs, probe: Provenance | None, programs: Sequence[Any], nchunks: int) -> None:
-        self.logs, self.probe, self.sampled = logs, probe, not logs.plan.whole
-        self.edges = bounds(logs.size, len(programs), nchunks // len(programs))
+    def __init__(
+        self,
+        logs: Logs,
+        probe: Provenance | None,
+        holdings: list[Holdings],
+        programs: Sequence[Sequence[Sequence[int]]],
+        nchunks: int,
+    ) -> None:
+        self.logs, self.probe, self.holdings, self.sampled = logs, probe, holdings, not logs.plan.whole
+        self.ranks, self.nchunks = len(programs), nchunks
         self.programs = [programs[rank] for rank in range(logs.plan.ranks)]
 
     @functools.cached_property
     def numbers(self) -> Numbers:
-        entries = [log() if callable(log) else read(bytes(log)) for log in self.logs.logs]
-        ranks = [_Rank(self, rank, entries) for rank in range(len(entries))]
-        split = _Split(self.edges, self.logs.plan)
-        if self.probe is not None and not all(rank.fits(split) for rank in ranks):
-            split = self._other_split(ranks)
-        return Numbers(split.edges, [rank.numbers(split) for rank in ranks], self.sampled)
-
-    def _other_split(self, ranks: list["_Rank"]) -> "_Split":
-        """For code that pads or cuts the buffer itself: the split under which ranks first send their own inputs."""
-        size, count = self.logs.size, len(self.edges) - 1
-        longest = -(-size // count)
-        padded = [min(size, chunk * longest) for chunk in range(count + 1)]
-        lengths = dict(pair for rank in ranks for pair in rank.lengths())
-        as_sent = [0, *itertools.accumulate(lengths.get(chunk, 0) for chunk in range(count))]
-        for edges in (as_sent, self.edges, padded):
-            split = _Split(edges, self.logs.plan, padded=True)
-            if edges[-1] == size and (self.logs.plan.whole or edges == self.edges):
-                matches = [match for rank in ranks for match in rank.sends_its_input(split)]
-                if matches and all(matches):
-                    return split
-        return _Split(self.edges, self.logs.plan, in_messages=False)
+        return _Decoder(self).numbers()
 
 
-class _Split:
-    """Cuts buffers and messages into chunks. `padded`: a message may be longer than its chunk."""
+class _Decoder:
+    def __init__(self, run: Recorded) -> None:
+        self.run, self.logs = run, run.logs
+        entries = [log() if callable(log) else read(bytes(log)) for log in run.logs.logs]
+        self.ranks = [RankLog(rank, entries, run.programs[rank], run.probe) for rank in range(len(entries))]
+        self.split, self.parts = self._split()
+        self.in_snapshot = self.split.slices(self.logs.plan.positions)
+        self.in_sample = self.split.slices(self.logs.positions)
 
-    def __init__(self, edges: list[int], plan: Sampling, padded: bool = False, in_messages: bool = True) -> None:
-        self.edges, self._padded, self._in_messages = edges, padded, in_messages
-        cuts = np.searchsorted(plan.positions, edges).tolist()
-        self.slices = list(itertools.starmap(slice, itertools.pairwise(cuts)))
+    def numbers(self) -> Numbers:
+        unwritten = self._unwritten()
+        in_place = self._in_place(unwritten)
+        stores_late = any(any(holdings.late()) for holdings in self.run.holdings)
+        has_bytes = any(array.from_bytes for log in self.ranks for p in range(log.events) for array in log.message(p))
+        histories = None
+        if self.run.probe is not None and (has_bytes or stores_late or not in_place):
+            histories = confirmed([self._evidence(log, unwritten) for log in self.ranks], self.logs.op)
+        reads_bytes = histories is not None  # they are numbers in the buffer's dtype if the sums add up that way
+        if in_place and not (stores_late and histories):
+            histories = [self._read_from_buffer(log) for log in self.ranks]
+        if histories is None:
+            masked = dict.fromkeys(range(self.run.nchunks), UNKNOWN)
+            histories = [[masked] + [{}] * log.events for log in self.ranks]
+        ranks = [self._rank_numbers(log, history, reads_bytes) for log, history in zip(self.ranks, histories)]
+        return Numbers(self.split.edges, ranks, self.run.sampled)
 
-    def buffer(self, sampled: Array) -> list[Array]:
-        return [sampled[where] for where in self.slices]
+    def _split(self) -> tuple[Split, list[list[Parts]]]:
+        """Return the split that fits the most messages, and the chunks in each rank's messages."""
+        size, count = self.logs.size, self.run.nchunks
+        edges = bounds(size, self.run.ranks, count // self.run.ranks)
+        tried = []
+        for lengths in self._candidates([end - begin for begin, end in itertools.pairwise(edges)]):
+            split = Split(lengths, size, self.logs.plan.head)
+            parts = [log.parts(split) for log in self.ranks]
+            misfits = sum(one is None for mine in parts for one in mine)
+            tried.append((misfits, len(tried), split, parts))
+            if not misfits:
+                break
+        _, _, split, parts = min(tried)
+        return split, [[one or {} for one in mine] for mine in parts]
 
-    def message(self, samples: list[Sample], layout: list[Any]) -> dict[int, Array] | None:
-        """Return the chunks in a message, or None if its arrays do not have their sizes."""
-        parts = {}
-        for (head, size), (held, before, after) in zip(samples, layout):
-            at = before
-            for chunk, _ in held:
-                length = self.edges[chunk + 1] - self.edges[chunk]
-                parts[chunk] = head[at : at + length]
-                at += length
-            spare = size - at - after
-            if held and spare and not (self._padded and spare > 0 and len(held) == 1):
-                return None
-        return parts if self._in_messages else None
+    def _candidates(self, usual: list[int]) -> Iterator[list[int]]:
+        """Yield the lengths that the chunks may have: those of `chunks`, or those of code that pads or cuts anew."""
+        yield usual
+        sent = dict(pair for log in self.ranks for pair in log.lengths())
+        for lengths in ([sent.get(chunk, 0) for chunk in range(len(usual))], [usual[0]] * len(usual)):
+            if 0 <= sum(lengths) - self.logs.size < len(usual):
+                yield lengths
 
+    def _chunks(self, sample: Array) -> list[Array]:
+        return [sample[where] for where in self.in_sample]
 
-class _Rank:
-    """Reads the log of one rank."""
+    def _unwritten(self) -> set[int]:
+        """The chunks whose sums the dry run found in the buffer, but which no real rank keeps there.
 
-    def __init__(self, run: Recorded, rank: int, entries: list[Entries]) -> None:
-        self._logs, self._probe, self._rank, self._entries = run.logs, run.probe, rank, entries
-        self._events = len(run.programs[rank])
-        calls = [event[:2] for event in run.programs[rank]]
-        if run.probe is not None:  # a rank that died in a send has logged that message
-            calls = list(zip(run.probe.kinds[rank], run.probe.peers[rank]))
-        counts: Counter[tuple[int, int]] = Counter()
-        self._calls: list[tuple[bool, int, int]] = []
-        for kind, peer in calls:
-            self._calls.append((kind == SEND, peer, counts[kind, peer]))
-            counts[kind, peer] += 1
+        That is so under a homework adapter, and for code that copies its buffer only to pad or convert it.
+        """
+        if self.logs.builtin or self.run.probe is None:
+            return set()
+        start = [self._chunks(buffer) for buffer in self.logs.buffers]
+        if [where.stop - where.start for where in self.in_snapshot] != list(map(len, start[0])):
+            return set(range(self.run.nchunks))  # the samples of the buffer miss the edges of these chunks
+        expected, found = set(), set()
+        for log, holdings in zip(self.ranks, self.run.holdings):
+            last = len(log.calls) - (log.rank in self.run.probe.finished)  # any code may store its result at the end
+            for place in range(min(last, log.events)):
+                before, after = log.snapshot(place - 1), log.snapshot(place)
+                for chunk in holdings.writes[place].keys() - found:
+                    expected.add(chunk)
+                    where = self.in_snapshot[chunk]
+                    if after.size and not same_bits(before[where], after[where]):
+                        found.add(chunk)
+        return {chunk for chunk in expected - found if any(mine[chunk].any() for mine in start)}  # zeros never change
 
-    def fits(self, split: _Split) -> bool:
-        return all(split.message(self._message(place), self._layout(place)) is not None for place in self._sends())
+    def _in_place(self, unwritten: set[int]) -> bool:
+        if self.run.probe is not None:
+            return not unwritten and all(holdings.in_place for holdings in self.run.holdings)
+        return all(map(self._returns_buffer, self.ranks)) and (self.logs.builtin or self._buffers_follow_receives())
 
-    def lengths(self) -> Iterator[tuple[int, int]]:
-        """Yield (chunk, elements) for each array that was sent with one chunk in it."""
-        for place in self._sends():
-            for sample, (held, before, after) in zip(self._message(place), self._layout(place)):
-                if len(held) == 1:
-                    yield held[0][0], max(0, sample.size - before - after)
+    def _returns_buffer(self, log: RankLog) -> bool:
+        last, returned = log.snapshot(log.events - 1), self.logs.returned[log.rank]
+        if not (last.size and returned.size):
+            return True
+        same_elements = np.searchsorted(self.logs.positions, self.logs.plan.positions)
+        return is_result(returned[same_elements], last, self.run.ranks)
 
-    def sends_its_input(self, split: _Split) -> Iterator[bool]:
-        """For each sent chunk that should hold only this rank's input, yield whether it does."""
-        start = split.buffer(self._logs.buffers[self._rank])
-        for place in self._sends():
-            parts = self._parts(place, split)
-            for held, _, _ in self._layout(place):
-                for chunk, terms in held:
-                    if tuple(terms) == (self._rank,):
-                        yield np.array_equal(parts.get(chunk, UNKNOWN), start[chunk], equal_nan=True)
+    def _buffers_follow_receives(self) -> bool:
+        """Without a dry run: whether after each receive a rank changes its buffer, or next sends from it."""
+        receives = changes = 0
+        for log in self.ranks:
+            finished = bool(self.logs.returned[log.rank].size)
+            for place in range(log.events - finished):
+                if log.is_send(place) or {array.size for array in log.message(place)} == {0}:
+                    continue
+                receives += 1
+                after = log.snapshot(place)
+                if not same_bits(log.snapshot(place - 1), after):
+                    changes += 1
+                elif after.size and not self._sends_from_buffer(log, place + 1):
+                    return False
+        return bool(changes or not receives)
 
-    def numbers(self, split: _Split) -> RankNumbers:
-        logs, rank = self._logs, self._rank
-        start = split.buffer(logs.buffers[rank])
+    def _sends_from_buffer(self, log: RankLog, place: int) -> bool:
+        if place == log.events or not log.is_send(place):
+            return False
+        return any(array.in_buffer or not array.size for array in log.message(place))
+
+    def _read_from_buffer(self, log: RankLog) -> History:
+        history: History = []
+        previous = None
+        for place in range(log.events):
+            snapshot = log.snapshot(place)
+            history.append({} if snapshot is previous else dict(enumerate(snapshot[at] for at in self.in_snapshot)))
+            previous = snapshot
+        if self.run.probe is not None:
+            for update, late in zip(history, self.run.holdings[log.rank].late()):
+                update |= dict.fromkeys(late, UNKNOWN)
+        return history
+
+    def _evidence(self, log: RankLog, unwritten: set[int]) -> Evidence:
+        holdings = self.run.holdings[log.rank]
+        kept: list[Parts] = []
+        stored: list[Parts] = []
+        for place, written in enumerate(holdings.writes):
+            kept.append(log.kept(place, self.split) if log.is_send(place) else {})
+            snapshot = log.snapshot(place)
+            readable = written.keys() - unwritten if snapshot.size else ()
+            stored.append({chunk: snapshot[self.in_snapshot[chunk]] for chunk in readable})
+        start, returned = (self._chunks(arrays[log.rank]) for arrays in (self.logs.buffers, self.logs.returned))
+        return Evidence(holdings, start, self.parts[log.rank], kept, stored, returned)
+
+    def _rank_numbers(self, log: RankLog, history: History, reads_bytes: bool) -> RankNumbers:
+        logs, rank = self.logs, log.rank
+        start = self._chunks(logs.buffers[rank])
         held, steps = list(start), []
-        updates = self._watched(split) if self._probe is None else self._followed(self._probe, split)
-        for place, update in enumerate(updates):
-            if place + 1 == self._events and logs.returned[rank].size:
-                update = dict(enumerate(split.buffer(logs.returned[rank])))
+        for place, update in enumerate(history[: log.events]):
+            if place + 1 == log.events and logs.returned[rank].size:
+                update = dict(enumerate(self._chunks(logs.returned[rank])))
             changes = {}
             for chunk, values in update.items():
                 if (values.size or held[chunk].size) and not same_bits(values, held[chunk]):
                     changes[chunk] = held[chunk] = values
-            steps.append(Step(self._on_wire(place), self._parts(place, split), changes))
-        return RankNumbers(split.buffer(logs.inputs[rank]), start, split.buffer(logs.outputs[rank]), steps)
+            steps.append(Step(*self._message(log, place, reads_bytes), changes))
+        return RankNumbers(self._chunks(logs.inputs[rank]), start, self._chunks(logs.outputs[rank]), steps)
 
-    def _watched(self, split: _Split) -> Iterator[dict[int, Array]]:
-        """Yield the chunks after each event. Without a dry run, they are known only if the code works in place."""
-        returned, last = self._logs.returned[self._rank], self._snapshot(self._events - 1)
-        elsewhere = returned.size and last.size and not same_bits(returned, last)
-        previous = None
-        for place in range(self._events):
-            snapshot = UNKNOWN if elsewhere else self._snapshot(place)
-            yield {} if snapshot is previous else dict(enumerate(split.buffer(snapshot)))
-            previous = snapshot
-
-    def _followed(self, probe: Provenance, split: _Split) -> Iterator[dict[int, Array]]:
-        """Yield the chunks after each event, read from the buffer if that has their terms and else where they show."""
-        holdings = Holdings(probe, self._rank)
-        terms: list[Any] = [(self._rank,)] * probe.chunks
-        stored = list(terms)
-        for chunk, contents in probe.changes[self._rank][0]:
-            stored[chunk] = own_terms(contents, chunk)
-        for place in range(self._events):
-            update = {}
-            for chunk, contents in probe.changes[self._rank][place + 1]:
-                stored[chunk] = own_terms(contents, chunk)
-            if self._calls[place][0]:
-                kept = split.message(self._entry(KEPT, place), self._layout(place)) or {}
-                chunks, sent = holdings.messages[place]
-                update = {c: kept[c] for c, whose in zip(chunks, sent or ()) if c in kept and whose == terms[c]}
-                if not holdings.in_place:  # a cast may have rounded the working copy, but not the buffer
-                    for chunk in update:
-                        stored[chunk] = "stale"
-            for chunk in holdings.unseen.get(place, ()):
-                terms[chunk], update[chunk] = None, UNKNOWN
-            for chunk, seen in holdings.changes[place].items():
-                terms[chunk], update[chunk] = seen.terms, self._sighted(chunk, place, seen, holdings, split)
-            snapshot = self._snapshot(place)
-            for chunk, where in enumerate(split.slices):
-                if stored[chunk] == terms[chunk]:
-                    update[chunk] = snapshot[where]
-            yield update
-
-    def _sighted(self, chunk: int, place: int, seen: Sighting, holdings: Holdings, split: _Split) -> Array:
-        """The values of a chunk that changes at `place`."""
-        if seen.where == "sent":
-            return self._parts(seen.place, split).get(chunk, UNKNOWN)
-        chunks, came = holdings.messages[place]
-        if (chunk, seen.terms) in zip(chunks, came or ()):  # a copy, which may be scaled before it shows again
-            return self._parts(place, split).get(chunk, UNKNOWN)
-        if seen.where == "buffer":
-            return self._snapshot(seen.place)[split.slices[chunk]]
-        return self._logs.returned[self._rank][split.slices[chunk]]
-
-    def _sends(self) -> list[int]:
-        return [place for place in range(self._events) if self._calls[place][0]]
-
-    def _layout(self, place: int) -> list[Any]:
-        if self._probe is None:
-            return []
-        return [(held or (), before, after) for held, before, after in self._probe.layout(self._rank, place)]
-
-    def _entry(self, kind: int, place: int) -> list[Sample]:
-        _, peer, number = self._calls[place]
-        return self._entries[self._rank].get((kind, peer, number), [])
-
-    def _snapshot(self, place: int) -> Array:
-        found = self._entries[self._rank].get((BUFFER, 0, place + 1))
-        return found[0].head if found else UNKNOWN
-
-    def _message(self, place: int) -> list[Sample]:
-        sends, peer, number = self._calls[place]
-        if sends:
-            return self._entry(SENT, place)
-        if self._entries[self._rank].get((RECEIVED, peer, number)) == [] and peer < len(self._entries):
-            return self._entries[peer].get((SENT, self._rank, number), [])  # it was streamed in
-        return self._entry(RECEIVED, place)
-
-    def _on_wire(self, place: int) -> list[Sample]:
-        if not self._logs.tapped:
-            return self._message(place)
-        return self._entry(WIRE_OUT if self._calls[place][0] else WIRE_IN, place)
-
-    def _parts(self, place: int, split: _Split) -> dict[int, Array]:
-        return split.message(self._message(place), self._layout(place)) or {}
+    def _message(self, log: RankLog, place: int, reads_bytes: bool) -> tuple[list[Sample], Parts]:
+        """Return the `data` and the `parts` of an event, without bytes whose dtype is not confirmed."""
+        arrays, parts = log.message(place), self.parts[log.rank][place]
+        if any(array.from_bytes for array in arrays):
+            reads_bytes &= bool(parts) and all(chunks for chunks, _, _ in log.layout(place))
+            if all(array.from_bytes for array in arrays) and not reads_bytes:
+                parts = {}
+        if self.logs.tapped:
+            arrays = log.on_wire(place)
+        return [Sample(array.head, array.size) for array in arrays if reads_bytes or not array.from_bytes], parts

@@ -13,9 +13,8 @@ from collections.abc import Sequence
 import numpy as np
 
 from ..algorithms.chunks import REDUCE, bounds
-from ..trace._numbers import Sample
 from ..trace.source import is_builtin
-from ..wires._value_log import BUFFER, RECEIVED, SENT, sampling
+from ..wires._value_log import BUFFER, RECEIVED, SENT, Logged, sampling
 from ..wires.dtypes import quiet
 from ..wires.record import RECV, SEND
 
@@ -64,11 +63,11 @@ class _Recorder:
         entries, counts, dtype = {}, {SENT: 0, RECEIVED: 0}, self._live.dtype
         for events, raw in enumerate(self._buffers):
             values = np.frombuffer(raw, dtype).reshape(self._live.shape)[rank][self._used]
-            entries[BUFFER, 0, events] = [Sample(values, len(values))]
+            entries[BUFFER, 0, events] = [Logged(values, len(values))]
         for kind, peers, raw, nbytes in self._messages:
             size = _item(nbytes, rank) // dtype.itemsize
             head = np.frombuffer(raw, dtype).reshape(self._ranks, -1)[rank, :size]
-            entries[kind, _item(peers, rank), counts[kind]] = [Sample(head, size)]
+            entries[kind, _item(peers, rank), counts[kind]] = [Logged(head, size)]
             counts[kind] += 1
         return entries
 

@@ -11,7 +11,7 @@ from ..trace.trace import Trace
 from ..verdicts import locations
 from ..wires.record import RECV, SEND, More
 from ..wires.virtual.rounds import connected, rounds_of
-from ._holdings import Holdings
+from ._holdings import holdings_of
 from ._recorded import Recorded
 
 KINDS = {SEND: "send", RECV: "recv"}
@@ -53,16 +53,16 @@ def build(probe, programs, more=(), ended=None, logs=None, **about):
     else:
         starts, rounds = rounds_of(kinds, peers)
     built, decode = [], functools.cache(locations.decode)
+    holdings = holdings_of(probe) if foretold else []
     chunks: tuple
     changes: tuple
     for rank, program in enumerate(programs):
         rows = []
-        holdings = Holdings(probe, rank) if foretold else None
         for i, (kind, peer, line, nbytes, start, end) in enumerate(program):
             chunks, terms, changes = (), None, ()
             if holdings:
-                chunks, terms = holdings.messages[i]
-                changes = tuple([(chunk, seen.terms) for chunk, seen in holdings.changes[i].items()])
+                _, chunks, terms = holdings[rank].messages[i]
+                changes = tuple(holdings[rank].changes[i].items())
             event = Event(rank, KINDS[kind], peer, chunks, terms, nbytes, starts[rank][i], decode(line), start, end)
             rows.append((event, changes))
         built.append(rows)
@@ -75,7 +75,7 @@ def build(probe, programs, more=(), ended=None, logs=None, **about):
         if missing:  # the results belong to a later round
             logs = dataclasses.replace(logs, returned=[UNKNOWN] * ranks, outputs=[UNKNOWN] * ranks)
         followed = probe if foretold and trace.provenance else None
-        trace._attach(Recorded(logs, followed, programs, trace.nchunks), logs.plan.ranks)
+        trace._attach(Recorded(logs, followed, holdings, programs, trace.nchunks), logs.plan.ranks)
     return trace
 
 
@@ -84,7 +84,8 @@ def _lead_to(trace, ended):
 
     They do not where a sum was rounded away or wrapped around, and where code scales its chunks.
     """
-    terms = [[np.bincount(held, minlength=trace.ranks) for held in row] for row in trace.holds(trace.rounds - 1)]
+    last = trace.holds(trace.rounds - 1)
+    terms = [[np.bincount(held or (), minlength=trace.ranks) for held in row] for row in last]
     counts, values = np.array(terms), np.array(trace.values).T
     if trace.op in ("max", "min"):
         nobody = -np.inf if trace.op == "max" else np.inf

@@ -50,9 +50,7 @@ class Run:
         if not self.trace.missing:
             return self.trace.rounds
         counts = [len(mine) + beyond.events for mine, beyond in zip(self._programs, self._more, strict=True)]
-        kinds, peers = ([[event[i] for event in program] for program in self._programs] for i in range(2))
-        foretold = recording.made_the_calls_of(self._probe, kinds, peers)
-        if not foretold or counts != [len(mine) for mine in self._probe.kinds]:
+        if not self._made_the_calls() or counts != [len(mine) for mine in self._probe.kinds]:
             self.trace.need_whole()
         return self._probe.rounds
 
@@ -62,11 +60,9 @@ class Run:
         text += f"{self.algorithm}, {ranks} over {self.wire}{self._model()}: "
         text += f"{plural(sum(self.messages), 'message')}, {sum(self.sent)} bytes"
         if self.sent and any(self.messages) and not self._foretold():
-            why = (
-                "communicates differently for different data"
-                if self._probe.followed
-                else "sends something other than whole chunks"
-            )
+            why = "sends something other than whole chunks"
+            if self._probe.followed and not self._made_the_calls():
+                why = "communicates differently for different data"
             return f"{text}, {self.words} (contributions not traced: it {why})"
         return f"{text}, {self.words}"
 
@@ -79,6 +75,10 @@ class Run:
         if self.network.name:
             return f" ({self.network.name}, {what})"
         return "" if simulated else f" ({what})"
+
+    def _made_the_calls(self):
+        kinds, peers = ([[event[i] for event in program] for program in self._programs] for i in range(2))
+        return recording.made_the_calls_of(self._probe, kinds, peers)
 
     def _foretold(self):
         return self._probe is None or self.trace.provenance

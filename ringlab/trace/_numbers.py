@@ -107,4 +107,8 @@ def _joined(samples: Sequence[Sample], default: np.dtype[Any]) -> Array:
     fill = 0 if dtype.kind in "iu" else np.nan
     values[missing] = fill  # code that drops the mask must not see a plausible float
     masked: Any = np.ma.MaskedArray
+    if dtype.type.__module__ == "ml_dtypes":
+        from ._masked import NarrowMaskedArray  # numpy.ma is slow to import
+
+        masked = NarrowMaskedArray
     return masked(values, missing, fill_value=np.array(fill, dtype))  # type: ignore[no-any-return]

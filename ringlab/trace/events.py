@@ -16,7 +16,14 @@ class _Fields(NamedTuple):
     end: float
 
 
-class Event(_Fields):
+class _Labelled(_Fields):
+    """Has an instance dictionary, which a named tuple lacks."""
+
+
+_attributes = vars(_Labelled)["__dict__"].__get__
+
+
+class Event(_Labelled):
     """One message, seen by its sender ("send") or its receiver ("recv").
 
     chunks: which chunks it carries.  terms[i]: whose gradients are in chunks[i], a sorted tuple of ranks, one
@@ -42,26 +49,40 @@ class Event(_Fields):
         """The numbers that the message carried, after any cast or compression, or None if none were recorded.
 
         It is a flat array, or a tuple of them if the message had several. Labels beside an array are left out. Of a
-        large run only a sample is recorded, and the other elements are masked.
+        large run only a sample is recorded, and the other elements are masked. Bytes are left out unless the run's
+        sums confirm that they hold numbers in the dtype of the buffer.
         """
         if self._recorded is None:
             return None
         record, place = self._recorded
         return record.numbers.data(self.rank, place)
 
+    @property
+    def __dict__(self):
+        """The labels, so that `vars(event)` is plain data."""
+        return {name: value for name, value in _attributes(self).items() if name != "_recorded"}
+
+    def __getstate__(self):
+        return _attributes(self) or None
+
+    def __setstate__(self, state):
+        _attributes(self).update(state)
+
     def __repr__(self):
-        labels = [f", {name}={value!r}" for name, value in vars(self).items() if name != "_recorded"]
+        labels = [f", {name}={value!r}" for name, value in vars(self).items()]
         return super().__repr__()[:-1] + "".join(labels) + ")"
 
 
 def slots(terms, ranks):
     """Whose terms, as fixed slots: '01·3' lacks rank 2, '0123*' is complete, 'r1x2' counts rank 1 twice.
 
-    Above 8 ranks the number of ranks instead.
+    Above 8 ranks the number of ranks instead. '?' for None, which stands for terms that are not known.
 
     >>> slots((0, 1, 3), 4), slots((0, 1, 2, 3), 4), slots((0, 1, 1), 4)
     ('01·3', '0123*', '01·· r1x2')
     """
+    if terms is None:
+        return "?"
     here = set(terms)
     twice = sorted({rank for rank in terms if terms.count(rank) > 1})
     times = {terms.count(rank) for rank in here}

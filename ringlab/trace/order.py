@@ -26,6 +26,9 @@ def sums(programs, chunk):
                 if terms == held[rank] and expression != texts[rank]:
                     texts[rank] = UNKNOWN  # it may have been copied: that changes no terms
         for _, after in [change for change in changes if change[0] == chunk]:
+            if after is None:
+                held[rank], texts[rank] = (), UNKNOWN
+                continue
             copied = _expression(came[rank], after)
             added = _expression(came[rank], _less(after, held[rank]))
             if copied is not None:

@@ -16,7 +16,7 @@ def phase_names(trace: Any) -> dict[str, str]:
 def _scatters(trace: Any) -> bool:
     """Whether the sums are completed on most of the ranks rather than on a few roots."""
     owners: dict[int, int] = {}
-    for event, changes in zip(trace.events, trace.changes, strict=True):
+    for event, changes in zip(trace.events, trace._effects, strict=True):
         for chunk, terms in changes:
             if len(set(terms)) == trace.ranks:
                 owners.setdefault(chunk, event.rank)

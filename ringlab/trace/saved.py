@@ -51,6 +51,7 @@ def fields(data):
     most_rounds = sum(map(len, programs)) + MAX_EMPTY_ROUNDS
     rounds = _whole(data, "rounds", 0, most_rounds)
     _below(max((event.round for program in programs for event, _ in program), default=0), most_rounds, "round")
+    _mark_unknown(programs, data.get("unknown") or [])
     _need(data.get("clock") in (None, "real", "virtual"), f"its clock is {given.shown(data.get('clock'))}")
     if data.get("failure") is None:  # else a rank may have ended before it could note its last message
         _need_senders(programs)
@@ -92,6 +93,29 @@ def _row(row, rank, ranks, nchunks):
     return event, tuple((_below(chunk, nchunks, "chunk"), _terms(part, ranks)) for chunk, part in changes)
 
 
+def unknown_changes(programs):
+    """The [rank, place, chunk] of each change whose terms are not known. In "programs" it has an empty list of them."""
+    return [
+        [rank, place, chunk]
+        for rank, program in enumerate(programs)
+        for place, (_, changes) in enumerate(program)
+        for chunk, terms in changes
+        if terms is None
+    ]
+
+
+def _mark_unknown(programs, unknown):
+    chunks = {}
+    for entry in _list(unknown):
+        _need(_is_list(entry, 3), f"{given.shown(entry)} is not a change")
+        rank = _below(entry[0], len(programs), "rank")
+        place = _below(entry[1], len(programs[rank]), "event")
+        chunks.setdefault((rank, place), set()).add(_below(entry[2], None, "chunk"))
+    for (rank, place), some in chunks.items():
+        event, changes = programs[rank][place]
+        programs[rank][place] = event, tuple((chunk, None if chunk in some else terms) for chunk, terms in changes)
+
+
 def _need_senders(programs):
     """Whatever a rank received, the other has sent: the nth message between two ranks is the same on both sides."""
     sent: dict[tuple, list] = {}
@@ -127,6 +151,8 @@ def _exact_time(value):
 
 
 def _values(values, ranks, nchunks):
+    if nchunks == ranks and _is_list(values, ranks) and isinstance(values[0], (list, tuple)):
+        nchunks *= max(1, len(values[0]) // ranks)  # without a dry run, the pieces of a chunk do not count as chunks
     rows = values is None or (_is_list(values, ranks) and all(_is_list(row, nchunks) for row in values))
     if rows and values is not None:
         values = [[float(x) if x in NON_FINITE else x for x in row] for row in values]

@@ -22,7 +22,8 @@ class Trace:
     algorithm, op
         The names of the algorithm and of the reduction.
     changes
-        For each event, the (chunk, terms) pairs that changed in the rank's buffer after it.
+        For each event, the (chunk, terms) pairs that changed in the rank's buffer after it. The terms are None if
+        they are not known.
     values
         `values[r][c]` is the first element of chunk c of rank r's input. May be None.
     source
@@ -173,6 +174,7 @@ class Trace:
         """Return the terms of each rank and chunk after all messages of `round`, or at the start for -1.
 
         A rank receives in program order, so a message that arrives early counts only after those requested before it.
+        Terms are None where the algorithm keeps a sum outside `chunks` and the run does not show it.
         """
         self.need_provenance()
         round = self._check("round", round, self.rounds, first=-1)
@@ -189,7 +191,8 @@ class Trace:
     def buffers(self, round):
         """Return what each rank held after a round, as recorded on the ranks by `rl.run`.
 
-        A sum that the algorithm keeps outside `chunks` is read from what the rank next sends, stores or returns.
+        A sum that the algorithm keeps outside `chunks` is given only if what the rank sends, stores or returns
+        confirms it. Otherwise it is masked.
 
         Parameters
         ----------
@@ -217,7 +220,7 @@ class Trace:
     def phase(self, round):
         """Return what the receivers do in a round: "adding", "copying", "mixed", or "moving" if no buffer changes."""
         kinds, round = set(), given.whole("round", round, None)
-        for event, changes in zip(self.events, self.changes, strict=True):
+        for event, changes in zip(self.events, self._effects, strict=True):
             if event.kind == "recv" and event.round == round and event.terms is not None:
                 came = dict(zip(event.chunks, event.terms, strict=True))
                 discarded = self._discarded(event)
@@ -226,12 +229,36 @@ class Trace:
                         kinds.add("copying" if came.get(chunk) == terms else "adding")
         return kinds.pop() if len(kinds) == 1 else "mixed" if kinds else "moving"
 
+    @functools.cached_property
+    def _has_unknown(self):
+        """Whether the terms of some chunk are not known at some time."""
+        return any(terms is None for changes in self.changes for _, terms in changes)
+
+    @functools.cached_property
+    def _effects(self):
+        """`changes`, without unknown terms and without those that become known by other means than their message."""
+        if not self._has_unknown:
+            return self.changes
+        effects = {}
+        for program in self._programs:
+            unknown = set()
+            for event, changes in program:
+                came = dict(zip(event.chunks or (), event.terms or ())) if event.kind == "recv" else {}
+                mine = effects[id(event)] = []
+                for chunk, terms in changes:
+                    if terms is None:
+                        unknown.add(chunk)
+                    elif chunk not in unknown or (chunk in came and set(came[chunk]) <= set(terms)):
+                        unknown.discard(chunk)
+                        mine.append((chunk, terms))
+        return [effects[id(event)] for event in self.events]
+
     def _discarded(self, event):
         """If this is a rank's last event: the chunks that it returns with fewer terms than it has had."""
         program = self._programs[event.rank]
         if event is not program[-1][0]:
             return set()
-        before = dict(change for _, changes in program[:-1] for change in changes)
+        before = dict(change for _, changes in program[:-1] for change in changes if change[1] is not None)
         came = list(zip(event.chunks or (), event.terms or ()))
         others = [change for change in program[-1][1] if change not in came]
         return {chunk for chunk, terms in others if terms and set(terms) < set(before.get(chunk, ()))}
@@ -270,7 +297,7 @@ class Trace:
         return _grid(head, [f"rank {rank}" for rank in range(self.ranks)], rows)
 
     def state(self, round):
-        """Return a text table of whose data each chunk holds on each rank.
+        """Return a text table of whose data each chunk holds on each rank, with "?" where that is not known.
 
         Parameters
         ----------
@@ -292,8 +319,10 @@ class Trace:
         everybody = tuple(range(self.ranks))
         if self.ranks == 1:
             return 0
-        for event, changes in zip(self.events, self.changes, strict=True):
+        for event, changes in zip(self.events, self._effects, strict=True):
             if event.kind == "recv" and (chunk, everybody) in [(c, tuple(sorted(t))) for c, t in changes]:
+                if self._has_unknown and (chunk, everybody) in zip(event.chunks, event.terms):
+                    return None  # a copy, from a rank whose sum did not show
                 return event.rank
         self.need_whole()
         return None
@@ -329,9 +358,10 @@ class Trace:
             "nchunks": self.nchunks,
             "rounds": self.rounds,
             "programs": [
-                [[list(event), [[chunk, list(terms)] for chunk, terms in changes]] for event, changes in program]
+                [[list(event), [[chunk, list(terms or ())] for chunk, terms in changes]] for event, changes in program]
                 for program in self._programs
             ],
+            **({"unknown": saved.unknown_changes(self._programs)} if self._has_unknown else {}),
             "values": self.values,
             "source": self.source,
             "failure": self.failure,
@@ -443,6 +473,10 @@ class _Table(str):
 
     __slots__ = ()
 
+    def __new__(cls, text):
+        _register_with_yaml()
+        return super().__new__(cls, text)
+
     def _repr_pretty_(self, printer, cycle):
         printer.text(str(self))
 
@@ -450,6 +484,18 @@ class _Table(str):
         import html
 
         return f'<pre tabindex="0" style="white-space:pre;overflow-x:auto;margin:0">{html.escape(self)}</pre>'
+
+
+@functools.cache
+def _register_with_yaml():
+    """PyYAML refuses to write a subclass of `str` that it has not been told about."""
+    try:
+        from yaml import SafeDumper, representer
+    except ImportError:
+        return
+    for writer in (SafeDumper, representer.SafeRepresenter, representer.Representer):
+        if "yaml_representers" in vars(writer):
+            writer.add_representer(_Table, lambda dumper, table: dumper.represent_str(str(table)))
 
 
 def _grid(head, columns, rows):

@@ -13,8 +13,12 @@ from .tensors import to_numpy
 NUMBERS = (int, float, complex, np.generic, np.ndarray)
 
 
+class FromBytes(np.ndarray):  # type: ignore[type-arg]
+    """Bytes that were read in a dtype which their sender may not have meant."""
+
+
 def payload(message: Any, dtype: np.dtype[Any]) -> list[NDArray[Any]]:
-    """Return the numeric arrays of a message. Bytes are read as `dtype`.
+    """Return the numeric arrays of a message. Bytes are read as `dtype`, into a `FromBytes`.
 
     Single numbers beside an array are labels and are left out. In a message without arrays, they make up one array.
     """
@@ -23,13 +27,17 @@ def payload(message: Any, dtype: np.dtype[Any]) -> list[NDArray[Any]]:
     arrays, scalars = [], []
     parts: list[Any] = []
     map_leaves(parts.append, message, is_leaf=_is_list_of_numbers)
+    if len(parts) > 1 and getattr(parts[-1], "ndim", 0) > 2 and 0 in parts[-1].shape:  # an adapter's envelope
+        parts.pop()
     for leaf in parts:
         with contextlib.suppress(Exception):  # `send` reports a tensor that cannot be converted
             leaf = to_numpy(leaf)
         if isinstance(leaf, np.ndarray) and leaf.ndim:
             arrays.append(np.asarray(leaf))
         elif isinstance(leaf, (bytes, bytearray)):
-            arrays += [np.frombuffer(raw, dtype) for raw in _raw(leaf) if len(raw) % dtype.itemsize == 0]
+            arrays += [
+                np.frombuffer(raw, dtype).view(FromBytes) for raw in _raw(leaf) if len(raw) % dtype.itemsize == 0
+            ]
         elif isinstance(leaf, NUMBERS):
             scalars.append(leaf)
         elif _is_list_of_numbers(leaf):

@@ -17,8 +17,8 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from ..algorithms.chunks import bounds
-from ..trace._numbers import Array, Sample
-from ._payload import payload
+from ..trace._numbers import Array
+from ._payload import FromBytes, payload
 from .dtypes import dtype_of
 from .record import MAX_VALUES
 
@@ -32,9 +32,19 @@ MANY = 64
 # rank's buffer after some number of events, and has no array if that is unchanged.
 SENT, KEPT, WIRE_OUT, WIRE_IN, RECEIVED, BUFFER = range(6)
 ENTRY = struct.Struct("<BiII")  # kind, peer, number of earlier messages with that peer (or of events), arrays
-ARRAY = struct.Struct("<BHQ")  # bytes of the dtype's name, elements kept, elements
+ARRAY = struct.Struct("<BHQ??")  # bytes of the dtype's name, elements kept, and the other fields of `Logged`
 
-Entries = dict[tuple[int, int, int], list[Sample]]  # by the first three fields of ENTRY
+
+class Logged(NamedTuple):
+    """An array in the log."""
+
+    head: Array  # its first elements
+    size: int
+    from_bytes: bool = False  # whether it was bytes, which were read in the dtype of the buffer
+    in_buffer: bool = False  # whether it was sent from the memory of the rank's buffer
+
+
+Entries = dict[tuple[int, int, int], list[Logged]]  # by the first three fields of ENTRY
 
 
 class Sampling(NamedTuple):
@@ -143,7 +153,10 @@ class Recorder:
 
     def _message(self, kind: int, peer: int, message: Any) -> None:
         if self._room > 0:
-            arrays = [_pack(array, self._plan.head) for array in payload(message, self._buffer.dtype)]
+            arrays = []
+            for array in payload(message, self._buffer.dtype):
+                in_buffer = kind == SENT and np.may_share_memory(array, self._buffer)
+                arrays.append(_pack(array, self._plan.head, in_buffer))
             self._add(kind, peer, self._counts[kind, peer], arrays)
 
     def _add(self, kind: int, peer: int, number: int, arrays: Sequence[bytes]) -> None:
@@ -157,30 +170,30 @@ class Recorder:
 def read(log: bytes) -> Entries:
     """Decode a rank's log."""
     entries: Entries = {}
-    buffer: list[Sample] = []
+    buffer: list[Logged] = []
     at = 0
     while at < len(log):
         kind, peer, number, count = ENTRY.unpack_from(log, at)
         at += ENTRY.size
         samples = []
         for _ in range(count):
-            letters, kept, size = ARRAY.unpack_from(log, at)
+            letters, kept, *fields = ARRAY.unpack_from(log, at)
             at += ARRAY.size + letters
             head = np.frombuffer(log, _dtype(log[at - letters : at]), kept, at)
             at += head.nbytes
-            samples.append(Sample(head, size))
+            samples.append(Logged(head, *fields))
         if kind == BUFFER:
             samples = buffer = samples or buffer
         entries[kind, peer, number] = samples
     return entries
 
 
-def _pack(array: Array, most: int) -> bytes:
+def _pack(array: Array, most: int, in_buffer: bool = False) -> bytes:
     head = array if array.size <= most else array.flat[:most]
     if not head.dtype.isnative:
         head = head.astype(head.dtype.newbyteorder("="))
     name = _name(head.dtype)
-    return ARRAY.pack(len(name), head.size, array.size) + name + head.tobytes()
+    return ARRAY.pack(len(name), head.size, array.size, type(array) is FromBytes, in_buffer) + name + head.tobytes()
 
 
 def _peer(rank: Any) -> int:

@@ -136,8 +136,9 @@ def test_the_trace_equals_a_replay(wire, tmp_path, request):
         run = rl.run(ring, inputs, wire=wire, op=op, accumulate=dtype, wire_dtype=cast)
         run.trace.save(tmp_path / "trace.json")
         expected = replay(inputs, cast, add=np.add if op == "sum" else np.maximum, **way)
+        whole = not cast or inputs[0].size > 1  # one number may not reveal whether the cast rounded a private copy
         for trace in (run.trace, rl.load(tmp_path / "trace.json")):
-            assert_replayed(trace, *expected)
+            assert_replayed(trace, *expected, whole)
         assert run.trace.changes == rl.run(styled("in place", **way), ranks=ranks, wire="virtual").trace.changes
 
 

@@ -69,8 +69,9 @@ def test_a_ring_on_a_copy_has_the_default_animation_unless_it_returns_its_input(
         return chunks
 
     assert said(player(algorithm=on_a_copy)) == said(player())
-    *_, last, end = player(algorithm=forgetful)._playback.sentences
-    assert "does not show whether it is used" in last
+    first, *_, last, end = player(algorithm=forgetful)._playback.sentences
+    assert "cannot see all of this code's sums" in first
+    assert last == "Round 5. Rank 1 receives c3."
     assert "0 of 16 chunks are complete. Rank 0 does not return the sums" in end
 
 

@@ -15,7 +15,7 @@ def writes(run):
     trace.need_provenance()
     trace.need_whole()
     grid = [[[] for _ in range(trace.ranks)] for _ in range(trace.nchunks)]
-    for event, changes in zip(trace.events, trace.changes, strict=True):
+    for event, changes in zip(trace.events, trace._effects, strict=True):
         came = dict(zip(event.chunks, event.terms, strict=True))
         for chunk, terms in changes:
             grid[chunk][event.rank].append(f"{'=' if came.get(chunk) == terms else '+'}{event.round}")

@@ -56,7 +56,7 @@ def _hops(trace, chunk):
     for event, changes in zip(trace.events, trace.changes, strict=True):
         if event.kind == "recv" and chunk in event.chunks:
             came = event.terms[event.chunks.index(chunk)]
-            held = dict(changes).get(chunk, came)
+            held = dict(changes).get(chunk) or came
             found.append((event.round, event.peer, event.rank, held, sorted(came) == everybody))
     return found
 

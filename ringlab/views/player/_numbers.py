@@ -1,5 +1,6 @@
 """The recorded numbers of a trace as the texts that the player shows. types.d.ts describes them as `Numbers`."""
 
+import functools
 from collections import defaultdict
 from collections.abc import Iterator
 from typing import Any
@@ -36,6 +37,11 @@ def _has_complex(numbers: Numbers) -> bool:
     return any(array.dtype.kind == "c" for array in arrays)
 
 
+@functools.lru_cache(1024)
+def _decimal_sum(terms: tuple[int, ...]) -> int:
+    return int(sum(10**term for term in terms))
+
+
 class _Encoder:
     def __init__(self, trace: Any, numbers: Numbers) -> None:
         self.trace, self.numbers, self.sizes = trace, numbers, numbers.sizes
@@ -56,8 +62,12 @@ class _Encoder:
             if self.trace.ranks <= FEW:
                 texts["cells"] = [cell for rank in ranks for cell in self._cells(rank)]
                 texts["sampled"] = self.numbers.sampled
-        texts = {name: text for name, text in texts.items() if text}
-        return {"values": values, "numbers": texts} if texts else {"values": values}
+        fields: dict[str, Any] = {"values": values}
+        if texts := {name: text for name, text in texts.items() if text}:
+            fields["numbers"] = texts
+        if any(listed == "?" for cell in texts.get("cells", ()) for _, listed, _ in cell):
+            fields["masked"] = True
+        return fields
 
     def _steps(self, rank: int) -> Iterator[tuple[Any, dict[int, Any], Step, list[Array]]]:
         """Yield each event of a rank, its changes of terms, its numbers, and the chunks before it."""
@@ -71,12 +81,17 @@ class _Encoder:
         """Whether each recorded number of a rank is the sum of 10^r over its terms, so that its digits can be drawn."""
         if set(np.concatenate(self.numbers.ranks[rank].start).tolist()) != {10**rank}:
             return False
-        expected = [10**rank] * len(self.sizes)
-        for _, changes, step, before in self._steps(rank):
+        held = [(rank,)] * len(self.sizes)
+        for event, changes, step, before in self._steps(rank):
             for chunk, terms in changes.items():
-                expected[chunk] = sum([10**term for term in terms])
+                held[chunk] = terms
             for chunk in {*changes, *step.changes}:
-                if not set(step.changes.get(chunk, before[chunk]).tolist()) <= {expected[chunk]}:
+                if held[chunk] is None or not self.sizes[chunk]:  # no digits are drawn
+                    continue
+                if set(step.changes.get(chunk, before[chunk]).tolist()) != {_decimal_sum(held[chunk])}:
+                    return False
+            for chunk, terms in zip(event.chunks, event.terms) if event.kind == "send" else ():
+                if not set(step.parts.get(chunk, UNKNOWN).tolist()) <= {_decimal_sum(terms)}:
                     return False
         return True
 

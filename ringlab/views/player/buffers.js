@@ -12,8 +12,9 @@ const VERBS = { "+": "add", "=": "copy" };
 
 // A chunk at the origin: one segment per rank, rank 0 at the right, so that the segments are the digits of the sum.
 /** @type {(run: Run, plan: Plan, terms: Terms) => SVGElement} */
-function barGlyph({ P }, { rows: { seg, tall, digits } }, { counts, ranks }) {
+function barGlyph({ P }, { rows: { seg, tall, digits } }, { counts, ranks, unknown }) {
   const bar = svg("g", { style: `--digits:${digits}px` }, rect("bar", [0, 0, seg * P, tall], 2));
+  if (unknown) bar.append(label("zero", (seg * P) / 2, tall / 2 + 4, "?", { style: "--digits:11px" }));
   for (let r = P - 1; r >= 0; r--) {
     const [x, n] = [(P - 1 - r) * seg, counts[r]];
     if (n) bar.append(path(n > 1 ? "slot twice" : "slot", boxPath([x, 0, seg, tall]), { fill: `var(--r${r})` }));

@@ -108,6 +108,9 @@ class Captions:
         return f"{cut} It has too few elements to fill them, so {self.named(run.empty)} {verb} empty."
 
     def key(self, what: str) -> str:
+        if self.run.data.get("masked"):
+            rest = "marks the rest with ?" if self.rows else "leaves the rest blank"
+            return f"The trace cannot see all of this code's sums: it shows the messages and {rest}."
         if not self.rows:
             return f"The more ranks' inputs a {what} contains, the stronger its shade."
         if self.rows.get("first"):
@@ -189,6 +192,8 @@ class Captions:
                 before = run.terms[dict(other.landing[3])[chunk]]
         came = run.terms[move.terms[move.chunks.index(chunk)]] if chunk in move.chunks else None
         sign = "=" if came == after else "+" if came and before.counts + came.counts == after.counts else "~"
+        if before.unknown:
+            sign = "~"
         return before, came, after, sign
 
     def _carried(self, move: Move) -> str:
@@ -203,7 +208,7 @@ class Captions:
         if self.known and not changes and not move.chunks:
             return f"{gets} that holds no chunk."
         if move.landing and f"{move.dst} {move.landing[1]}" in run.data.get("unseen", ()):
-            return f"{gets}; the trace does not show whether it is used."
+            return f"{gets}." if run.data.get("masked") else f"{gets}; the trace does not show whether it is used."
         if self.known and not changes:
             return f"{gets}; nothing changes."
         if len({number for _, number in changes}) != 1:
@@ -242,6 +247,8 @@ class Captions:
 
     def contents(self, terms: Terms) -> str:
         ranks = sorted(terms.counts)
+        if terms.unknown:
+            return "not known"
         if terms.complete or not ranks:
             return "complete" if ranks else "something else"
         if terms.most > 1:
@@ -259,7 +266,9 @@ class Captions:
         run, held = self.run, self.run.holds[t + 1]
         owned = [sum(terms.complete for terms in held[r * run.chunks : (r + 1) * run.chunks]) for r in range(run.ranks)]
         where = f"{sum(owned)} of {len(held)} chunks are complete"
-        if set(owned) == {1}:
+        if any(terms.unknown for terms in held):
+            where = f"at least {where}"
+        elif set(owned) == {1}:
             where = "one complete chunk per rank"
         elif sum(owned) == max(owned) == run.chunks:
             where = f"rank {owned.index(run.chunks)} holds the whole sum"
@@ -287,6 +296,8 @@ class Captions:
 
     def outcome(self) -> str:
         held, wrong = self.run.holds[-1], self.run.data.get("wrong")
+        if any(terms.unknown for terms in held):
+            return ""
         counts = {terms.counts[rank] for terms in held for rank in range(self.run.ranks)}
         if max(counts, default=0) > 1:
             return (

@@ -12,7 +12,8 @@ PHASE_LETTERS = {"adding": "a", "copying": "c", "mixed": "m"}  # anything else: 
 def encode(trace, times=False, size=None):
     """The data that `mountRing` of player.js reads.
 
-    Sets of ranks are written once, as "0-2,5x2" (ranks 0 to 2 once, rank 5 twice), and referred to by number.
+    Sets of ranks are written once, as "0-2,5x2" (ranks 0 to 2 once, rank 5 twice), or "?" if not known, and are
+    referred to by number.
     A message is [src, dst, round, chunks, terms, nbytes, line, landing, times]; its landing (None: never taken) is
     [round, place in the receiver's program, line, changes]. `size`: the elements of a buffer, if known.
     """
@@ -45,6 +46,7 @@ def encode(trace, times=False, size=None):
         **({"empty": empty} if (empty := _empty_chunks(trace, size)) else {}),
         **({"missing": trace.missing} if trace.missing else {}),
         **({"unseen": unseen} if (unseen := _unseen(trace)) else {}),
+        **({"masked": True} if trace.provenance and trace._has_unknown else {}),
         **encode_numbers(trace),
     }
 
@@ -52,7 +54,8 @@ def encode(trace, times=False, size=None):
 def _unseen(trace):
     """The receives, as "rank place", that change nothing in the trace but may have changed something on the rank.
 
-    Nothing changed if the rank already held what came, or if it later sends what it held before.
+    Nothing changed if the rank already held what came, or if it later sends what it held before. Also among them are
+    the receives before or after which the terms of a chunk are not known.
     """
     unseen = set()
     for rank in range(trace.ranks if trace.provenance else 0):
@@ -60,6 +63,8 @@ def _unseen(trace):
         waiting = {}  # by chunk, the places of such receives
         for place, (event, changes) in enumerate(trace.by_rank(rank)):
             used = len(changes) > len(trace._discarded(event))
+            if event.kind == "recv" and trace._has_unknown and None in (*held.values(), *dict(changes).values()):
+                unseen.add(f"{rank} {place}")
             for chunk, terms in zip(event.chunks, event.terms):
                 if event.kind == "send" and terms == held[chunk]:
                     unseen.difference_update(waiting.pop(chunk, ()))
@@ -83,6 +88,8 @@ def _counters(trace):
 
 def _terms_text(terms):
     """(0, 1, 2, 5, 5) -> "0-2,5x2"."""
+    if terms is None:
+        return "?"
     counts = {}
     for rank in terms:
         counts[rank] = counts.get(rank, 0) + 1

@@ -9,6 +9,7 @@ import { chunkName } from "./run.js";
 // The class and the opacity of a chunk's cell. At most 16 shades, so that neighbouring cells can share a rectangle.
 /** @type {(terms: Terms[], P: number) => [string, number]} of one chunk, or on average of a rank's buffer */
 export function shadeOf(terms, P) {
+  if (terms.some(({ unknown }) => unknown)) return ["shade", 0];
   if (terms.some(({ most }) => most > 1)) return ["shade twice", 1];
   if (terms.every(({ complete }) => complete)) return ["shade full", 1];
   const count = terms.reduce((sum, { ranks }) => sum + ranks.length, 0) / terms.length;

@@ -56,6 +56,7 @@ export function makeQuiz(run, rank) {
     const since = came ? came.land.t : -1;
     const sent = run.moves.find((m) => m.src === rank && m.t > since && m.t < t && m.chunks.includes(c));
     if (sent) return `you sent it to rank ${sent.dst} in round ${sent.t} already`;
+    if (run.masked) return "your code sends another chunk";
     if (came) return `it came from rank ${came.src} in round ${since}`;
     return "it still holds only your own contribution";
   }

@@ -8,6 +8,7 @@
 /** @type {(text: string, P: number) => Terms} */
 function readTerms(text, P) {
   const counts = new Array(P).fill(0);
+  if (text === "?") return { text, counts, ranks: [], most: 0, complete: false, unknown: true };
   for (const part of text ? text.split(",") : []) {
     const [, from, to, times] = part.match(/^(\d+)(?:-(\d+))?(?:x(\d+))?$/);
     for (let r = +from; r <= +(to ?? from); r++) counts[r] = +(times ?? 1);
@@ -20,7 +21,7 @@ function readTerms(text, P) {
 // How a chunk changed: "=" the message replaced it, "+" the message was added, "~" anything else.
 /** @type {(before: Terms, message: Terms | undefined, after: Terms) => Change["sign"]} */
 function signOf(before, message, after) {
-  if (!message) return "~";
+  if (!message || before.unknown) return "~";
   if (after.text === message.text) return "=";
   return after.counts.every((n, r) => n === before.counts[r] + message.counts[r]) ? "+" : "~";
 }

@@ -16,6 +16,7 @@ class Terms(NamedTuple):
     counts: Counter[int]
     most: int
     complete: bool
+    unknown: bool = False
 
 
 class Move(NamedTuple):
@@ -133,6 +134,8 @@ class Replay:
 def _read_terms(text: str, ranks: int) -> Terms:
     """The terms written as "0-2,5x2"."""
     counts: Counter[int] = Counter()
+    if text == "?":
+        return Terms(counts, 0, False, unknown=True)
     for part in filter(None, text.split(",")):
         span, _, times = part.partition("x")
         first, _, last = span.partition("-")

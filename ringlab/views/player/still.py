@@ -275,6 +275,8 @@ class Frame:
         seg, tall, size = self.rows["seg"], self.rows["tall"], self.rows["digits"]
         fade = f' opacity="{backing:.2f}"' * (backing < 1)
         shapes = path("bar", box(0, 0, seg * self.ranks, tall), fade)
+        if terms.unknown:
+            shapes += text("zero", seg * self.ranks / 2, tall / 2 + 4, "?", ' font-size="11"')
         for rank in range(max(terms.counts, default=-1) + 1):
             count, left = terms.counts[rank], (self.ranks - 1 - rank) * seg
             shapes += path("twice" if count > 1 else f"r{rank}", box(left, 0, seg, tall)) * bool(count)
@@ -315,6 +317,8 @@ class Frame:
 
     def verb(self, move: Move, chunk: int) -> str:
         after = dict(move.landing[3]).get(chunk) if move.landing else None
+        if move.landing and f"{move.dst} {move.landing[1]}" in self.run.data.get("unseen", ()):
+            return ""
         return "" if after is None else "copy" if after == move.terms[move.chunks.index(chunk)] else "add"
 
     def label(self, move: Move) -> str:

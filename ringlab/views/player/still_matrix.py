@@ -10,6 +10,8 @@ from .shapes import box, path, ramp, text
 
 def shade(some: Sequence[Terms], ranks: int) -> tuple[str, float]:
     """The class and opacity of one chunk, or on average of several."""
+    if any(terms.unknown for terms in some):
+        return "shade", 0
     if any(terms.most > 1 for terms in some):
         return "shade twice", 1
     if all(terms.complete for terms in some):

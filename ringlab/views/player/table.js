@@ -9,6 +9,7 @@ import { chunkText } from "./words.js";
 // "0··3", as in trace.table(): the text twin of a glyph.
 /** @type {(run: Run, terms: Terms) => string} */
 function glyphText(run, terms) {
+  if (terms.unknown) return "?";
   const times = terms.most > 1 ? `×${terms.most}` : "";
   const slots = terms.counts.map((n, r) => (n ? r : "·")).join("");
   return `${run.P > 8 ? `${terms.ranks.length} of ${run.P}` : slots}${times}${terms.complete ? "*" : ""}`;

@@ -7,6 +7,7 @@ export interface Terms {
   ranks: number[];
   most: number;
   complete: boolean;
+  unknown?: boolean; // the trace cannot see this sum
 }
 
 /** What a message did to chunk `c` of its receiver; "+" added, "=" replaced, "~" anything else. */
@@ -98,6 +99,7 @@ export interface Run {
   timed: boolean;
   values: (number | string | null | (number | string | null)[])[] | null;
   numbers: Numbers;
+  masked?: boolean; // some sums are not known
   unseen?: string[]; // "rank place" of the receives whose effect is not known
   buffer: number | null;
   source: [line: number, text: string][] | null;

@@ -61,6 +61,7 @@ function repeats({ ranks, counts }) {
 /** @type {(run: Run, terms: Terms) => string} */
 function termsWords(run, terms) {
   const { ranks } = terms;
+  if (terms.unknown) return "not known";
   if (terms.complete) return "complete";
   if (!ranks.length) return "something else";
   if (terms.most > 1) return `but ${repeats(terms)}`;
@@ -75,6 +76,7 @@ export function cellWords(run, held, r, c) {
   const name = `${chunkName(run, c)} on rank ${r}`;
   if (!terms) return name;
   if (run.empty.includes(c)) return `${name}: empty, because the buffer has fewer elements than chunks`;
+  if (terms.unknown) return `${name}: not known`;
   if (terms.complete) return `${name}: all ${plural(run.P, "rank")}, complete`;
   if (!terms.ranks.length) return `${name}: not a sum of the inputs`;
   const there = terms.ranks.length > 8 ? `${terms.ranks.length} ranks` : `rank${terms.ranks.length > 1 ? "s" : ""} ${terms.ranks.join(", ")}`;
@@ -182,7 +184,9 @@ function narrateStart(run) {
 
 // How to read the picture as it is drawn. `what`: the thing that a row stands for.
 /** @type {(run: Run, what: string) => string} */
-function keyOf({ look, P, numbers }, what) {
+function keyOf({ look, P, numbers, masked }, what) {
+  const rest = look === "shades" ? "leaves the rest blank" : "marks the rest with ?";
+  if (masked) return `The trace cannot see all of this code's sums: it shows the messages and ${rest}.`;
   const inputs = Array.from({ length: P }, (_, r) => 10 ** r);
   if (look === "digits") return `Every ${what} must end as ${inputs.join(" + ")} = ${"1".repeat(P)}.`;
   if (look === "first")
@@ -267,7 +271,7 @@ function narrateLanding(run, m, withSender) {
   if (!run.known) return `${gets}.`;
   if (isEmpty(run, m)) return `${gets}, a message without elements.`;
   if (!changes.length && !m.chunks.length) return `${gets} that holds no chunk.`;
-  if (run.unseen?.includes(`${m.dst} ${m.land.seq}`)) return `${gets}; the trace does not show whether it is used.`;
+  if (run.unseen?.includes(`${m.dst} ${m.land.seq}`)) return run.masked ? `${gets}.` : `${gets}; the trace does not show whether it is used.`;
   if (!changes.length) return `${gets}; nothing changes.`;
   const [{ c, after, sign }] = changes;
   if (changes.some((x) => x.sign !== sign || x.after.text !== after.text)) return `${gets}.`;
@@ -312,7 +316,8 @@ function narrateTurn(run, t) {
   held.forEach((terms, i) => (owned[Math.floor(i / run.C)] += terms.complete ? 1 : 0));
   const all = owned.reduce((a, b) => a + b, 0);
   let where = `${all} of ${held.length} chunks are complete`;
-  if (owned.every((n) => n === 1)) where = "one complete chunk per rank";
+  if (held.some((terms) => terms.unknown)) where = `at least ${where}`;
+  else if (owned.every((n) => n === 1)) where = "one complete chunk per rank";
   else if (all === run.C && owned.includes(all)) where = `rank ${owned.indexOf(all)} holds the whole sum`;
   const same = run.neighbours && goesOn(run, t + 1);
   const next = same ? "forwards chunks in the same way, but receivers overwrite" : "distributes the result";
@@ -351,6 +356,7 @@ function traffic(run, bytes) {
 /** @type {(run: Run) => string} */
 function outcome(run) {
   const held = run.holds.at(-1);
+  if (held.some((terms) => terms.unknown)) return "";
   const complete = held.filter((terms) => terms.complete).length;
   const [{ most }] = held;
   if (most > 1 && held.every((terms) => terms.counts.every((n) => n === most)))
@@ -471,6 +477,10 @@ export function historyOf(run, r, c, t, input = String) {
 /** @type {(run: Run, r: number, c: number, t: number, until: number) => { lines: string[], path: number[] }} */
 export function historyWords(run, r, c, t, until) {
   const terms = run.holds[t + 1][r * run.C + c];
+  const seen = run.holds.slice(0, t + 2).every((held) => held.every((some, i) => i % run.C !== c || !some.unknown));
+  const recorded = run.numbers.cells && !terms.unknown ? `. It holds [${recordedText(run, r, c, t + 1, { labels: true })}].` : "";
+  const first = cellWords(run, run.holds[t + 1], r, c) + recorded;
+  if (!seen) return { lines: [first, "The trace cannot see how it was made."], path: [r] };
   const numbers = showsNumbers(run) && valueIn(run, terms, c) != null;
   const input = (rank) => (numbers ? operand(numberText(valueIn(run, run.holds[0][rank * run.C + c], c))) : `rank ${rank}`);
   const { sum, path } = historyOf(run, r, c, t, input);
@@ -482,6 +492,5 @@ export function historyWords(run, r, c, t, until) {
   const later = t < until - 1 ? "It is not forwarded from here." : "";
   const used = next ? `Next: sent to rank ${next.dst} in round ${next.t}.` : later;
   const came = path.length > 1 ? `${made} via rank ${way.join(" → ")}.` : "Nothing has arrived here yet.";
-  const recorded = run.numbers.cells ? `. It holds [${recordedText(run, r, c, t + 1, { labels: true })}].` : "";
-  return { lines: [cellWords(run, run.holds[t + 1], r, c) + recorded, `${came} ${used}`.trim()], path };
+  return { lines: [first, `${came} ${used}`.trim()], path };
 }
