@@ -42,7 +42,7 @@ CASES = [
         {"= 1e-6": "= 50e-6", "P = 64": "P = 48", "100, 1e9": "100, 1e4"},
         "It is a tie",
         ["With 1,000,000 bytes, the tree wins", "on 48 ranks"],  # 6 * (50 + 80) < 14 * (50 + 10)
-        [" 1 µs", "catches up"],
+        [" 1 µs", "close to the fastest"],
     ),
     ("08", {"1e8, -1e8, 1]": "1e4, -1e4, 3]"}, "## What changes", ["Both elements add up to 3.0", ": 1 0 0"], ["1e8"]),
     (

@@ -62,7 +62,7 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     "A requantizing ring": lambda x, y: (
         rises(y["ring"]) and all(y[name][-1] < 1.05 * y[name][0] for name in ("all-gather", "all-to-all"))
     ),
-    "Momentum after compression hurts": lambda x, y: (
+    "Adding momentum makes top-1% training worse": lambda x, y: (
         sorted((name for name in y if "line" not in name), key=lambda name: y[name].min())
         == ["uncompressed + momentum", "top 1%", "uncompressed", "top 1% + momentum"]
     ),
@@ -75,20 +75,20 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     "A crash loses the work": lambda x, y: (
         y["progress"][1:][np.diff(y["progress"]) < 0].tolist() == y["checkpoints"][[0, 2]].tolist() == [10, 30]
     ),
-    "Checkpoints waste least where the terms cross": lambda x, y: (
+    "The best interval balances saving against": lambda x, y: (
         y["total"].argmin() == abs(y["saving"] - y["repeated work"]).argmin()
     ),
     "The ring shrinks only when": lambda x, y: (
         y["spares = 1"][[0, 6, -1]].tolist() == [4, 4, 3] and y["spares = 0"][[0, 6, -1]].tolist() == [4, 3, 2]
     ),
-    "The exponential graph agrees fastest": lambda x, y: (
+    "The ranks agree fastest on the exponential": lambda x, y: (
         y["ring"][-1] > 100 * y["grid"][-1] > 1e4 * y["exponential"][-1]
     ),
     "Random pairs agree fast, even on many ranks": lambda x, y: y["ring"][-1] > 100 * y["random pairs"][20::21].max(),
     "On non-IID data, local steps can slow learning": lambda x, y: (
         y["IID, K = 20"][-1] < 1.1 * y["IID, K = 1"][-1] and y["non-IID, K = 20"][-1] // y["non-IID, K = 1"][-1] == 4
     ),
-    "For large K, FedAvg only averages the minima": lambda x, y: (
+    "With many local steps, FedAvg averages the": lambda x, y: (
         (np.diff(abs(y["FedAvg"] - y["true minimum"])) >= 0).all() and y["FedAvg"][[0, -1]] == pytest.approx([0.8, 0.5])
     ),
     "An absent client can stall": lambda x, y: (
@@ -100,7 +100,7 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
         == {bars(x["sending"])[-1, 1]}  # all replies start when the slowest has sent
     ),
     "For small messages, the tree": lambda x, y: rises(y["ring"] / y["tree"]) and all(y["ring"] > y["tree"]),
-    "The model is most optimistic at medium": lambda x, y: all(
+    "Real times exceed the model most for medium": lambda x, y: all(
         max(y[job][[0, 1, 4, 5]]) < 2 < 3 < min(y[job][2:4]) and round(max(y[job])) == worst
         for job, worst in (("8 hosts", 9), ("256 hosts", 5))
     ),
@@ -115,7 +115,7 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     "Stages wait as the pipeline fills and drains": lambda x, y: (
         seconds_by_lane(x["waiting"], y["waiting"]).tolist() == [90] * 4 and most_held(x) == 8
     ),
-    "The pipeline's depth bounds 1F1B's memory": lambda x, y: most_held(x) == 4,
+    "1F1B holds no more microbatches than": lambda x, y: most_held(x) == 4,
     "More microbatches leave": lambda x, y: rises(-y["formula"]) and y["measured"][-1] < y["measured"][0],
 }
 
@@ -176,7 +176,7 @@ EDITS = [  # the lesson, its cells, the edits, and words of the figure, worked o
     ("18b", ["def run_stage", "def simulate", "busy"], {"= 4, 8": "= 3, 2"}, f"{2 / (2 + 2):.0%} idle"),
     (
         "18b",
-        ["def run_stage", "def simulate", "busy", "warmup", "alternating =", "1F1B's memory"],
+        ["def run_stage", "def simulate", "busy", "warmup", "alternating =", "1F1B holds no more"],
         {"= 4, 8": "= 3, 5"},
         "at most 3 of 5",
     ),

@@ -43,7 +43,7 @@ def marks(lesson, words):
 
 @pytest.mark.parametrize(
     ("lesson", "words"),
-    [("00", "less than two arrays"), ("02", "a star takes"), ("04", "Two directions help only with two interfaces")],
+    [("00", "less than two arrays"), ("02", "star falls further behind"), ("04", "faster only with two interfaces")],
 )
 def test_the_runs_lie_on_the_formulas(lesson, words):
     points = curves(lesson, words, "markers")
@@ -73,22 +73,20 @@ def test_02_the_stars_root_is_the_bottleneck():
     assert numbers("02", "star piles the traffic on its root", r"busiest rank (\S+)") == [2 * 3, 2 * 7, 4 * 7 / 8]
     star, sharded, ring = numbers("02", "spreads the load like a ring", r"busiest rank (\S+)")
     assert sharded == ring < star
-    times = curves("02", "a star takes P times as long", "markers")
+    times = curves("02", "star falls further behind", "markers")
     assert np.diff(times["star"][1]) / np.diff(times["star"][0]) == pytest.approx(2e-3)
     assert times["star"][1] / times["ring"][1] == pytest.approx(times["ring"][0])
 
 
 def test_04_bytes_and_messages():
     assert 1.9 < curves("04", "at most two buffers", "markers")["ring"][1].max() < 2
-    assert numbers("04", "send a chunk equally often", r"(\d) (?:partial|complete)") == [3] * 6
-    text = saved("04", "The less a rank skips")[1]
+    assert numbers("04", "need equally many messages", r"(\d) (?:partial|complete)") == [3] * 6
+    text = saved("04", "skips the shortest chunks")[1]
     assert "3 3 2 2" in text and re.search(r"skips c2 \S+ and c3 \S+ sends (\d+)", text)[1] == "16"
     assert max(map(int, re.findall(r"sends (\d+)", text))) == 16
     assert numbers("04", "sends its buffer only once", r"busiest rank (\S+)") == [3, 3, 2]
     assert numbers("04", "sends its buffer only once", r"busiest link (\S+)") == [1.5, 0.75, 1]
-    one, two, switch = (
-        y[-1] for _, y in curves("04", "Two directions help only with two interfaces", "markers").values()
-    )
+    one, two, switch = (y[-1] for _, y in curves("04", "faster only with two interfaces", "markers").values())
     assert two == pytest.approx(one / 2) and 0.5 < switch / one < 0.6
 
 
@@ -102,10 +100,10 @@ def test_05_who_waits():
 
 
 def test_07_the_ring_needs_large_buffers():
-    times = {name: y for name, (_, y) in curves("07", "catches up on large buffers").items()}
+    times = {name: y for name, (_, y) in curves("07", "ring is close to the fastest").items()}
     assert times["ring"][0] == max(y[0] for y in times.values())
     assert times["ring"][-1] < 1.01 * min(y[-1] for y in times.values())
-    (heat,) = saved("07", "Choose by buffer size")[0]["data"]
+    (heat,) = saved("07", "depends on buffer size")[0]["data"]
     winners = np.array(heat["colorbar"]["ticktext"])[heat["z"]]
     assert set(winners[0]) == {"doubling"}
     assert [p for p, name in zip(heat["x"], winners[-1], strict=True) if name != "ring"] == [4, 8, 16, 32, 64]
@@ -119,7 +117,7 @@ def test_07_the_title_of_a_race_names_its_winner(nbytes, winner):
 
 
 def test_08_order_and_cancellation():
-    assert numbers("08", "add up to 1.0 or to 0.0", r"\n\+ = (\S+)") == [1, 0]
+    assert numbers("08", "gives 1.0, and another 0.0", r"\n\+ = (\S+)") == [1, 0]
     size, error = curves("08", "Cancellation magnifies", "markers")["measured"]
     assert size[np.argsort(np.nan_to_num(error))[-5:]].max() < np.quantile(size, 0.1)
 
@@ -140,7 +138,7 @@ def test_10_overlap():
 
 
 def test_11_scaling():
-    (p, weak), (_, strong), (_, limit) = curves("11", "tends to a speedup of 20").values()
+    (p, weak), (_, strong), (_, limit) = curves("11", "approaches a speedup of 20").values()
     assert limit == pytest.approx(20)
     assert all(weak > 0.95 * p) and 19 < strong.max() < 20
     for _, speedup in curves("11", "more ranks can be slower").values():
@@ -150,9 +148,9 @@ def test_11_scaling():
 
 
 def test_11b_memory():
-    memory = curves("11b", "Only ZeRO-3's memory tends to zero")
+    memory = curves("11b", "Only ZeRO-3 keeps saving memory")
     assert [name for name, (_, y) in memory.items() if y[-1] < 0.99 * y[-2]] == ["ZeRO-3"]
-    (_, held), (_, full) = curves("11b", "its shard, plus one layer").values()
+    (_, held), (_, full) = curves("11b", "one layer's full gradient at a time").values()
     assert held[1::4] == pytest.approx(full[0] / 4, rel=0.01)
     assert sum(held[2::4] - held[0]) == full[0]
     parts = np.array([trace["x"] for trace in saved("11b", "Temporary buffers add")[0]["data"][:4]])
@@ -166,7 +164,7 @@ def test_20_ring_attention():
     assert work("In 4 rounds, every query meets every key").sum() == 24**2
     assert (work("A causal mask gives later tokens more work") > 0).sum(axis=0).tolist() == [1, 2, 3, 4]
     assert not np.ptp(work("Pairing early and late tokens evens the work"), axis=1).any()
-    (n, total), (_, alone) = curves("20", "Enough tokens per rank hide the transfers").values()
+    (n, total), (_, alone) = curves("20", "computation hides the transfers").values()
     assert total[n > 33] == pytest.approx(alone[n > 33]) and all(total[n < 31] > alone[n < 31])
 
 
@@ -174,7 +172,7 @@ def test_21_experts():
     loads = re.findall(r"experts: (\[.*\])", saved("21", "its expert's rank")[1])
     totals = [sum(json.loads(load)) for load in loads]
     assert (totals[0], max(totals), totals[-1]) == (0, 32, 0)
-    imbalance = curves("21", "evens out the load")
+    imbalance = curves("21", "The bias takes the imbalance")
     assert imbalance["busiest expert"][1][0] > 4 and imbalance["busiest expert"][1][-20:].max() < 1.5
 
 
