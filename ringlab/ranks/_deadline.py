@@ -1,4 +1,7 @@
-"""Time limits that stretch on a busy machine, so that a slow process is not taken for one that hangs."""
+"""Time limits that stretch on a busy machine, so that a slow process is not taken for one that hangs.
+
+This is the only place that allows for load. Every limit that stretches is measured on a `LoadClock`.
+"""
 
 import contextlib
 import os
@@ -6,8 +9,10 @@ import threading
 import time
 from collections.abc import Callable, Iterable
 
-from .supervision.cpu_time import ACTIVE, AT_MOST, times_of
+from .supervision.cpu_time import times_of
 
+AT_MOST = 30  # times its limit is all that a process gets, however little of a core it had
+ACTIVE = 0.02  # share of a core above which a process of unknown state counts as wanting one
 SAMPLE_SECONDS = 0.25  # between two readings of the scheduler's statistics; a shorter wait never reads them
 
 
@@ -16,17 +21,23 @@ class LoadClock:
 
     Time in which they ran, slept or were stopped counts, and time in which other programs had the CPU does not. The
     clock is at most `AT_MOST` times slower than the wall clock. The thread that reads it is not one of the workers.
+    It starts at `elapsed`: seconds that have passed unobserved, and that count in full.
     """
 
-    def __init__(self, pids: Callable[[], Iterable[int]]) -> None:
-        self._pids = pids
+    def __init__(self, pids: Callable[[], Iterable[int]], elapsed: float = 0.0) -> None:
+        self._pids, self._elapsed = pids, elapsed
         self._begin = time.monotonic()
         self._first = self._threads()
         self._latest = dict(self._first)  # also of threads that have ended
         self._seconds = 0.0
 
+    @classmethod
+    def of(cls, pid: int, elapsed: float = 0.0) -> "LoadClock":
+        """Return the clock of a single process."""
+        return cls(lambda: [pid], elapsed)
+
     def seconds(self) -> float:
-        """Return the time since the clock was made. It never decreases."""
+        """Return the time that the clock shows. It never decreases."""
         passed, threads = time.monotonic() - self._begin, self._threads()
         self._latest.update(threads)
         ran, waited = [0.0], [0.0]
@@ -42,7 +53,7 @@ class LoadClock:
             counted = computing
         else:
             counted = max(computing, passed - sum(waited))
-        self._seconds = max(self._seconds, min(counted, passed), passed / AT_MOST)
+        self._seconds = max(self._seconds, self._elapsed + min(counted, passed), (self._elapsed + passed) / AT_MOST)
         return self._seconds
 
     def _threads(self) -> dict[tuple[int, str], tuple[str, float, float]]:

@@ -9,8 +9,8 @@ import pytest
 
 import ringlab as rl
 from ringlab.ranks import _deadline, progress
+from ringlab.ranks._deadline import AT_MOST
 from ringlab.ranks.supervision import supervisor
-from ringlab.ranks.supervision.cpu_time import AT_MOST
 
 LIMIT = 60
 

@@ -15,7 +15,6 @@ import pytest
 import ringlab as rl
 from ringlab import verdicts
 from ringlab.programs.team import WIRES, Team
-from ringlab.ranks.supervision.cpu_time import Pulse
 from ringlab.wires.record import EVENTS, PHASE, RECEIVING, own_block
 
 STARTS = ["forkserver", "spawn"] if sys.platform == "linux" else ["spawn"]
@@ -116,12 +115,6 @@ def test_blocking_sends_deadlock_only_when_the_link_is_full():
     assert rl.launch(exchange, 2, "pipe-blocking", args=(1024,)) == [1024] * 2
     with pytest.raises(verdicts.Deadlock):
         rl.launch(exchange, 2, "pipe-blocking", args=(2**20,))
-
-
-@pytest.mark.parametrize(("ran", "idle", "counted"), [(1, 0, 1), (1, 20, 10), (0, 0, 10)])
-def test_starvation_is_estimated_without_proc(ran, idle, counted):
-    readings = iter([{"all": ("?", 5, 100)}, {"all": ("?", 5 + ran, 100 + idle)}])
-    assert Pulse(1, iter([0, 10]).__next__, lambda pid: next(readings)).own_seconds() == counted
 
 
 FROZEN = """

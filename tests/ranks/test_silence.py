@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from ringlab.ranks.supervision import silence
+from ringlab.ranks import _deadline
 from ringlab.ranks.supervision.silence import Silence
 
 STATE = (0, 0, 0, 7, 0, 0)  # as of monitor.Sight: the fourth says how much it has done
@@ -14,18 +14,17 @@ class Clock:
     seconds = 0.0
 
 
+def on_a_core(monkeypatch, clock, share):
+    """Let the rank want a core all the time, and get this share of one."""
+    monkeypatch.setattr(_deadline, "time", SimpleNamespace(monotonic=lambda: clock.seconds))
+    monkeypatch.setattr(_deadline, "times_of", lambda pid: {"main": ("R", share * clock.seconds, 0.0)})
+
+
 def until_blamed(monkeypatch, share, limit, most=1000.0):
     """(seconds until one rank is blamed that gets such a share of a core, when it was asked where it is)."""
     clock, asked = Clock(), []
 
-    class Pulse:
-        def __init__(self, pid):
-            self.begin = clock.seconds
-
-        def own_seconds(self):
-            return share * (clock.seconds - self.begin)
-
-    monkeypatch.setattr(silence, "Pulse", Pulse)
+    on_a_core(monkeypatch, clock, share)
     rank = SimpleNamespace(
         channel=SimpleNamespace(moved=0), process=SimpleNamespace(pid=1), ask=lambda: asked.append(clock.seconds)
     )
@@ -43,7 +42,7 @@ def until_blamed(monkeypatch, share, limit, most=1000.0):
     [
         (1, 5.25, 4.75),  # it had a core all the time
         (0.5, 9.5, 9.0),  # half a second, and then half of nine
-        (0.01, 150.5, 150.25),  # thirty times its limit is all that it gets
+        (0.01, 150.0, 141.0),  # thirty times its limit is all that it gets
     ],
 )
 def test_a_rank_has_its_whole_limit_on_a_core(monkeypatch, share, seconds, asked):
@@ -62,15 +61,15 @@ def test_who_moves_begins_anew():
     assert mine.latest(within=3) == [0, 1]
 
 
-def one_rank(monkeypatch, own_seconds):
-    monkeypatch.setattr(silence, "Pulse", lambda pid: SimpleNamespace(own_seconds=own_seconds))
+def one_rank(monkeypatch, share):
     rank = SimpleNamespace(channel=SimpleNamespace(moved=0), process=SimpleNamespace(pid=1), ask=lambda: None)
     clock = Clock()
+    on_a_core(monkeypatch, clock, share)
     return Silence([rank], clock), clock
 
 
 def test_time_spent_waiting_for_a_peer_does_not_count_once_the_wait_is_over(monkeypatch):
-    mine, clock = one_rank(monkeypatch, lambda: clock.seconds)
+    mine, clock = one_rank(monkeypatch, 1)
     for clock.seconds in range(20):
         mine.note([STATE], stuck={0})
         mine.too_long(0, 5, waits=True)
@@ -80,7 +79,7 @@ def test_time_spent_waiting_for_a_peer_does_not_count_once_the_wait_is_over(monk
 
 
 def test_a_rank_without_a_core_is_not_blamed_because_the_caller_looked_late(monkeypatch):
-    mine, clock = one_rank(monkeypatch, lambda: 0.02)
+    mine, clock = one_rank(monkeypatch, 0.01)
     for clock.seconds in (0, 0.24, 0.49, 0.6, 0.8, 2.0):
         mine.note([STATE])
         assert not mine.too_long(0, 0.5, waits=False)

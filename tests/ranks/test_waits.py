@@ -445,10 +445,10 @@ def test_on_a_busy_machine_the_others_get_the_time_to_come_to_rest(monkeypatch):
         def __init__(self, pid):
             pass
 
-        def own_seconds(self):
+        def seconds(self):
             return 0.0
 
-    monkeypatch.setattr(monitor, "Pulse", Starved)
+    monkeypatch.setattr(monitor.LoadClock, "of", Starved)
 
     def program(comm):
         if comm.rank == 1:
@@ -476,7 +476,7 @@ def test_a_rank_gets_time_to_read_the_last_message_of_a_dead_one(monkeypatch, re
             state[record.NTH] = 2
 
     monkeypatch.setattr(monitor, "time", SimpleNamespace(monotonic=lambda: sum(polls)))
-    monkeypatch.setattr(monitor, "Pulse", lambda pid: SimpleNamespace(own_seconds=lambda: sum(polls)))
+    monkeypatch.setattr(monitor.LoadClock, "of", lambda pid: SimpleNamespace(seconds=lambda: sum(polls)))
     silent = SimpleNamespace(receive=lambda: None)
     ranks = [SimpleNamespace(process=SimpleNamespace(pid=0), channel=silent, alive=alive) for alive in (True, False)]
     assert list(monitor.settle(SimpleNamespace(poll=poll), ranks, seen, {})) == waiting

@@ -1,15 +1,7 @@
-"""Whether a process that shows no sign of life had the processor at all.
-
-On a busy machine a healthy rank may wait for a core for longer than its time limit. It is not to be blamed for that:
-only the time counts in which it could have acted.
-"""
+"""The scheduler's statistics on a process, from which `_deadline.LoadClock` works out how much of a core it had."""
 
 import os
 import sys
-import time
-
-AT_MOST = 30  # times its limit is all that a process gets, however little of a core it had
-ACTIVE = 0.02  # share of a core above which a process of unknown state counts as wanting one
 
 
 def times_of(pid):
@@ -44,27 +36,3 @@ def _estimated_times(pid):
         return {"all": ("?", sum(psutil.Process(pid).cpu_times()[:2]), psutil.cpu_times().idle)}
     except (psutil.Error, OSError):
         return {}
-
-
-class Pulse:
-    """Looks at process `pid` from now on."""
-
-    def __init__(self, pid, clock=time.monotonic, times=times_of):
-        self._pid, self._clock, self._times = pid, clock, times
-        self._begin, self._first = clock(), times(pid)
-
-    def own_seconds(self):
-        """Since the beginning, the seconds in which it could have acted: each of its threads ran, slept or was stopped.
-
-        A thread that wants to run, state R, has only what it ran: the system counts a wait for a core when it ends.
-        """
-        passed, now = self._clock() - self._begin, self._times(self._pid)
-        own = passed
-        for thread, (state, ran, waited) in now.items():
-            _, ran_before, waited_before = self._first.get(thread, ("S", 0.0, 0.0))
-            ran, waited = ran - ran_before, waited - waited_before
-            if state != "?":
-                own = min(own, ran if state == "R" else passed - waited)
-            elif ran > ACTIVE * passed:  # it is computing, and could have had the idle time too
-                own = min(own, ran + waited)
-        return max(0.0, own)

@@ -19,7 +19,7 @@ from ...wires.record import (
     SENDING,
     WANTED,
 )
-from .cpu_time import AT_MOST, Pulse
+from .._deadline import LoadClock
 
 SETTLE = 0.25  # seconds in which the others may come to rest after a failure
 
@@ -82,7 +82,7 @@ def settle(group, ranks, sight, raised):
     ranks: the processes of this call, whose `group` hears them.  raised: rank -> what it raised, filled in here.
     """
     begin, before = time.monotonic(), None
-    pulses = [Pulse(rank.process.pid) for rank in ranks]
+    clocks = [LoadClock.of(rank.process.pid) for rank in ranks]
     while True:
         group.poll(0.002)
         for rank, process in enumerate(ranks):
@@ -100,7 +100,6 @@ def settle(group, ranks, sight, raised):
         if not restless and states == before:
             return stuck
         before, passed = states, time.monotonic() - begin
-        had_time = passed > SETTLE and all(pulses[rank].own_seconds() > SETTLE for rank in restless)
-        if had_time or passed > AT_MOST * SETTLE:
+        if passed > SETTLE and all(clocks[rank].seconds() > SETTLE for rank in restless):
             group.poll(0.02)  # one may have come to rest just now
             return sight.stuck(sight.states())

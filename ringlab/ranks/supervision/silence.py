@@ -2,7 +2,7 @@
 
 import time
 
-from .cpu_time import AT_MOST, Pulse
+from .._deadline import LoadClock
 
 TIMED_FROM = 0.5  # seconds of silence from which on a rank's time on a core is looked at
 # seconds before its limit a silent rank is asked where it is: C code or a stop keeps it from answering
@@ -29,7 +29,7 @@ class Silence:
     def __init__(self, ranks, watch):
         self._ranks, self._watch = ranks, watch
         self._moved = {}  # rank -> (what it had done, when that changed for the last time)
-        self._pulses = {}  # rank -> (seconds of silence that count in full, Pulse from then on)
+        self._clocks = {}  # rank -> the LoadClock of its silence
         self._asked = set()
 
     def note(self, states, stuck=()):
@@ -42,7 +42,7 @@ class Silence:
             done = states[rank][3], process.channel.moved, states[rank][0], rank in stuck
             if rank not in self._moved or self._moved[rank][0] != done:
                 self._moved[rank] = done, self._watch.seconds
-                self._pulses.pop(rank, None)
+                self._clocks.pop(rank, None)
                 self._asked.discard(rank)
 
     def of(self, rank):
@@ -63,16 +63,14 @@ class Silence:
         untimed = min(TIMED_FROM, limit - last)
         if silence < untimed:
             return False
-        if rank not in self._pulses:  # if this look is late, the machine is busy, and the rank had no core either
-            self._pulses[rank] = untimed, Pulse(self._ranks[rank].process.pid)
+        if rank not in self._clocks:  # if this look is late, the machine is busy, and the rank had no core either
+            self._clocks[rank] = LoadClock.of(self._ranks[rank].process.pid, elapsed=untimed)
         if silence < limit - last:
             return False
-        before, pulse = self._pulses[rank]
-        own = before + pulse.own_seconds()
-        over = silence - AT_MOST * limit
-        if rank not in self._asked and (own >= limit - last or over > 0):
+        own = self._clocks[rank].seconds()
+        if rank not in self._asked and own >= limit - last:
             self._asked.add(rank)
             if not waits:
                 self._ranks[rank].ask()
             return False
-        return silence > limit and (own >= limit or over > last)
+        return silence > limit and own >= limit
