@@ -6,7 +6,7 @@
     logs/                                         the parsers behind nccl.py
     cluster.py, channels.py                       NCCL's parallel rings, trees and protocols
     calibration.py, cluster_fit.py                that model fitted to logs
-    forecasting.py, comparison.py, curves.py, cards.py    what follows from them
+    comparison.py, curves.py, panel_model.py      what follows from them
     circle.py                                     what follows where ranks share cables
     bench/                                        our speed beside MPI and Gloo
 

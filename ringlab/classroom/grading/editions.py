@@ -4,14 +4,15 @@
 students already have, record them: ``python -m ringlab.classroom.grading.editions RELEASE notebooks``.
 """
 
+import argparse
 import ast
 import dataclasses
 import functools
 import json
-import sys
 from collections.abc import Collection, Sequence
 from pathlib import Path
 
+from ...verdicts import BadInput
 from ...verdicts.atomic_write import atomic_write
 from . import asked, statements
 from .asked import Exercise, Lesson
@@ -98,5 +99,22 @@ def record(release: str, lessons: Sequence[Lesson]) -> None:
     released.cache_clear()
 
 
+def _main() -> None:
+    parser = argparse.ArgumentParser(
+        prog="python -m ringlab.classroom.grading.editions",
+        description="Record the lessons of a release, so that students' copies of them can be graded after a change.",
+    )
+    parser.add_argument("release", metavar="RELEASE", help="the name to record them under, such as a version number")
+    parser.add_argument("folder", metavar="FOLDER", help="the folder with the lessons, usually notebooks")
+    args = parser.parse_args()
+    try:
+        lessons = asked.lessons(args.folder)
+    except BadInput as error:
+        parser.error(str(error))
+    if not lessons:  # recording none would erase this release
+        parser.error(f"there are no lessons in {args.folder}")
+    record(args.release, lessons)
+
+
 if __name__ == "__main__":
-    record(sys.argv[1], asked.lessons(sys.argv[2]))
+    _main()

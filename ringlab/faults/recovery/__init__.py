@@ -3,9 +3,6 @@
     checkpoints.py   one file that holds a whole state, old or new, never a mixture
     policy.py        reform, spare or restart: calls on a team of ranks that survives its members
     containment.py   a hierarchical all-reduce that repairs only the group in which a rank died
-    intervals.py     how often to save: Young's and Daly's formulas, and the same found by trying
-    deadlines.py     how long to wait for a silent rank: fixed limits and those that learn
-    witness.py       what every other rank sees of a fault, and when
 
 `rl.training.train(on_failure=...)` uses these. Who is in the ring is decided by `programs.team` alone.
 """
