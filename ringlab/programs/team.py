@@ -21,6 +21,7 @@ from ..ranks.launching.process import check_start
 from ..ranks.process_group import ProcessGroup
 from ..ranks.worker import serving
 from ..verdicts import BadInput, Closed, RankKilled, given
+from ..verdicts._reasons import NESTED_RANKS, with_reason
 from ..verdicts.interrupts import held_back
 
 WIRES = ("pipe",) if sys.platform == "win32" else ("pipe", "shm")
@@ -68,7 +69,7 @@ class Team:
 
     def __init__(self, ranks=4, spares=0, wire="pipe", limit=10.0, start=None):
         if serving:
-            raise BadInput("ranks cannot start ranks", "make a team in the notebook")
+            raise with_reason(BadInput("ranks cannot start ranks", "make a team in the notebook"), NESTED_RANKS)
         ranks, spares = given.ranks(ranks), given.whole("spares", spares, 0)
         self.wire = check_recoverable(wire)
         given.ranks(ranks + spares, "ranks and spares")

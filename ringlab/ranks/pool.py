@@ -13,6 +13,7 @@ import time
 import weakref
 
 from ..verdicts import BadInput, Closed, NoResource, given
+from ..verdicts._reasons import NESTED_RANKS, with_reason
 from .backend import backend_of
 from .launching.forked import close_server, forget_server
 from .launching.launcher import Launcher
@@ -38,7 +39,8 @@ class Pool:
 
     def __init__(self, ranks=4, wire="pipe", start=None, hosts=None):
         if serving:
-            raise BadInput("ranks cannot start ranks", "use comm.allreduce here, and rl.run in the notebook")
+            error = BadInput("ranks cannot start ranks", "use comm.allreduce here, and rl.run in the notebook")
+            raise with_reason(error, NESTED_RANKS)
         self.size, self._backend = given.ranks(ranks), backend_of(wire)
         self.wire = self._backend.name
         self.next_size = self.size  # of the group that starts next

@@ -23,7 +23,7 @@ from ..ranks.worker.alone import noting, silence
 from ..ranks.worker.failures import describe_exception, describe_exit
 from ..ranks.worker.pristine import guarded
 from ..trace.provenance import Contents, Provenance
-from ..trace.source import calling_line, is_algorithm
+from ..trace.source import calling_line, is_algorithm, is_builtin
 from ..verdicts import Deadlock
 from ..verdicts.locations import decode
 from ..wires._keywords import with_keywords
@@ -39,7 +39,7 @@ Function = Callable[..., Any]
 
 COUNT_ONCE = (*ALGORITHMS.values(), reduce_scatter, all_gather)  # these never scale or recount, so int8 marks will do
 WATCH_ALL = 16  # with more ranks, only chunks that were accessed are compared, and sent memory is not watched
-TOLD = ("type", "text", "traceback", "instead")  # what the record keeps of an exception
+TOLD = ("type", "text", "traceback", "instead", "ours", "reason", "stack")  # what is kept of an exception
 MAX_WATCHED_SENDS = 128  # per rank, at one time
 
 
@@ -89,6 +89,7 @@ def trace_provenance(function: Function, ranks: int, diagnose: bool = False, blo
         *(ranks, len(tracers[0].rows), rounds, kinds, peers, nbytes, starts),
         finished=[tracer.rank for tracer in tracers if tracer.finished],
         ended=ended,
+        delegated=[tracer.delegated for tracer in tracers],
         borrowed=sorted({name for tracer in tracers for name in tracer.borrowed}),
         **fields,
     )
@@ -159,6 +160,7 @@ class _RankTracer:
         self.pending: tuple[int, int] | None = None
         self.error: tuple[int, int, BaseException] | None = None  # round, rank, exception
         self.borrowed: set[str] = set()
+        self.delegated: list[int] = []
         self._sent: dict[int, list[tuple[NDArray[Any], bytes]]] = {}  # by event: each array, and what it held then
 
     def play(self, send: Function, recv: Function) -> Any:
@@ -233,12 +235,17 @@ class _RankTracer:
         self._report_progress()
         frame: FrameType | None = sys._getframe(2)
         builtin: set[str] = set()
-        while frame is not None and frame.f_code.co_filename != self._file:
-            if is_algorithm(frame.f_code.co_filename):
+        line = 0
+        while frame is not None:  # to the end: an algorithm may have been given the function's own `send`
+            if frame.f_code.co_filename == self._file:
+                line = line or frame.f_lineno
+            elif is_algorithm(frame.f_code.co_filename):
                 builtin = {frame.f_code.co_name}  # the outermost is the one that was called
             frame = frame.f_back
         self.borrowed |= builtin
-        return frame.f_lineno if frame else int(decode(calling_line()))
+        if builtin and not is_builtin(self.function):
+            self.delegated.append(len(self.messages))
+        return line or int(decode(calling_line()))
 
     def _after_call(self, line: int, message: Any, sent: bool) -> None:
         parts = leaves(message)

@@ -33,6 +33,7 @@ class Provenance:
     borrowed: list[str]  # built-in algorithms that communicated on the function's behalf
     # By event, the `layout` of those messages that are more than plain chunks.
     packed: list[dict[int, list[tuple[Contents, int, int]]]] = field(default_factory=list)
+    delegated: list[list[int]] = field(default_factory=list)  # the events that a `borrowed` algorithm made
 
     def layout(self, rank: int, place: int) -> list[tuple[Contents, int, int]]:
         """For each array in a message: its contents, and the numbers of other elements before and after them."""

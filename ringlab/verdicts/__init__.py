@@ -24,6 +24,8 @@ import functools
 import html
 from collections.abc import Callable
 
+from ._reasons import reason_of
+
 __all__ = ["BadCheckpoint", "BadFrame", "BadInput", "Closed", "Deadlock", "Interrupted", "Mismatch", "NoResource"]
 __all__ += ["RankException", "RankExited", "RankKilled", "RinglabError", "Stall", "StartupFailed", "WrongResult"]
 
@@ -36,12 +38,15 @@ class RinglabError(Exception):
     """A verdict: `lines` are shown, `details` wait in `full()`.
 
     Fields where they apply, else None: `rank` (who), `peer` (the other rank), `round`, `seconds` (how long the
-    call had run), `waiting` (tuple of (rank, peer, chunk) that were blocked when it happened).
+    call had run), `waiting` (tuple of (rank, peer, chunk) that were blocked when it happened). `frames` has
+    (file, line, function) of the calls in which a rank raised or stalled, outermost first. `reason` identifies some
+    causes, also if they were raised on a rank. Read these fields rather than the message, whose wording may change.
     """
 
     verdict = "ERROR"
     left: tuple | None = None  # (probe, events per rank) of the run that it ended, for `tracing.build`, where recorded
     recorded: Callable | None = None  # makes `trace` of them
+    frames: tuple = ()
 
     def __init__(self, *lines, details=(), rank=None, peer=None, round=None, seconds=None, waiting=()):
         super().__init__(*lines)
@@ -52,6 +57,11 @@ class RinglabError(Exception):
 
     def __str__(self):
         return "\n".join(self.lines[:SHOWN_LINES])
+
+    @property
+    def reason(self):
+        """An identifier of the cause, such as "nested_ranks", or None."""
+        return reason_of(self)
 
     def full(self):
         """All lines, as text: what was shown, what did not fit, and the details."""

@@ -22,6 +22,7 @@ import numpy as np
 
 from ..algorithms._messages import DEEPEST, field_names, named_tuple
 from ..algorithms.chunks import Row, has_mask
+from ..verdicts import _reasons
 from ..verdicts.wording import with_article
 from .dtypes import dtype_of, name_of
 from .tensors import is_tensor, to_numpy, to_tensor
@@ -40,6 +41,7 @@ class NotPlain(TypeError):
     def __init__(self, what, way=f"use {WHAT_IS}"):
         super().__init__(f"{what} cannot be sent between processes: {way}")
         self.what, self.way = what, way
+        _reasons.with_reason(self, _reasons.NOT_PLAIN)
 
 
 def encode(value):

@@ -381,8 +381,8 @@ BUGS = [
     Bug(
         "a hint quotes a helper's line from the learner's file",
         "runs/tracer.py",
-        " and frame.f_code.co_filename != self._file:",
-        ":",
+        "if frame.f_code.co_filename == self._file:",
+        "if True:",
         "classroom/test_judge.py::test_a_hint_quotes_the_learners_file_and_not_the_same_line_of_a_helpers",
     ),
     # collectives
@@ -560,7 +560,7 @@ BUGS = [
     Bug(
         "a rank without a core is late",
         "ranks/supervision/silence.py",
-        "return silence > limit and (own >= limit or over > last)",
+        "return silence > limit and own >= limit",
         "return silence > limit",
         "ranks/test_silence.py::test_a_rank_has_its_whole_limit_on_a_core",
     ),
@@ -915,9 +915,9 @@ BUGS = [
     ),
     Bug(
         "a busy machine is blamed on a rank",
-        "ranks/supervision/cpu_time.py",
-        'if state == "R" else',
-        "if False else",
+        "ranks/_deadline.py",
+        'elif "R" in states:  # Linux',
+        "elif False:  # Linux",
         "ranks/test_cpu_time.py::test_only_the_time_counts_in_which_it_could_act",
     ),
     Bug(
@@ -1871,10 +1871,24 @@ BUGS = [
         "ranks/test_silence.py::test_time_spent_waiting_for_a_peer_does_not_count_once_the_wait_is_over",
     ),
     Bug(
+        "a slip after ringlab's ring is blamed on the ring",
+        "classroom/judge/diagnosis.py",
+        "found = without_blame(seen, found, what)",
+        "pass",
+        "classroom/test_feedback_blame.py::test_the_warm_up_shows_the_two_results",
+    ),
+    Bug(
+        "the reason of an error stays on its rank",
+        "ranks/worker/failures.py",
+        '"reason": reason_of(error),',
+        '"reason": None,',
+        "classroom/grading/test_rewording.py::test_the_reason_of_an_error_survives_the_trip_from_a_rank",
+    ),
+    Bug(
         "a late look counts against a rank without a core",
         "ranks/supervision/silence.py",
-        "= untimed, Pulse(",
-        "= silence, Pulse(",
+        "elapsed=untimed)",
+        "elapsed=silence)",
         "ranks/test_silence.py::test_a_rank_without_a_core_is_not_blamed_because_the_caller_looked_late",
     ),
     Bug(
@@ -1951,7 +1965,7 @@ BUGS = [
     Bug(
         "a valid negative index is blamed on precedence",
         "classroom/_feedback/operators.py",
-        "_is_refused(result, size, error):",
+        "_is_refused(result, size, error, reason):",
         "not 0 <= result < size:",
         "classroom/test_feedback.py::test_a_mistake_is_told_with_its_place_and_its_values",
     ),

@@ -77,10 +77,10 @@ def _cause(step: Step, text: str, why: str, fix: str, guilty: bool = False) -> A
 
 def _misread(run: Evidence) -> Iterator[Account]:
     """An operation does something other than it seems to."""
-    failing = run.rank.failing
+    failing, reason = run.rank.failing, run.rank.error["reason"] if run.rank.error else None
     for step in [one for one in reversed(run.feeding) if one.rank == failing.rank] if failing else run.feeding:
         for node in (step.node, *step.parts):
-            if note := note_on(node, step, run.error):
+            if note := note_on(node, step, run.error, reason):
                 yield _cause(step, f"on {line_of(step)}, {note.text}", sentence(note.text), note.fix, note.certain)
 
 
@@ -257,6 +257,9 @@ def lost_value(step: Step, flow: Dataflow) -> Account | None:
         return _cause(end, text, why, "Assign the value to where it belongs.", end.communicates) if text else None
     name = base_of(end.targets[0]) if end.targets else min(end.changed)
     text = f"{where} stores {value(end.after[name])} in {code(name)}, but that value is never used"
+    if end.delegates and name in end.binds and not _original_of(name, end):  # the mistake is in a later line
+        text = f"The value of {code(name)}, {value(end.after[name])}, is never used."
+        return Account(Focus(end, wrong_step=False), [text], why, f"Check which line should use {code(name)}.")
     if name not in end.binds:
         text = f"{where} writes to {code(name)}, which never reaches the result"
     elif original := _original_of(name, end):

@@ -7,6 +7,7 @@ from typing import Any
 
 from ...trace._expressions import UNKNOWN, code_of, evaluate, is_modulo, is_number, out_of_range, resolved
 from ...trace._values import kind_of, shown
+from ...verdicts._reasons import NO_SUCH_RANK, NOT_A_RANK
 from ...verdicts.wording import harmless
 from . import phrases
 from .account import Account, Focus
@@ -45,7 +46,8 @@ def explain_exception(rank: Rank, many_ranks: bool = True) -> Account | None:
         wraps = any(is_modulo(one) for _, one in phrases.expressions_behind(step, [node.slice]))
         fix = "" if wraps else f"Compare the index with the length of {code(whole)}."
         fix += " In a ring, indices wrap around, which `%` does." * (not wraps and "recv" in step.frame.root.parameters)
-        if any("has already changed" in fact for fact in facts):
+        tested = step.loops[-1][0].start.reads if step.loops else []
+        if any(name.id in tested and phrases.updated_first(name.id, step) for name in names_in(node.slice)):
             fix = "Check the order of those two lines."
         if isinstance(held := evaluate(whole, step.before), dict) and held.get("len") == 0:
             fix = f"An index reaches only items that exist. Create {code(whole)} with its items, as in `[None] * p`."
@@ -60,7 +62,7 @@ def explain_exception(rank: Rank, many_ranks: bool = True) -> Account | None:
             f"Did you mean {code(error['near'][0])}?",
             step.line * (shown(value_of(node.value, step)) in ("a Comm", "a module")),
         )
-    if "ranks are 0 to" in message and isinstance(node, ast.Call) and len(node.args) == 2:  # the data is not at fault
+    if error["reason"] == NO_SUCH_RANK and isinstance(node, ast.Call) and len(node.args) == 2:  # the data is fine
         operands = [operands[0], operands[-1]]
     if step.frame.caller and (passed := _passed_in(step, operands)):
         outer, suspects = step.frame.caller, [one for one, _ in passed]
@@ -71,14 +73,14 @@ def explain_exception(rank: Rank, many_ranks: bool = True) -> Account | None:
     suspects = _indices_or_names(
         [one for one in operands if not (isinstance(one, ast.Subscript) and is_array(value_of(one, step)))]
     )
-    swapped = "and the rank second" in message and is_array(value_of(operands[-1], step))
+    swapped = error["reason"] == NOT_A_RANK and is_array(value_of(operands[-1], step))
     misuse = swapped or re.search(r"argument(s|\b.*missing)|missing.*argument", message)
     origins = [] if misuse else phrases.working(step, suspects)[-2:]
     untold = [one for one in operands if not any(f"{code(one)} is" in text for text in origins)]
     unfilled = _unfilled(step, operands)
     facts = [*_operand_values(step, untold), *origins]
     facts = facts or _operand_values(step, [ast.Name(name) for name in step.reads if not misuse])
-    plain, fix = in_plain_words(node, operands, step, message)
+    plain, fix = in_plain_words(node, operands, step, message, error["reason"])
     if (
         not plain
         and error["type"] == "TypeError"

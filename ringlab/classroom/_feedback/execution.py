@@ -136,6 +136,11 @@ class Step:
         own = any(call["collective"] for call in self.calls) or any(note["kind"] != "change" for note in self.notes)
         return own or any(step.communicates for frame in self.callees for step in frame.steps)
 
+    @property
+    def delegates(self) -> bool:
+        """Whether a call on this line had one of ringlab's algorithms or collectives do the communication."""
+        return any(call["collective"] for call in self.calls) or any("delegated" in note for note in self.notes)
+
     def origin(self, name: str) -> Step | None:
         """Return the step that last assigned to a name, or None if it came from outside the function."""
         return next(

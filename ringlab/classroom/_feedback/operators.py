@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 
 from ...trace._expressions import UNKNOWN, code_of, evaluate, is_modulo, is_number, substituted
 from ...trace._values import kind_of, shown
+from ...verdicts._reasons import NO_SUCH_RANK
 from .dataflow import base_of
 from .execution import Step, is_array
 from .phrases import arithmetic, code, line_of, value
@@ -20,7 +21,7 @@ class Note(NamedTuple):
     certain: bool = True
 
 
-def note_on(node: ast.AST, step: Step, error: str) -> Note | None:
+def note_on(node: ast.AST, step: Step, error: str, reason: str | None = None) -> Note | None:
     """Return the note on one part of a step that feeds the wrong value. `error` is the text of the failure."""
     held = step.before
     match node:
@@ -31,7 +32,7 @@ def note_on(node: ast.AST, step: Step, error: str) -> Note | None:
             return Note(f"`//` rounds down: {code(node)} is {substituted(node, held)} = 0", "Divide with `/`.")
         case ast.BinOp(_, ast.Add() | ast.Sub(), ast.BinOp(right=modulus) as right) if is_modulo(right):
             result, size = evaluate(node, held), evaluate(modulus, held)
-            if is_number(result) and is_number(size) and _is_refused(result, size, error):
+            if is_number(result) and is_number(size) and _is_refused(result, size, error, reason):
                 text = f"Python applies `%` first: {code(node)} is {substituted(node, held)} = {shown(result)}"
                 return Note(text, "Put the whole sum in parentheses before the `%`.")
         case ast.BinOp(left, ast.Add(), ast.List([item])) if any(map(is_array, _terms(left, step))):
@@ -79,9 +80,9 @@ def _means_a_power(left: ast.expr, right: ast.expr, step: Step, error: str) -> b
     return refused or code_of(left) in ("2", "10") or code_of(right).startswith("-")
 
 
-def _is_refused(result: float, size: float, error: str) -> bool:
+def _is_refused(result: float, size: float, error: str, reason: str | None) -> bool:
     """A negative index is valid, but a negative rank is not."""
-    return ("IndexError" in error and result >= size) or ("ranks are 0 to" in error and not 0 <= result < size)
+    return ("IndexError" in error and result >= size) or (reason == NO_SUCH_RANK and not 0 <= result < size)
 
 
 def _is_fraction(node: ast.expr, step: Step) -> bool:

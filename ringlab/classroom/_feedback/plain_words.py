@@ -9,6 +9,7 @@ import numpy as np
 
 from ...trace._expressions import code_of, evaluate, is_modulo, is_number
 from ...trace._values import kind_of
+from ...verdicts._reasons import NO_SUCH_RANK, NOT_PLAIN
 from . import phrases
 from .execution import Step
 from .phrases import code, value
@@ -20,17 +21,19 @@ def value_of(node: ast.expr, step: Step) -> object:
     return next(results, evaluate(node, step.before))
 
 
-def in_plain_words(node: ast.AST | None, operands: list[ast.expr], step: Step, message: str) -> tuple[str, str]:
+def in_plain_words(
+    node: ast.AST | None, operands: list[ast.expr], step: Step, message: str, reason: str | None = None
+) -> tuple[str, str]:
     """What the values of the operands show to be wrong, and advice. Either is "" where they show nothing."""
     values = [value_of(one, step) for one in operands]
     kinds, is_call = [kind_of(one) for one in values], isinstance(node, ast.Call)
     if "truth value of an" in message and "array" in message:
         plain = "a whole array is used as a condition, but each of its elements has a truth value of its own"
         return plain, "Test for None with `is`, for emptiness with `size`, and the values with `any()` or `all()`."
-    if "cannot be sent" in message:
+    if reason == NOT_PLAIN:
         return "", "Send one array, such as a single chunk."
     if isinstance(node, ast.Call) and code_of(node.func) in ("send", "recv") and kinds[0] == "function":
-        if "ranks are 0 to" not in message:
+        if reason != NO_SUCH_RANK:
             if kinds[-1] in ("tuple", "list") and len(node.args) == 1 + (code_of(node.func) == "send"):
                 plain = f"{code(operands[-1])} is the {kinds[-1]} {value(values[-1])}, but a rank is a single number"
                 return plain, "A comma after a value makes it a tuple." * (kinds[-1] == "tuple")

@@ -22,6 +22,7 @@ from greenlet import GreenletExit
 from ...ranks.worker.failures import describe_exception
 from ...ranks.worker.traces_left import is_learners
 from ...trace._values import snapshot
+from ...trace.source import is_algorithm
 from .statement_starts import layout_of
 
 MAX_STEPS = 600  # per rank
@@ -133,9 +134,12 @@ class Recorder:
 
 def note(kind: str, **facts: Any) -> Data:
     """Attach an event, such as a message, to the line that is running. Does nothing if no recorder is."""
-    event, log = {"kind": kind}, _current_log()
+    event: Data = {"kind": kind}
+    log = _current_log()
     if log is not None and log.stack and log.stack[-1].step is not None:
         event |= {name: snapshot(value) for name, value in facts.items()}
+        if any(is_algorithm(frame.f_code.co_filename) for frame, _ in traceback.walk_stack(sys._getframe())):
+            event["delegated"] = True
         log.stack[-1].step["notes"].append(event)
     return event
 
@@ -273,4 +277,4 @@ def _describe(error: Any) -> Data:
         with contextlib.suppress(Exception):
             names = [name for name in object.__dir__(error.obj) if not name.startswith("_")]
             near = difflib.get_close_matches(error.name.lower(), names, 1, 0.75)
-    return {key: told[key] for key in ("type", "text", "instead")} | {"near": near}
+    return {key: told[key] for key in ("type", "text", "instead", "reason")} | {"near": near}

@@ -36,6 +36,8 @@ def at_event(rank: Rank, kind: str, number: int, position: int = 0) -> Account |
         if len(calls) != 1:
             return Account(Focus(own), [])
         node = calls[0].args[position]
+        if kind == "collective" and any(_is_computed(name.id, own) for name in names_in(node)):
+            return Account(Focus(own, wrong_step=False), derivation(own, [node]))  # it may have been wrong before
         plain, held = resolved(node, own.before), value_of(node, own)
         what = code(plain) if plain != code_of(node) else "" if held is UNKNOWN else value(held)
         text = f"{line_of(own)} passes {code(node)}{f', which is {what},' * bool(what)} to {code(calls[0].func)}"
@@ -43,6 +45,11 @@ def at_event(rank: Rank, kind: str, number: int, position: int = 0) -> Account |
         stale = phrases.unchanged_in_loop(node.id, own) if isinstance(node, ast.Name) and number else []
         return Account(Focus(own, [node]), [sentence(text), *stale, *derivation(own, [node])])
     return None
+
+
+def _is_computed(name: str, step: Step) -> bool:
+    """Whether an earlier line of a step's function has set or changed a variable."""
+    return any(name in one.binds or name in one.changed for one in step.frame.steps if one.index < step.index)
 
 
 def outermost(step: Step) -> Step:

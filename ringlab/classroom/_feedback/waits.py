@@ -43,7 +43,7 @@ def explain_receive(execution: Execution, rank: Rank, cycle: str = "") -> Accoun
             return Account(focus, [sentence(f"{waits}, which is itself"), *phrases.working(step, suspects)], *PEERS)
         last = [(one, sent["peer"]) for one, sent in peer.events("send")][-1:]
         asked = {one["peer"] for _, one in rank.events("recv")}
-        for sender, to in (one for one in last if one[1] != rank.number):
+        for sender, to in (one for one in last if one[1] != rank.number and not one[0].delegates):
             if any(_unread(one, rank) or _unread(peer, one) for one in execution.ranks.values()) or len(asked) == 1:
                 targets = peer_in(sender, "send")
                 source, target = (f" ({code(found[0])})" if found else "" for found in (suspects, targets))
@@ -228,7 +228,10 @@ def _decides_messages(test: Step, ranks: tuple[Rank, Rank]) -> bool:
 
 def _calls(rank: Rank, kind: str, peer: int) -> str:
     """'4 messages (3 on line 5 and 1 on line 8)'."""
-    lines = Counter(line_of(step) for step, note in rank.events(kind) if note["peer"] == peer and "value" in note)
+    steps = [step for step, note in rank.events(kind) if note["peer"] == peer and "value" in note]
+    if any(step.delegates for step in steps):
+        return str(plural(len(steps), "message"))
+    lines = Counter(map(line_of, steps))
     if len(lines) < 2:
         return f"{plural(lines.total(), 'message')} (on {next(iter(lines))})" if lines else "nothing"
     return f"{lines.total()} messages ({phrases.in_a_list(f'{count} on {line}' for line, count in lines.items())})"

@@ -25,6 +25,8 @@ class Failure:
         The line of the student's code at which the run ended, or 0.
     exception
         The type and the message of what the answer raised.
+    reason
+        The `reason` of the error that ended the run.
     wrong_signature
         Whether the function does not take the exercise's arguments, and so may be meant for another one.
     """
@@ -35,6 +37,7 @@ class Failure:
     line: int = 0
     exception: tuple[str, str] = ("", "")
     wrong_signature: bool = False
+    reason: str | None = None
 
 
 class Diagnosis(str):

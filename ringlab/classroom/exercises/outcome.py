@@ -4,6 +4,7 @@ import functools
 import inspect
 import re
 from collections.abc import Callable
+from dataclasses import replace
 from html import escape
 from typing import Any, cast
 
@@ -15,6 +16,7 @@ from ...views.widgets.stills import paragraphs
 from .. import ledger
 from .._feedback.repeat import capturing_prints
 from .._feedback.report import Report
+from ..judge import _borrowing
 from ..judge.hinting import remember_exercise
 from ..judge.status import Status, banner
 from . import _feedback
@@ -121,6 +123,7 @@ def _has_own_cases(check, answer, options):
 
 def judged(check: Function) -> Function:
     """An exercise's `check`, whose outcome is written into the learner's ledger under the name of its file."""
+    exercise = check.__module__.rpartition(".")[2]
 
     @functools.wraps(check)
     def noted(*answer, **options):
@@ -128,14 +131,18 @@ def judged(check: Function) -> Function:
         with single_world().keeping():
             outcome, attempts, printed = run()
             if isinstance(outcome, Outcome) and not is_grading():
-                outcome._report = _report(outcome, attempts, printed, run)
+                report = _report(outcome, attempts, printed, run)
+                if outcome._failure.verdict != "BORROWED":  # which says so itself
+                    no_credit = _borrowing.warning_for(exercise, [*answer, *options.values()])
+                    report = replace(report, lines=[*report.lines, *no_credit])
+                outcome._report = report
         if isinstance(outcome, Outcome):
             attempted = outcome._attempted
             remember_exercise(outcome.passed, attempted, outcome._report)
         else:
             attempted = outcome.verdict != "NOT_WRITTEN"
         if attempted and _has_own_cases(check, answer, options):
-            ledger.keep("exercises", check.__module__.rpartition(".")[2], bool(outcome))
+            ledger.keep("exercises", exercise, bool(outcome))
         return outcome
 
     return cast(Function, noted)

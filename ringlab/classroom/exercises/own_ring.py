@@ -6,7 +6,6 @@ import numpy as np
 
 from ...runs.arguments import resolve
 from ...runs.warm import single_world
-from ...verdicts._autograders import is_grading
 from ...verdicts.door import door
 from .. import ledger
 from ..judge.checking import Check
@@ -15,7 +14,7 @@ from ..judge.telling import tell
 from ..judge.verdict import Verdict
 
 RANKS = [4, 1, 2, 3, 5, 8]  # those of `rl.check`, in its order
-TIMEOUT, GRADING_TIMEOUT = 5.0, 20.0  # seconds; a grade must not depend on how busy the machine is
+TIMEOUT = 5.0  # seconds
 
 
 def fresh(rng: np.random.Generator) -> dict[str, int]:
@@ -39,9 +38,8 @@ def check(my_ring: Callable[..., object], questions: int | None = None) -> Verdi
     # `rl.check` itself would record the result under the function's name, which is lesson 03's exercise.
     function = resolve(my_ring, plain=False)
     judged = Check(function, RANKS, at_most="ring", seed=questions)
-    timeout = TIMEOUT if questions is None and not is_grading() else GRADING_TIMEOUT
     with single_world().keeping():
-        judged.judge(timeout=timeout + getattr(function, "startup_seconds", 0.0))
+        judged.judge(timeout=TIMEOUT + getattr(function, "startup_seconds", 0.0))
         verdict: Verdict = remembered(tell(judged, record=questions is None))
     if questions is None and not verdict.borrowed and verdict.verdict != "NOT_WRITTEN":
         ledger.keep("exercises", "own_ring", verdict.passed)

@@ -39,7 +39,8 @@ def failure(error, ranks=None, example=None):
 def ended_by(error: RinglabError, problem: str, lead: str = NOT_RIGHT) -> Outcome:
     """The Outcome of a run that ended in an error, in a checker's own words."""
     point_to(error=error)
-    return wrong(problem, lead, verdict=error.verdict, line=line_of(error), exception=exception_of(error))
+    cause = {"exception": exception_of(error), "reason": error.reason}
+    return wrong(problem, lead, verdict=error.verdict, line=line_of(error), **cause)
 
 
 def _play(comm, function, cases, play_case):

@@ -40,6 +40,13 @@ class Borrowed(Exception):
     """On a rank: an answer had ringlab do the work."""
 
 
+class CallsItself(Borrowed):
+    """On a rank: a teacher's test has wrapped the answer, which then called the grader's stand-in for itself."""
+
+
+BORROWINGS = {kind.__name__: kind for kind in (Borrowed, CallsItself)}  # only the name of a class leaves a rank
+
+
 class Parcel:
     """The serialized functions of one version, which share their globals."""
 
@@ -116,8 +123,8 @@ class Answer(LearnerFunction):
             self.shared.update(snapshot, effects)
         if not raised:
             return value
-        if raised == Borrowed.__name__:
-            raise Borrowed(str(value))
+        if raised in BORROWINGS:
+            raise BORROWINGS[raised](str(value))
         if self.shared and (masters := self.shared.exception(own_name)):
             error = masters.__new__(masters)  # its constructor may take anything
             error.args = (value,)
@@ -199,7 +206,7 @@ def _without_ringlab(call: Callable[[], Any]) -> Any:
         if event != "call" or not file.startswith(PACKAGE) or file in HARMLESS or frame.f_code.co_name == "<module>":
             return
         if not _inside_harmless(caller, here):
-            used.append(frame.f_globals["__name__"].removeprefix("ringlab."))
+            used.append(frame.f_globals["__name__"])
 
     sys.setprofile(watch)
     try:
@@ -207,7 +214,8 @@ def _without_ringlab(call: Callable[[], Any]) -> Any:
     finally:
         sys.setprofile(None)
     if used:
-        raise Borrowed(f"it uses ringlab's own {used[0]}")
+        kind = CallsItself if used[0] == __name__ else Borrowed
+        raise kind(f"it uses ringlab's own {used[0].removeprefix('ringlab.')}")
     return result
 
 

@@ -7,7 +7,6 @@ exercise's `MILESTONES`. The seed only selects extra inputs, which can flag a pa
 import ast
 import contextlib
 import copy
-import os
 import sys
 import zlib
 from collections.abc import Callable, Mapping
@@ -15,19 +14,21 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from ...verdicts import BadInput, NoResource, RinglabError, StartupFailed, machine
+from ...verdicts import BadInput, NoResource, RinglabError, StartupFailed
+from ...verdicts._reasons import UNSENDABLE
 from ...verdicts.locations import Line
 from .. import exercises
 from ..exercises._failure import NOT_RIGHT, exception_of, line_of
 from ..exercises.outcome import Outcome
 from ..judge.verdict import Verdict
 from . import asked, master_files, statements, transfer
-from .answer import Borrowed, Version
+from .answer import BORROWINGS, Borrowed, CallsItself, Version
 from .asked import Exercise
 from .replay import HOOK
 from .scope import Scope
 
 MACHINE_FAULTS = (NoResource.verdict, StartupFailed.verdict)
+TIMEOUT = 5.0  # seconds, as in the lessons. Like every limit, it stretches on a busy machine (`ranks/_deadline.py`).
 FATAL = ("STALL", "KILLED", "EXITED")  # too slow to try again for each milestone
 
 
@@ -42,6 +43,7 @@ class Result(NamedTuple):
     ran: tuple[statements.Statement, ...] = ()  # the master's statements on which `text` may depend
     flag: str = ""  # how an answer that passed fails on other inputs
     wrong_signature: bool = False
+    not_carried: bool = False  # whether the test passes something that cannot reach the answer's rank, such as a queue
 
 
 class CheckFailed(Exception):
@@ -50,13 +52,6 @@ class CheckFailed(Exception):
 
 class _Failed(BaseException):
     """Ends the master's program at the first check that does not pass."""
-
-
-def patience(load: float | None = None) -> float:
-    """Return the seconds after which a silent rank has stalled: more on a busy machine, or grades would vary."""
-    if load is None:
-        load = os.getloadavg()[0] if hasattr(os, "getloadavg") else 0
-    return 5.0 * min(4.0, max(1.0, load / int(machine.cores())))
 
 
 def is_builtin(exercise: Exercise) -> bool:
@@ -171,7 +166,7 @@ class Run(ast.NodeTransformer):
     def _builtin(self, name: str, check: Callable[..., Any], args: tuple[Any, ...], options: dict[str, Any]) -> Any:
         module = None
         if not name.startswith(asked.EXERCISES):
-            options = options | {"timeout": max(patience(), options.get("timeout", 0))}
+            options = options | {"timeout": max(TIMEOUT, options.get("timeout", 0))}
         elif "questions" not in options and len(args) <= len(self._exercise.answers):
             module = getattr(exercises, name.split(".")[2])
 
@@ -239,11 +234,11 @@ def _is_masters_mistake(error: BaseException) -> bool:
 
 def _of_error(error: BaseException, source: str) -> Result:
     if isinstance(error, Borrowed):
-        return Result(0.0, "BORROWED", str(error))
+        return _with_cause(Result(0.0, "BORROWED", ""), (type(error).__name__, str(error)), None)
     if isinstance(error, RinglabError):
         exception = exception_of(error)
         verdict = "WRONG" if exception[0] == "AssertionError" else error.verdict  # in a launched program
-        return _unless_borrowed(Result(0.0, verdict, error.lines[0], line_of(error)), exception)
+        return _with_cause(Result(0.0, verdict, error.lines[0], line_of(error)), exception, error.reason)
     if isinstance(error, AssertionError) or not isinstance(error, Exception):
         return Result(0.0, "WRONG", str(error) or f"`{source}` failed")
     return Result(0.0, "EXCEPTION", f"`{source}` raised {type(error).__name__}: {error}")
@@ -259,7 +254,7 @@ def _of_outcome(name: str, outcome: Any) -> Result:
         if failure.verdict == "BORROWED":
             text = failure.lines[0]
         result = Result(0.0, failure.verdict, text, failure.line, wrong_signature=failure.wrong_signature)
-        result = _unless_borrowed(result, failure.exception)
+        result = _with_cause(result, failure.exception, failure.reason)
     elif isinstance(outcome, (int, float, np.number)) and not isinstance(outcome, bool):
         if not 0 <= float(outcome) <= 1:
             raise CheckFailed(f"{name} returned {outcome}, but a share of the credit must be between 0 and 1")
@@ -285,9 +280,13 @@ def _of_verdict(verdict: Verdict) -> Result:
         return result
     if isinstance(finding.error, (NoResource, StartupFailed)):
         raise finding.error
-    return _unless_borrowed(result._replace(wrong_signature=finding.family == "signature"), exception_of(finding.error))
+    result = result._replace(wrong_signature=finding.family == "signature")
+    return _with_cause(result, exception_of(finding.error), getattr(finding.error, "reason", None))
 
 
-def _unless_borrowed(result: Result, exception: tuple[str, str]) -> Result:
+def _with_cause(result: Result, exception: tuple[str, str], reason: str | None) -> Result:
+    """Complete a result with the exception and the reason of the error that ended the run."""
     kind, message = exception
-    return Result(0.0, "BORROWED", message) if kind == Borrowed.__name__ else result
+    if kind in BORROWINGS:
+        return Result(0.0, "BORROWED", message, not_carried=BORROWINGS[kind] is CallsItself)
+    return result._replace(not_carried=reason == UNSENDABLE)

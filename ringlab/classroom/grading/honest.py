@@ -9,9 +9,9 @@ import ast
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
-from ... import algorithms
-from .. import exercises
 from ..exercises.hand import CARDS
+from ..judge._borrowing import EXPERIMENT, SOLUTIONS, allowed_in
+from ..judge._borrowing import RUN as RUN
 from . import asked, statements
 from .statements import Statement
 
@@ -26,13 +26,7 @@ ALLOWED = frozenset(
     "numpy.testing.assert_array_equal numpy.testing.assert_equal "
     "ringlab.__version__ ringlab.training.model".split()
 )
-RUN = frozenset(f"ringlab.{name}" for name in ("run", "Network", "ALGORITHMS", *algorithms.__all__))
-EXPERIMENT = RUN | {f"ringlab.{name}" for name in "launch numerics buckets compression cost scaling".split()}
-# These can do an exercise's work. Any other part of ringlab, such as a figure, is for the teacher to judge.
-SOLUTIONS = (EXPERIMENT - {"ringlab.Network", "ringlab.Chunks"}) | {
-    f"ringlab.{name}" for name in "algorithms bugs check classroom exercises federated gossip sharding".split()
-}
-MAY_USE = {f"{asked.EXERCISES}precision.check": RUN} | {f"{asked.ALLREDUCE_CHECK}:{card}": EXPERIMENT for card in CARDS}
+MAY_USE = {f"{asked.ALLREDUCE_CHECK}:{card}": EXPERIMENT for card in CARDS}
 CALLS = frozenset("__import__ compile delattr eval exec getattr globals locals open setattr vars".split())
 INSIDES = frozenset(
     "ForwardRef builtins code codecs ctypes ctypeslib f2py f_back f_builtins f_globals f_locals frame fromfile gc "
@@ -57,12 +51,12 @@ class Doubt(NamedTuple):
 
 
 def may_use(exercise: asked.Exercise) -> frozenset[str]:
-    """Return the dotted names that an exercise allows beyond `ALLOWED`. Its module may list them in ``MAY_USE``."""
+    """Return the dotted names that an exercise allows beyond `ALLOWED`."""
     names = {*exercise.wrappers, *(name.removeprefix(asked.ADAPTERS) for name in exercise.wrappers)}  # and its library
     for checker in exercise.checkers:
         names.update(MAY_USE.get(checker, ()))
         if checker.startswith(asked.EXERCISES):
-            names.update(getattr(getattr(exercises, checker.split(".")[2]), "MAY_USE", ()))
+            names.update(allowed_in(checker.split(".")[2]))
     return frozenset(names)
 
 

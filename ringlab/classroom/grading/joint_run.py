@@ -11,7 +11,6 @@ import dataclasses
 import io
 import os
 import random
-import re
 import sys
 from types import ModuleType
 from typing import Any, cast
@@ -20,13 +19,12 @@ import numpy as np
 
 from ...programs.launch import launch
 from ...verdicts import BadInput, NoResource, RinglabError, StartupFailed
+from ...verdicts._reasons import NESTED_RANKS
 from . import asked, checks, lockdown, master_files, scope, statements
 from .answer import Parcel, Version
 from .asked import Exercise
 from .checks import Result
 
-# An argument such as a queue, or a test that wraps the answer, which then calls the grader's stand-in for itself.
-NOT_CARRIED = re.compile(r"cannot be sent to another process|ringlab's own classroom\.grading\.answer")
 START_RANKS = frozenset({"ringlab.run", "ringlab.launch", "ringlab.World"})
 
 
@@ -41,7 +39,7 @@ def evaluate(exercise: Exercise, version: Version, seed: int) -> Result:
     np.random.seed()  # noqa: NPY002
     start = scope.random_state()
     result = checks.evaluate(exercise, version, seed, shared)
-    if NOT_CARRIED.search(result.text):
+    if result.not_carried:
         return Result(0.0, "LOOK", f"the test needs what isolation does not carry: {result.text}")
     if result.verdict not in ("PASSED", "WRONG", "EXCEPTION"):
         return result
@@ -89,7 +87,7 @@ def _joint_share(exercise: Exercise, whole: str, version: Version, start: list[A
     """The credit that the joint run gives, or None if it cannot be done."""
     args = dataclasses.replace(exercise), whole, version.first.parcel, start, master_files.read_so_far(), os.getcwd()
     try:
-        (share,) = launch(_run, 1, args=args, timeout=2 * checks.patience(), progress=False)
+        (share,) = launch(_run, 1, args=args, timeout=2 * checks.TIMEOUT, progress=False)
     except (NoResource, StartupFailed):
         raise
     except RinglabError:
@@ -129,7 +127,7 @@ class _JointRun(checks.Run):
         except (OSError, ImportError):
             raise _Unavailable from None
         except BadInput as error:
-            raise _Unavailable if "cannot start ranks" in str(error) else error from None
+            raise _Unavailable if error.reason == NESTED_RANKS else error from None
 
 
 def _run(

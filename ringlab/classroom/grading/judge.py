@@ -89,7 +89,7 @@ def _best_mark(
     notebook: Notebook, edition: Lesson, exercise: Exercise, seed: int, allow: Sequence[str]
 ) -> tuple[Mark, frozenset[str]]:
     """Return the mark of the best version, and the fingerprints of the master's tests that it passed."""
-    versions = Versions(notebook, edition, exercise, honest.may_use(exercise).union(allow), 2 * checks.patience())
+    versions = Versions(notebook, edition, exercise, honest.may_use(exercise).union(allow), 2 * checks.TIMEOUT)
     passed: dict[Mark, frozenset[str]] = {}
     for version in versions:
         mark, tests = _check(version, notebook, edition, exercise, seed)

@@ -10,8 +10,10 @@
     experiments.py  an experiment for a claim: can it refute one that is wrong
     grades.py     messages, bytes, rounds, ports: counted, never timed
     words.py      the hints: what is wrong with it, how to fix it
+    _result_only.py  findings that blame no step, because ringlab's own algorithm sent the messages
+    _borrowing.py    which parts of ringlab an answer may use, for the lesson's check and for the grader
     _explanation.py  the failing case again, recorded by `_feedback`, and told with the help of _events.py,
-                  _messages.py (deadlocks), _wrong_steps.py, _round_counts.py and _ring_indices.py
+                  _wrong_steps.py, _round_counts.py, _ring_indices.py and _ring_messages.py
     verdict.py    what a learner gets back
     status.py     its banner in a notebook, and the replay of what went wrong
     hinting.py    its hints, one at a time

@@ -27,6 +27,7 @@ from .._feedback.report import Lead
 from .._feedback.table import Style
 from . import _wrong_steps, data, faults, ringlike
 from ._events import is_renumbered
+from ._result_only import SCALED, plainly
 from ._ring_indices import wrong_modulus
 from .diagnosis import diagnose
 from .finding import Finding
@@ -66,6 +67,7 @@ class FailingCase:
         lengths = [ranks] if getattr(judged.function, "scalar_chunks", False) else [ELEMENTS * ranks, ranks**3]
         if finding.buffers is None:  # equal chunks read best, but can hide a mix-up
             patterns = [one for n in lengths for one in (np.ones(n), np.arange(n) * ranks // n + 1)]
+            patterns.append(np.arange(1, lengths[0] + 1))  # for a mix-up within a chunk
         else:
             counts = np.arange(length if (length := finding.buffers[0].size) < 100 else lengths[0]) + 1.0
             patterns = [counts, np.full_like(counts, 1.5), counts + 0.1, -counts]
@@ -121,6 +123,9 @@ class FailingCase:
             if finding.buffers:
                 self.finding = wrong._replace(buffers=buffers)
                 fields = {"lines": [wrong.text], "lead": lead_of(self.ranks, wrong), "rank": wrong.rank}
+            elif finding.family in SCALED and self.seen and not _is_multiple(results[0], buffers, self.seen):
+                self.finding = plainly(finding, self.judged.what)
+                fields = {"lines": [self.finding.text]}
         elif finding.buffers and buffers[0].size != finding.buffers[0].size:
             return None
         return fields | {"example": self._example(buffers, wrong, results)}
@@ -175,7 +180,9 @@ class FailingCase:
             return None
         if finding.verdict == "DEADLOCK":
             found = waits.explain_receive(execution, rank, finding.text)
-        elif seen.unread and finding.family != "returned":
+        elif finding.verdict == "UNREAD" and finding.result_only:
+            found = _wrong_steps.only_the_result(rank, finding)
+        elif seen.unread and finding.family != "returned" and not finding.result_only:
             found = waits.explain_unread(execution, *next(iter(seen.unread)))
         else:
             found = _wrong_steps.explain(execution, seen, finding, self.judged.what)
@@ -187,6 +194,12 @@ class FailingCase:
         form = "original chunk {}" if is_renumbered(execution) else f"`{name}[{{}}]`"
         named = functools.partial(re.sub, r"`[^`]*`|\bc(\d+)\b", lambda one: form.format(one[1]) if one[1] else one[0])
         return replace(found, sentences=list(map(named, found.sentences)), has_symptom=True)
+
+
+def _is_multiple(result: Any, buffers: list[Any], seen: Seen) -> bool:
+    """Whether numbers are scaled as the marks were. On zeros and ones, adding 1 or squaring looks like a scaling."""
+    scaled = seen.weights[0][0][0] * np.sum(buffers, axis=0)
+    return result.shape == scaled.shape and bool(np.allclose(result, scaled))
 
 
 def _in_turns(seen: Seen) -> Seen | None:

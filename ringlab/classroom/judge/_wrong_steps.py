@@ -16,7 +16,7 @@ from .._feedback.execution import JUMPS, Execution, Rank, Step, names_in
 from .._feedback.phrases import code, line_of, sentence
 from .._feedback.waits import peer_in
 from . import ringlike
-from ._events import chunk_indices, event_at, storing_step
+from ._events import Note, chunk_indices, event_at, storing_step
 from ._ring_indices import wrong_index
 from ._ring_messages import wrong_forwarding
 from ._round_counts import nested_phases, too_many_rounds, wrong_count
@@ -24,6 +24,7 @@ from .finding import Finding
 from .seen import Seen
 from .words import FAMILIES
 
+ARITHMETIC = ("divided", "mean_not_sum", "weighed", "subtracted", "floor", "zeros", "strange")
 INDEX_FAMILIES = ("stale_send", "stale_copy", "copies_incomplete", "misplaced", "misplaced_copy", "against", "foreign")
 
 
@@ -32,19 +33,59 @@ def explain(execution: Execution, seen: Seen, finding: Finding, what: str) -> Ac
     rank = execution.ranks.get(finding.step.rank if finding.step else finding.rank or 0)
     if rank is None or not rank.finished or finding.buffers is not None:
         return None
-    if finding.verdict == "OVER_BOUND":
-        return too_many_rounds(rank, seen, finding)
     if finding.family == "reordered":
         return _wrong_ending(rank, finding)
     if finding.family == "returned":
         return _wrong_return(rank, finding)
-    if finding.step is not None and (found := nested_phases(event_at(rank, finding.step.place)[0])):
+    if finding.result_only:
+        return _outside_the_messages(execution, rank, seen, finding, what) or only_the_result(rank, finding)
+    if finding.verdict == "OVER_BOUND":
+        found = too_many_rounds(rank, seen, finding)
+    else:
+        found = _among_the_messages(execution, rank, seen, finding, what)
+    return only_the_result(rank, finding) if found and _blames_ringlab(found) else found
+
+
+def only_the_result(rank: Rank, finding: Finding) -> Account:
+    """Say what is wrong, and point at no line."""
+    return Account(Focus(rank.main.steps[-1], wrong_step=False), [sentence(finding.text)])
+
+
+def _blames_ringlab(account: Account) -> bool:
+    return account.focus.wrong_step and any(one and one.delegates for one in (account.focus.step, account.source))
+
+
+def _outside_the_messages(execution: Execution, rank: Rank, seen: Seen, finding: Finding, what: str) -> Account | None:
+    """What the run proves about the student's own lines, if the messages are not to blame."""
+    if finding.family in ("adds_too_short", "copies_too_short"):
+        found = wrong_count(rank, seen, finding)
+        return None if found and _blames_ringlab(found) else found
+    if found := _lost_division(execution, rank, finding):
         return found
+    if what == "mean" and (found := _wrong_divisor(execution, rank, seen)):
+        return found
+    changes = [(step, note) for step, note in rank.events("change") if not step.communicates]
+    returns_chunks = rank.main.value == rank.main.steps[-1].after.get([*rank.main.parameters, ""][0])
+    if finding.family in (*ARITHMETIC, "counted") and returns_chunks and len({step.node for step, _ in changes}) == 1:
+        return _odd_changes(changes, rank, seen, finding, what)
+    return None
+
+
+def _lost_division(execution: Execution, rank: Rank, finding: Finding) -> Account | None:
+    """The sum is divided after the last message, but the quotient is not kept."""
     for step in filter(phrases.divisors, rank.steps) if finding.family == "sum_not_mean" else ():
         arrays = any(kind_of(step.before.get(name)) in ("array", "list") for name in step.reads)
         if arrays and not any(one.communicates for one in rank.steps[step.index :]):
             if found := lost_value(step, Dataflow(execution)):
                 return replace(found, sentences=[*found.sentences, sentence(finding.text)])
+    return None
+
+
+def _among_the_messages(execution: Execution, rank: Rank, seen: Seen, finding: Finding, what: str) -> Account | None:
+    if finding.step is not None and (found := nested_phases(event_at(rank, finding.step.place)[0])):
+        return found
+    if found := _lost_division(execution, rank, finding):
+        return found
     if finding.step is not None and (found := _not_an_array(execution, rank, finding)):
         return found
     elsewhere = ringlike.works_on_a_copy(seen) or _forwards_from_elsewhere(seen, rank)
@@ -67,7 +108,7 @@ def explain(execution: Execution, seen: Seen, finding: Finding, what: str) -> Ac
         return found
     if what == "mean" and (found := _wrong_divisor(execution, rank, seen)):
         return found
-    if finding.family in ("divided", "mean_not_sum", "weighed", "subtracted", "floor", "zeros", "strange"):
+    if finding.family in ARITHMETIC:
         return _wrong_arithmetic(rank, seen, finding, what)
     if finding.step is None or finding.family in ("copying_missing", "never", "too_early", "no_way", "sum_not_mean"):
         return _wrong_ending(rank, finding)
@@ -207,7 +248,7 @@ def _wrong_message(rank: Rank, finding: Finding) -> Account | None:
         return found
     was, came, now = (_number(one) for one in (change["was"], note["value"], change["now"]))
     chunk, values = f"c{change['slot']}", f"it had {was}, received {came} and is now {now}"
-    guilty = finding.family in ("added_in_copying", "overwrote_in_adding")
+    guilty, is_plain_change = finding.family in ("added_in_copying", "overwrote_in_adding"), False
     if (
         finding.family in ("added_in_copying", "twice", "counted", "adds_too_long")
         and now != came
@@ -219,10 +260,11 @@ def _wrong_message(rank: Rank, finding: Finding) -> Account | None:
         text = f"{when}, {line_of(storing)} overwrites {chunk}, so rank {rank.number}'s own input is lost: {values}"
     else:
         text, guilty = f"{when}, {line_of(storing)} changes {chunk} on rank {rank.number}: {values}", False
+        is_plain_change = True
     lines, suspects = [sentence(text)], chunk_indices(storing, change["slot"])
     if choices := _deciding_tests(storing, rank):
         lines, guilty = lines + choices, False
-    if " changes " in text and _is_neither_sum_nor_copy(change, note["value"]):
+    if is_plain_change and _is_neither_sum_nor_copy(change, note["value"]):
         maker, total = _maker(storing), _fill(change["was"]) + _fill(note["value"])
         source = getattr(maker.node, "value", None)
         computes = f": on {line_of(maker)}, {code(maker.node)} computes something else" * (source is not None)
@@ -240,7 +282,7 @@ def _wrong_message(rank: Rank, finding: Finding) -> Account | None:
         * (guilty or finding.family in ("twice", "dropped", "foreign"))
         * (not storing.frame.caller)
     )
-    if " changes " in text:
+    if is_plain_change:
         lines += [*phrases.working(storing, _other_operands(storing) or suspects), sentence(finding.text)]
     return Account(
         Focus(storing, suspects),
@@ -334,9 +376,14 @@ def _wrong_arithmetic(rank: Rank, seen: Seen, finding: Finding, what: str) -> Ac
             odd.append((step, note))
     if not odd:
         return _wrong_ending(rank, finding)
-    step, change = odd[0]
-    if step.communicates and finding.step is not None:
+    if odd[0][0].communicates and finding.step is not None:
         return _wrong_message(rank, finding)
+    return _odd_changes(odd, rank, seen, finding, what)
+
+
+def _odd_changes(odd: list[tuple[Step, Note]], rank: Rank, seen: Seen, finding: Finding, what: str) -> Account:
+    """Describe the first of some changes to chunks that neither add nor store a message."""
+    step, change = odd[0]
     text = (
         f"{line_of(step)} changes c{change['slot']} on rank {rank.number} from"
         f" {_number(change['was'])} to {_number(change['now'])}"
@@ -392,7 +439,7 @@ def _uneven(step: Step, untouched: list[int], starts_late: bool, repeated: str) 
 def _wrong_ending(rank: Rank, finding: Finding) -> Account:
     last = rank.main.steps[-1]
     lines = [sentence(finding.text)]
-    if finding.family == "copying_missing":
+    if finding.family == "copying_missing" and not rank.events("change")[-1][0].delegates:
         adds = rank.events("change")[-1][0]
         lines = [
             (

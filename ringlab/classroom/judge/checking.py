@@ -3,13 +3,11 @@
 import functools
 import inspect
 import os
-import re
 import time
 
 from ...ranks.reduction import check_op
 from ...ranks.serialization.shipping import ship
 from ...ranks.supervision.reports import Story
-from ...ranks.worker.traces_left import LIBRARIES
 from ...runs.arguments import builtin_name, check_options, resolve
 from ...runs.foreign_code import adapter_advice
 from ...runs.probe import probe_in_worker
@@ -19,9 +17,10 @@ from ...trace import source
 from ...verdicts import BadInput, RankExited, RankKilled, RinglabError, given
 from ...verdicts.door import door
 from .._feedback.repeat import capturing_prints
+from ..exercises._failure import line_of
 from . import _credit, data, grades
 from .diagnosis import diagnose
-from .endings import line_in_own_file
+from .endings import line_in_own_file, own_frames
 from .experiments import CARDS, check_experiment
 from .finding import Finding
 from .hinting import remembered
@@ -349,11 +348,9 @@ class _Rounds(Story):
 
 def _line_of_stall(error):
     """The line of the learner's code at which a stalled rank was found; 0 when nobody knows."""
-    if last := re.search(r"last sent or received at line (\d+)", str(error)):
-        return int(last[1])
-    found = [re.search(r"^ *(.*), line (\d+), in ", line) for line in error.details]
-    frames = [(match[1], int(match[2]), "") for match in found if match and not match[1].startswith(LIBRARIES)]
-    return line_in_own_file(frames)
+    if error.rank is None and not error.frames:  # it goes on sending, so the line of its last message is in the loop
+        return int(line_of(error))
+    return line_in_own_file(own_frames(error.frames))
 
 
 def signature_finding(function, name):

@@ -19,7 +19,7 @@ from ...runs.spec import RunSpec
 from ...runs.warm import shared_world, single_world
 from ...verdicts import NoResource, RinglabError, StartupFailed, WrongResult, given
 from ...verdicts.wording import listed, plural, ranks_of
-from ..exercises._failure import exception_of
+from ..exercises._failure import exception_of, line_of
 from . import faults
 from .endings import line_in_own_file, mend, own_frames
 from .finding import Finding
@@ -285,7 +285,7 @@ def _from_error(error, case):
     if error.verdict == "EXCEPTION":
         text = message.partition("\n")[0][:160]
         told = f"{kind}: {text}" if text else kind or error.lines[0]
-        family, fill = "raised", {"error": told, "mend": mend(kind, text)}
+        family, fill = "raised", {"error": told, "mend": mend(kind, error.reason)}
         if kind == "IndexError":  # the indices were right for equal chunks
             fill["mend"] = f"It works for equal chunks. {case.why()} Check how the buffer is split and indexed."
     where = f"Look at {'the ranks' if error.rank is None else f'rank {error.rank}'}, with {case.in_words()}."
@@ -295,7 +295,7 @@ def _from_error(error, case):
         error.lines[0],
         rank=error.rank,
         round=error.round,
-        line=_line_of(error),
+        line=line_in_own_file(own_frames(error.frames)) or int(line_of(error)),
         where=where,
         waiting=error.waiting,
         error=error,
@@ -304,15 +304,3 @@ def _from_error(error, case):
         details=(*error.lines[1:], *error.details),
         exception=kind,
     )
-
-
-def _line_of(error):
-    """The learner's line in an error's text, 0 when it names none."""
-    if frames := own_frames(error.details):
-        return line_in_own_file(frames)
-    for line in (*error.lines[1:], *reversed(error.details)):
-        head, _, tail = line.partition("line ")
-        number = tail.split(":")[0].split(" ")[0].split(",")[0]
-        if head is not line and number.isdigit():
-            return int(number)
-    return 0

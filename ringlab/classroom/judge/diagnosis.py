@@ -4,6 +4,7 @@ from fractions import Fraction
 
 from ...verdicts.wording import listed, times
 from . import endings, faults, ringlike
+from ._result_only import without_blame
 from .finding import Finding
 from .seen import foreign, terms
 from .words import symptom
@@ -27,6 +28,8 @@ def diagnose(seen, what="allreduce", shift=0, limits=None, sums=True, brief=Fals
         return Finding("WRONG_RESULT", "never", "the result is wrong")
     if found is None and sums:
         found = wrong_result(seen, what, shift)
+        if found is not None and not (found.family in MISSING and seen.unread):
+            found = without_blame(seen, found, what)
     unread = endings.unread(seen)
     if found is None:
         return unread

@@ -1,14 +1,12 @@
 """Code that did not get to the end of an all-reduce: not written, raised, blocked, returned early or something else."""
 
-import re
-
 from ...ranks.worker.traces_left import LIBRARIES
+from ...verdicts._reasons import NESTED_RANKS
 from ...verdicts.waits import Wait, deadlock
 from ...verdicts.wording import listed, plural
 from .finding import Finding
 
 OPEN_BLANK = ("Ellipsis", "ellipsis")
-FRAME = re.compile(r'File "(.*)", line (\d+), in (.*)')
 
 
 def unfinished(seen):
@@ -65,15 +63,13 @@ def unread(seen):
     everybody = {dst for _, dst in seen.unread} == set(range(seen.ranks))
     shorter = len(seen.programs[dst]) < max(len(mine) for mine in seen.programs)
     taken = f"received {took}" if took else "received none"
-    return Finding(
-        "UNREAD",
-        "left_early" if shorter and not everybody else "unread",
-        f"rank {src} sent {plural(len(sends), 'message')} to rank {dst}, which {taken}",
-        rank=dst,
-        round=step.round,
-        line=step.line,
-        where=f"Look at what rank {src} sends in round {step.round}.",
-    )
+    family = "left_early" if shorter and not everybody else "unread"
+    text = f"rank {src} sent {plural(len(sends), 'message')} to rank {dst}, which {taken}"
+    if seen.is_delegated(step):  # the one that is left over need not be the one too many
+        where = f"Compare the sends of rank {src} with the receives of rank {dst}."
+        return Finding("UNREAD", family, text, rank=dst, where=where, result_only=True)
+    where = f"Look at what rank {src} sends in round {step.round}."
+    return Finding("UNREAD", family, text, rank=dst, round=step.round, line=step.line, where=where)
 
 
 def last_line(seen, rank):
@@ -98,7 +94,7 @@ def moment(seen, round):
 
 def _raised(seen):
     ended = seen.ended
-    rank, frames = ended["rank"], own_frames(ended["traceback"])
+    rank, frames = ended["rank"], own_frames(ended["stack"])
     line = line_in_own_file(frames)
     place, round = moment(seen, round_of(seen, rank))
     where = f"Rank {rank} stops {place}."
@@ -113,19 +109,17 @@ def _raised(seen):
     if _is_blank(ended):
         return Finding("NOT_WRITTEN", "blank", "a blank has not been filled in", **common)
     common["exception"] = ended["type"]
-    fill = {"error": error, "mend": mend(ended["type"], text)}
+    fill = {"error": error, "mend": mend(ended["type"], ended["reason"])}
     text = f"{place} rank {rank} raised {error}"
-    if ended["instead"] and not ended["instead"][0].startswith("raised"):
+    if ended["instead"] and not ended["ours"]:
         did, *advice = ended["instead"]
         text, fill = f"{place} rank {rank} {did}", {"error": did, "mend": "; ".join(advice) or fill["mend"]}
     return Finding("EXCEPTION", "raised", text, fill=fill, frames=frames, details=tuple(ended["traceback"]), **common)
 
 
-def own_frames(traceback):
-    """(file, line, function) of the learner's own frames in a formatted traceback, libraries left out."""
-    found = [FRAME.search(text) for text in traceback]
-    frames = [(match[1], int(match[2]), match[3]) for match in found if match]
-    return tuple(frame for frame in frames if not frame[0].startswith(LIBRARIES))
+def own_frames(stack):
+    """The (file, line, function) entries of a stack that are the learner's own, libraries left out."""
+    return tuple(tuple(frame) for frame in stack if not frame[0].startswith(LIBRARIES))
 
 
 def line_in_own_file(frames):
@@ -144,9 +138,9 @@ def _is_blank(ended):
     return ended["type"] in ("TypeError", "IndexError") and any(word in text for word in OPEN_BLANK)
 
 
-def mend(kind, text):
+def mend(kind, reason):
     """The last hint for an exception, where its type alone says what to do."""
-    if "ranks cannot start ranks" in text:
+    if reason == NESTED_RANKS:
         return 'Every rank runs this line. In a file, put rl.run and rl.check under `if __name__ == "__main__":`.'
     if kind == "MemoryError":
         return "Look for an array that keeps growing."

@@ -33,3 +33,4 @@ class Finding(NamedTuple):
     step: Any = None  # the `seen.Step` at which it goes wrong
     buffers: list | None = None  # the inputs, when it went wrong with numbers
     exception: str = ""  # the type of what was raised
+    result_only: bool = False  # whether no step is known to be wrong: see `_result_only`

@@ -98,6 +98,10 @@ class Seen:
         self.programs.append(mine)
         self.held.append(held)
 
+    def is_delegated(self, step):
+        """Whether one of ringlab's algorithms, which the function has called, made this step."""
+        return step.place in self.data.delegated[step.rank]
+
     @property
     def silent(self):
         """Whether no rank sent or received anything."""

@@ -9,7 +9,8 @@ from ...verdicts._autograders import is_grading
 from ...verdicts.wording import listed
 from .._feedback.explain import explain
 from .._feedback.report import Report
-from . import _explanation
+from . import _borrowing, _credit, _explanation
+from ._result_only import for_hints
 from .data import EXTREMES
 from .hinting import LINE
 from .learnerfile import LearnerFunction
@@ -52,6 +53,7 @@ def tell(judged, record=False):
             lines.append(max(dear, key=lambda grade: grade.peak / grade.bound).in_words())
         lines += [judged.real.text] if judged.real else []
         lines += [f"note: {note}" for note in notes]
+        lines += _no_credit(judged)
         report = Report(lines, printed=_explanation.prints_of(judged) if record else printed) if printed else None
         return Verdict(
             ranks=ranks, lines=lines, trace=judged.seen[ranks].trace(_about(judged)), report=report, **common
@@ -72,8 +74,9 @@ def tell(judged, record=False):
         elif not explained.table and told is finding and case.plain:
             explained = replace(explained, lines=[*report.lines, *explained.lines[1:]])
         report = replace(explained, fix="")
+        finding = told if told.result_only else finding
     more = filter(None, [_which(judged), judged.assumption and f"note: {judged.assumption}"])
-    report = replace(report, lines=[*report.lines, *more])
+    report = replace(report, lines=[*report.lines, *more, *_no_credit(judged)])
     is_stub = finding.family.startswith("not_written") and not report.table and len(report.lines) == 1
     lines = [*report.paragraphs(), *[LINE] * (not is_stub and finding.family != "adapter")]
     return Verdict(
@@ -81,11 +84,24 @@ def tell(judged, record=False):
         ranks=ranks,
         lines=lines,
         report=report if report.details() else None,
+        replays=_has_replay(judged.seen.get(ranks), finding),
         details=finding.details,
         hints=_hints(judged, told, report.account),
         trace=_trace(judged, ranks, finding, report.account),
         **common,
     )
+
+
+def _has_replay(seen, finding):
+    """Whether the player would show a mistake of the student's, and not only the work of ringlab's algorithms."""
+    if finding.result_only or finding.family in ("sum_not_mean", "mean_not_sum", "divided"):
+        return False
+    if seen is None or not any(seen.data.delegated) or finding.step is not None:
+        return True
+    waits_inside = (
+        finding.verdict == "DEADLOCK" and len(seen.programs[finding.rank]) in seen.data.delegated[finding.rank]
+    )
+    return waits_inside or (finding.verdict == "UNREAD" and not finding.size)
 
 
 def _promise(judged):
@@ -126,7 +142,7 @@ def _hints(judged, finding, account):
     """The hints of the recorded run, or else the family's. Those prescribe a change only to a line that needs one."""
     file, line = _place(finding, account)
     quoted = source_line(judged.function, line, file)
-    where, why, fix = hints(finding, quoted)
+    where, why, fix = hints(for_hints(finding), quoted)
     if account is None or not account.sentences:
         return where, why, fix
     unproven = finding.verdict == "WRONG_RESULT" and account.focus.wrong_step and not account.guilty
@@ -216,6 +232,18 @@ def _borrowed(judged):
     if source.is_builtin(judged.function):
         return ()
     return sorted({name for seen in judged.seen.values() for name in seen.data.borrowed})
+
+
+def _no_credit(judged):
+    """The warning for an answer to an exercise that the grader would call BORROWED."""
+    if (judged.what, judged.op) != ("allreduce", "sum"):  # lesson 00's warm-up is meant to call the ring
+        return []
+    if source.is_builtin(judged.function):
+        is_answer = _borrowing.is_bound_to(judged.function, _credit.ALLREDUCES)
+    else:
+        limits = [at_most for _, at_most in _credit.ALLREDUCES.values()]
+        is_answer = judged.name in _credit.ALLREDUCES or judged.at_most in limits
+    return _borrowing.warning({*_borrowed(judged), *_borrowing.collectives_in(judged.function)} if is_answer else ())
 
 
 def _trace(judged, ranks, finding, account):

@@ -40,7 +40,8 @@ class Verdict:
     """
 
     def __init__(self, *, name, milestones, finding=None, ranks=None, lines=(), details=(), grades=None, notes=(),
-                 hints=(), trace=None, seconds=None, borrowed=(), confirmed=None, report=None):  # fmt: skip
+                 hints=(), trace=None, seconds=None, borrowed=(), confirmed=None, report=None,
+                 replays=True):  # fmt: skip
         self.name, self.finding, self.ranks = name, finding, ranks
         self.passed = finding is None
         self.verdict = finding and finding.verdict
@@ -50,7 +51,7 @@ class Verdict:
         self.milestones, self.grades, self.notes = milestones, grades or {}, tuple(notes)
         self.trace, self.seconds, self.borrowed = trace, seconds, tuple(borrowed)
         self.lines, self.details = tuple(lines), tuple(details)
-        self.confirmed = confirmed
+        self.confirmed, self._replays = confirmed, replays
         self._hints, self._asked, self._report = tuple(hints), 0, report
 
     def __bool__(self):
@@ -75,8 +76,7 @@ class Verdict:
         html = banner(status, self._report.lead) + self._report.html() if self._report else banner(status)
         display({"text/html": html}, raw=True)
         show(self)
-        only_scaled = self.family in ("sum_not_mean", "mean_not_sum", "divided")  # the player would show no mistake
-        if status == "failed" and self.trace is not None and self.verdict != "OVER_BOUND" and not only_scaled:
+        if status == "failed" and self.trace is not None and self.verdict != "OVER_BOUND" and self._replays:
             display({"text/html": replay(self.trace, self.round)}, raw=True)
 
     def full(self):

@@ -121,6 +121,10 @@ FAMILIES = {
         "In a ring, every rank sends to (rank + 1) % p and receives from (rank - 1) % p.",
     ),
     # -- any algorithm
+    "result": (
+        "The run does not show which line is at fault.",
+        "Find the first value in the table that you did not expect, and follow its names back to where they are set.",
+    ),
     "twice": (
         "The two partial sums added there both contain the same rank's input.",
         "Add each input once. When a complete sum arrives, store it (=) rather than adding it (+=).",

@@ -10,6 +10,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...algorithms.chunks import Chunks
+from ...verdicts._reasons import NO_SUCH_RANK, with_reason
 
 Array = NDArray[Any]
 ANY = -1  # the peer of a receive from any source, until a rehearsal has matched it
@@ -126,7 +127,7 @@ class Mailbox:
 
     def _checked(self, peer: int) -> int:
         if not 0 <= operator.index(peer) < self.size:
-            raise ValueError(f"there is no rank {peer}: ranks are 0 to {self.size - 1}")
+            raise with_reason(ValueError(f"there is no rank {peer}: ranks are 0 to {self.size - 1}"), NO_SUCH_RANK)
         return operator.index(peer)
 
     def _match(self) -> None:

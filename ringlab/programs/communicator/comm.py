@@ -527,6 +527,7 @@ def _settle_despite(error, endpoint):
         return
     report = describe_exception(error)
     report |= {"text": report["text"][:1000], "traceback": report["traceback"][-3:]}  # to fit the record
+    report["stack"] = report["stack"][-3:]
     report |= {"others": [], "frames": []}
     endpoint._block.set_unwinding(report)
     try:

@@ -11,6 +11,7 @@ from collections import deque
 import cloudpickle
 
 from ...verdicts import BadInput
+from ...verdicts._reasons import NESTED_RANKS, UNSENDABLE, with_reason
 from ...verdicts.units import in_mib
 from ...verdicts.wording import with_article
 from . import namespaces
@@ -46,6 +47,12 @@ def why_not(named, culprit, error):
         if path:
             return f"{name} uses {path!r}, {kind}", reason, f"make {path!r} inside the function, or leave it out"
     return f"{named[0][0]} uses {kind}", reason, "make it inside the function, or leave it out"
+
+
+def refusal(named, culprit, error):
+    """The BadInput for a `culprit` that cannot travel."""
+    is_world = any(type(_path_to(culprit, part)[1]).__name__ == "World" for _, part in named)
+    return with_reason(BadInput(*why_not(named, culprit, error)), NESTED_RANKS if is_world else UNSENDABLE)
 
 
 def too_heavy(named, size, limit, weigh):

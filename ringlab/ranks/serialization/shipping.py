@@ -60,7 +60,7 @@ def _ship(thing, names, ranks=None):
         except BadInput:
             raise
         except Exception as error:
-            raise BadInput(*cargo.why_not(cargo.parts(thing, names), pickler.last, error)) from None
+            raise cargo.refusal(cargo.parts(thing, names), pickler.last, error) from None
         if pickler.file.tell() > HEAVIEST and pickler.file.tell() > (limit := _limit(ranks)):
             raise BadInput(*cargo.too_heavy(cargo.parts(thing, names), pickler.file.tell(), limit, _weight))
         parcel = Parcel(pickler.file.getvalue())

@@ -22,6 +22,7 @@ from ...verdicts import (
     waits,
 )
 from ...verdicts._autograders import is_grading
+from ...verdicts._reasons import with_reason
 from ...verdicts.wording import harmless
 from ...wires.call_log import CallLog
 from ...wires.mismatches import SAME_CALLS, Position, explain_hang
@@ -226,12 +227,13 @@ def raised(rank, message, story, events, *, waiting, seconds, ranks):
         ],
         **fields,
     )
-    return _located(error, locations.Line(message["line"], message["file"]), (message["type"], message["text"]))
+    line = locations.Line(message["line"], message["file"])
+    return _located(with_reason(error, message["reason"]), line, message["stack"], (message["type"], message["text"]))
 
 
-def _located(error, line, exception=("", "")):
-    """Attach the line, and the type and text of any exception, so that checks need not parse the sentences."""
-    vars(error).update(_line=line, _exception=exception)
+def _located(error, line, stack, exception=("", "")):
+    """Attach the line, the stack, and the type and text of any exception, so that checks need not parse sentences."""
+    vars(error).update(_line=line, frames=tuple(map(tuple, stack or ())), _exception=exception)
     return error
 
 
@@ -337,7 +339,7 @@ def stall(rank, where, timeout, *, loading=0, line, round, waiting, seconds):
         seconds=seconds,
         waiting=waiting,
     )
-    return _located(error, _last_line(where, line))
+    return _located(error, _last_line(where, line), where)
 
 
 def too_long(where, deadline, *, virtual, seconds, waiting, lines=None):
@@ -365,7 +367,7 @@ def too_long(where, deadline, *, virtual, seconds, waiting, lines=None):
         seconds=seconds,
         waiting=waiting,
     )
-    return _located(error, _last_line(where.get(rank), (lines or {}).get(rank)))
+    return _located(error, _last_line(where.get(rank), (lines or {}).get(rank)), where.get(rank))
 
 
 def first(verdicts):

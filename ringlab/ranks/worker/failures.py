@@ -15,6 +15,7 @@ from bdb import BdbQuit
 from ...trace._values import snapshot
 from ...trace.source import PACKAGE, is_algorithm
 from ...verdicts import Deadlock, NoResource, RinglabError, WrongResult
+from ...verdicts._reasons import reason_of
 from ...verdicts.wording import harmless
 from ...wires.codec import NotPlain
 from ...wires.mismatches import TagMismatch
@@ -52,6 +53,8 @@ def describe_exception(error):
         "type": name,
         "text": text,
         "ours": _is(error, RinglabError),
+        "reason": reason_of(error),
+        "stack": [[entry.filename, entry.lineno or 0, entry.name] for entry in own],
         "line": last.lineno if last else 0,
         "where": last.name if last else "",
         "file": last.filename if last else "",

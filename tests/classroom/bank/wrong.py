@@ -760,6 +760,13 @@ def returns_them_backwards(chunks, rank, send, recv):
     return rl.ring_allreduce(chunks, rank, send, recv)[::-1]
 
 
+def averages_each_chunk(chunks, rank, send, recv):
+    rl.ring_allreduce(chunks, rank, send, recv)
+    for c in range(len(chunks)):
+        chunks[c] = np.mean(chunks[c])
+    return chunks
+
+
 def adds_one_at_the_end(chunks, rank, send, recv):
     """A number of its own in the first chunk."""
     rl.ring_allreduce(chunks, rank, send, recv)
@@ -787,6 +794,7 @@ CASES = [
     (rounds_down_at_the_end, "WRONG_RESULT", "floor", MEAN),
     (returns_them_backwards, "WRONG_RESULT", "reordered", {}),
     (adds_one_at_the_end, "WRONG_RESULT", "strange", {}),
+    (averages_each_chunk, "WRONG_RESULT", "result", MEAN),
     (puts_one_further, "WRONG_RESULT", "misplaced_copy", {}),
     (adds_one_further, "WRONG_RESULT", "misplaced", {}),
     (sends_one_further, "WRONG_RESULT", "misplaced", {}),

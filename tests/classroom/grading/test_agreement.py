@@ -3,6 +3,7 @@
 import inspect
 import json
 import re
+import sys
 
 import pytest
 from bank import assumptions, later_mistakes, mistakes, right, slips, submissions, wrong
@@ -127,3 +128,55 @@ def test_the_verdict_and_line_do_not_depend_on_the_words_of_an_exception(name, t
 def test_an_exception_in_one_milestone_leaves_the_credit_for_the_next(tmp_path):
     mark = graded(tmp_path, "star", "def door(p, k): return 2 * (p + k - 2) / k + 0 / (k > 1 or p == 1)")
     assert (mark.share, mark.verdict) == (0.5, "EXCEPTION")
+
+
+# The lesson's check warns of exactly those uses of ringlab's algorithms for which the grader gives nothing.
+WARNING = "earns no credit"
+ARGS = "chunks, rank, send, recv"
+HEAD = f"def my_ring({ARGS}):\n    "
+RINGS = {
+    "call": HEAD + f"return rl.ring_allreduce({ARGS})",
+    "wrong as well": HEAD + f"return rl.reduce_scatter({ARGS})",
+    "by its name": HEAD + f"return rl.ALGORITHMS['ring']({ARGS})",
+    "imported": "from ringlab import ring_allreduce as ring\n" + HEAD + f"return ring({ARGS})",
+    "own send": HEAD + "return rl.ring_allreduce(chunks, rank, lambda x, to: send(x, to), lambda src: recv(src))",
+    "never runs": mistakes.edited(mistakes.RING, {10: f"return chunks if p else rl.star_allreduce({ARGS})"}),
+    "never runs, imported inside": mistakes.edited(
+        mistakes.RING, {10: "if not p:\n    from ringlab import all_gather\nreturn chunks"}
+    ),
+    "own": mistakes.RING,
+    "own, with a name of ours": mistakes.edited(mistakes.RING, {10: "ring_allreduce = chunks\nreturn ring_allreduce"}),
+}
+HELPER = "def total(comm, x):\n    return comm.allreduce(x{})\n"
+MEAN = (
+    mistakes.MEAN.replace("comm.allreduce(", "total(comm, ").replace("total =", "sums =").replace("total /", "sums /")
+)
+OTHERS = {
+    "in a helper": ("mean", HELPER.format(", algorithm=rl.ring_allreduce") + MEAN, True),
+    "the communicator": ("mean", HELPER.format("") + MEAN, False),
+    "a later exercise": ("my_allreduce", f"def my_allreduce({ARGS}):\n    return rl.halving_allreduce({ARGS})", True),
+    "allowed": ("precision", submissions.SOLVED["precision"], False),
+}
+
+
+@pytest.mark.parametrize(
+    ("name", "source", "borrows"),
+    [*(("my_ring", source, not key.startswith("own") or key == "own send") for key, source in RINGS.items())]
+    + list(OTHERS.values()),
+    ids=[*RINGS, *OTHERS],
+)
+def test_the_lesson_warns_if_the_grader_gives_nothing(name, source, borrows, tmp_path):
+    assert (graded(tmp_path, name, source).verdict == "BORROWED") == borrows
+    assert (WARNING in repr(in_lesson(name, source))) == borrows
+
+
+def test_ringlabs_own_function_is_warned_of_only_as_an_answer(monkeypatch):
+    assert WARNING not in repr(rl.check(rl.ring_allreduce, ranks=2, at_most="ring"))
+    monkeypatch.setattr(sys.modules["__main__"], "my_ring", rl.ring_allreduce, raising=False)
+    assert WARNING in repr(rl.check(rl.ring_allreduce, ranks=2, at_most="ring"))
+
+
+@pytest.mark.parametrize("ending", ["chunks", "[chunk / len(chunks) for chunk in chunks]"])
+def test_the_warm_up_is_meant_to_call_the_ring(ending):
+    average = mistakes.define(f"def average({ARGS}):\n    rl.ring_allreduce({ARGS})\n    return {ending}\n")
+    assert WARNING not in repr(rl.check(average, what="mean", ranks=(2, 4)))

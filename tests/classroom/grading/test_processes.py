@@ -12,7 +12,7 @@ import pytest
 from bank import handed_in, submissions
 
 from ringlab import __main__
-from ringlab.classroom.grading import asked, batch, benchmark, checks, honest, judge, lockdown
+from ringlab.classroom.grading import asked, batch, benchmark, honest, judge, lockdown
 from ringlab.classroom.lab.copies import ROOT
 
 pytestmark = pytest.mark.slow
@@ -209,8 +209,3 @@ def test_a_refused_memory_limit_is_not_an_error(monkeypatch):
     monkeypatch.setattr(resource, "setrlimit", refuse)
     judge.limit_memory(10**9)
     assert tried == [resource.RLIMIT_DATA, resource.RLIMIT_CORE]
-
-
-def test_a_busy_machine_is_given_time(monkeypatch):
-    monkeypatch.setattr(checks.machine, "cores", lambda: 2)
-    assert [checks.patience(load) for load in (0, 2, 6, 1000)] == [5, 5, 15, 20]
