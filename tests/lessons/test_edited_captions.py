@@ -48,8 +48,8 @@ CASES = [
     (
         "09",
         {"rl.show_drift": "dict", "* 5000": "* 1000", "range(1, 11)": "range(1, 3)", "), 1024": "), 101"},
-        "## Adding in 32",
-        ["stops growing in bf16\n", "fp16: 1000", "Answer: 2048", "ring error grows as √P", "Answer: 16"],
+        "## Does it matter",
+        ["stops growing in bf16\n", "fp16: 1000", "Answer: 2048", "ring's error grows as √P", "Answer: 16"],
         ["1,024 ranks"],
     ),
     (

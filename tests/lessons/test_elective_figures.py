@@ -51,12 +51,12 @@ def most_held(x):
 
 
 CLAIMS = {  # the beginning of a title, and what it says of the x and y values of the series
-    "Compression keeps fewer elements": lambda x, y: (
+    "Each compressor sends a rough copy": lambda x, y: (
         np.array_equal(y["top-k"] != 0, abs(y["gradient"]) >= np.sort(abs(y["gradient"]))[-4])
         and (len(set(y["scaled sign"])), len(set(y["ternary"]))) == (2, 3)
     ),
     "With error feedback, top-1 converges": lambda x, y: rises(y["no feedback"]) and y["feedback"][-1] < 0.01,
-    "Sparse messages grow if": lambda x, y: (
+    "Sparse messages grow as": lambda x, y: (
         rises(y["GPT-2"][:16]) and y["random vectors"][-1] > y["GPT-2"][-1] > y["uncompressed"][0]
     ),
     "A requantizing ring": lambda x, y: (
@@ -104,8 +104,8 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
         max(y[job][[0, 1, 4, 5]]) < 2 < 3 < min(y[job][2:4]) and round(max(y[job])) == worst
         for job, worst in (("8 hosts", 9), ("256 hosts", 5))
     ),
-    "DDP queues a bucket": lambda x, y: during(x["all-reduce"], x["backward"]),
-    "The loss with the built-in ring": lambda x, y: y["the built-in ring"] == pytest.approx(y["Gloo"][::4], rel=1e-4),
+    "DDP starts its all-reduces": lambda x, y: during(x["all-reduce"], x["backward"]),
+    "Training with the built-in ring": lambda x, y: y["the built-in ring"] == pytest.approx(y["Gloo"][::4], rel=1e-4),
     "FSDP communicates in both passes": lambda x, y: all(
         during(x["all-gather"], x[name]) for name in ("forward", "backward")
     ),

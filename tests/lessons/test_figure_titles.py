@@ -130,10 +130,10 @@ def test_10_overlap():
     cliff, best = (trace["x"][0] for trace in saved("10", "latencies add up")[0]["data"] if "text" in trace)
     assert best == round((0.1 / 700e-6) ** 0.5)
     assert cliff == pytest.approx((0.1 - 0.035) / 14e-6, rel=0.1)  # the all-reduces outlast the backward pass
-    few = saved("10", "exposed at every size")[0]["data"]
+    few = saved("10", "always exposed")[0]["data"]
     for backward, exposed in zip(few[::3], few[2::3], strict=True):
         assert exposed["base"][-1] >= round(backward["base"][-1] + backward["x"][-1], 2) and exposed["x"][-1] > 0
-    eight, many = (numbers("10", words, r"(\S+) ms exposed") for words in ("at every size", "The more ranks"))
+    eight, many = (numbers("10", words, r"(\S+) ms exposed") for words in ("always exposed", "The more ranks"))
     assert many[:5] == sorted(many[:5], reverse=True) and all(np.greater(many, eight))
 
 
