@@ -41,6 +41,7 @@ async function scripts() {
     build({ ...common, ...text("walk"), plugins }),
     build({ ...common, ...text("scene", "scenes"), plugins }),
     build({ ...common, ...text("curves", "scenes"), plugins }),
+    build({ ...common, ...text("guided", "page"), plugins }),
     build({ ...common, entryPoints: inViews(plain), format: "iife", entryNames: "[name]", plugins }),
     build({ ...common, entryPoints: inViews(widgets), entryNames: "[name]", format: "esm", plugins }),
   ]);

@@ -17,7 +17,7 @@ from nbconvert.filters.markdown_mistune import IPythonRenderer, MarkdownWithMath
 
 from ...views.figures.figures import MIME
 from ..lab import masters
-from . import instructions, questions, recording, strangers
+from . import explorer, instructions, questions, recording, strangers
 from ._plain_text import plain_text
 from .formulas import Formulas
 
@@ -137,6 +137,7 @@ def body(notebook, folder, pages, stranger=False, colab=""):
         for cell in code:
             instructions.annotate(cell)
             recording.substitute(cell)
+            explorer.substitute(cell)
     for cell in notebook.cells:
         for output in cell.get("outputs", ()):
             _prepare(output, stranger)

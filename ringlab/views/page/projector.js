@@ -88,7 +88,8 @@ export function project(main, { open, readFrom }) {
   forward.addEventListener("click", next);
   end.addEventListener("click", leave);
   addEventListener("keydown", (event) => {
-    const { key, target } = event;
+    const { key } = event;
+    const [target] = event.composedPath(); // also inside a shadow root
     const busy = target instanceof Element && target.closest("button, input, summary, a, select");
     if (now < 0 || event.ctrlKey || event.metaKey || event.altKey) return;
     if (key === "Escape") leave();

@@ -34,3 +34,27 @@ def page(browser, server):
 def lesson(page, server):
     """lesson(name, theme): that lesson, opened."""
     return lambda name, theme="light": harness.Lesson(page, server, name).open(theme)
+
+
+@pytest.fixture
+def opened(browser):
+    """opened(path, ...) opens a file; afterwards no script may have failed, and nothing been asked of anybody."""
+    seen = []
+
+    def open_(path, theme="light", size=(1300, 900)):
+        context = browser.new_context(
+            viewport={"width": size[0], "height": size[1]}, color_scheme=theme, reduced_motion="reduce", offline=True
+        )
+        page = context.new_page()
+        seen.append((page, []))
+        wrong = seen[-1][1]
+        page.on("pageerror", lambda error: wrong.append((page.url, str(error))))
+        page.on("console", lambda said: said.type in ("error", "warning") and wrong.append((page.url, said.text)))
+        page.on("request", lambda asked: asked.url.startswith(("file:", "data:", "blob:")) or wrong.append(asked.url))
+        page.goto(path.as_uri())
+        return page
+
+    yield open_
+    for page, wrong in seen:
+        assert wrong == []
+        page.context.close()
