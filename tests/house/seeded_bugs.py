@@ -2018,4 +2018,18 @@ BUGS = [
         "False and not",
         "classroom/test_feedback_source.py::test_a_file_that_has_changed_is_not_quoted_until_it_is_reloaded",
     ),
+    Bug(
+        "the typical error is that of the last block",
+        "numerics/_errors.py",
+        "totals[summation].plus(found)",
+        "found",
+        "numerics/test_typical_error.py::test_the_table_and_the_winner_are_those_of_all_elements",
+    ),
+    Bug(
+        "subnormal sums keep all their digits",
+        "numerics/_errors.py",
+        "shift.clip(self._format.smallest_normal, ",
+        "shift.clip(0, ",
+        "numerics/test_typical_error.py::test_every_sum_has_the_bits_of_the_formats_own_addition",
+    ),
 ]
