@@ -1695,6 +1695,20 @@ BUGS = [
         "numerics/test_numerics_views.py::test_a_sum_of_long_floats_is_rounded_too",
     ),
     Bug(
+        "a rounded message is taken for the sum that the rank holds",
+        "runs/_confirmed.py",
+        "if _equal(shown, values) or (",
+        "if True or (",
+        "trace/test_recorded_values.py::test_a_cast_of_the_messages_alone_is_not_taken_for_the_sums",
+    ),
+    Bug(
+        "a message whose outcome never shows is taken to change nothing",
+        "runs/_holdings.py",
+        "return changes, min(lost)",
+        "return changes, max(lost)",
+        "trace/test_recorded_values.py::test_a_wrong_ring_on_a_copy_is_masked_from_the_sum_that_it_loses",
+    ),
+    Bug(
         "the player shows numbers that the run did not have",
         "runs/recording.py",
         "not _lead_to(trace, ended)",
