@@ -108,7 +108,15 @@ def test_one_element_that_the_sample_misses_decides_the_winner():
     values[:, 12_345] = [2048, *[0.75] * (RANKS - 1)]
     ring, tree = (true_errors(values, "fp16", name)[0] for name in ADD)
     assert f"The ring's error is {ring / tree:.1f} times" in repr(rl.show_drift(values, view="order"))
-    assert rl.show_drift(values, view="spread")._scene.title.startswith("A few elements")
+    assert rl.show_drift(values, view="spread")._scene.title.endswith("differ greatly in size")
+
+
+def test_the_element_that_is_followed_drifts_even_if_fp32_is_nearly_exact():
+    values = np.random.default_rng(0).normal(size=(RANKS, 2000)).astype(np.float16)
+    said = repr(rl.show_drift(values, view="rounding"))
+    exact = values.astype(float).sum(axis=0)
+    typical = np.sqrt(np.mean(np.square(in_order(values) - exact)))
+    assert float(re.search(r"fp16: ([\d.]+) too", said)[1]) == pytest.approx(typical, rel=0.3)
 
 
 def test_data_whose_sample_cancels_are_not_refused():

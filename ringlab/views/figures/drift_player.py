@@ -28,7 +28,8 @@ from ..scenes.scene import Scene
 
 VIEWS = {"rounding": "Why it drifts", "spread": "How far", "order": "Order of additions"}
 RANKS, ALGORITHMS = (4, 8, 16, 32, 64), ("tree", "hierarchical", "star")  # what the menus offer
-MAX_DATA_SETS, MAX_DRAWN, MAX_LABEL = 6, 2048, 120
+MAX_DATA_SETS, MAX_LABEL = 6, 120
+MAX_DRAWN, MAX_DRAWN_INPUTS = 2048, 32_768  # elements, and inputs over all ranks; drawing takes 1 kB for each input
 LARGE = 16_384  # elements; larger data are taken for real gradients, and open with all their ranks
 DTYPES = (*FORMATS, "fp8", "e5m2")
 
@@ -48,8 +49,8 @@ def show_drift(
     ----------
     data
         A list with one array, tensor or ``{layer: gradient}`` dict per rank; an array of shape (ranks, elements); or a
-        dict of such arrays or lists by name. P ranks use the first P entries, and None counts as zeros. Of more
-        than 2,048 elements, the pictures draw a sample. By default, random numbers.
+        dict of such arrays or lists by name. P ranks use the first P entries, and None counts as zeros. The pictures
+        draw a sample of at most 2,048 elements. By default, random numbers.
     ranks
         The number of ranks to start with, from 2 to 64. By default 16, and 32 in the "order" view; or all ranks, if
         there are fewer or the data are a model's layers or have over 16,384 elements.
@@ -85,7 +86,7 @@ def show_drift(
     advice = f"use 2 to {most}: each rank needs a row of data, and traces follow at most {MAX_RANKS} chunks"
     ranks = None if ranks is None else given.whole("ranks", ranks, 2, most, advice)
     counts = [ranks or min(16, most), *(p for p in RANKS if p <= most)]
-    sets = {name: whole.sample(MAX_DRAWN) for name, whole in wholes.items()}
+    sets = {name: whole.sample(min(MAX_DRAWN, MAX_DRAWN_INPUTS // most)) for name, whole in wholes.items()}
     algorithms = [function, *map(resolve, ALGORITHMS)]
     return DriftPlayer(sets, counts, algorithms, True, views, ranks or min(32, most), form, wholes)
 

@@ -69,7 +69,7 @@ def _title(sums: Sums) -> str:
     if sums.input_loss:
         return f"Here rounding the inputs to {form} loses more than adding them"
     if not sums.representative:
-        return f"A few elements make up most of the {form} error"
+        return f"The {form} errors of the elements differ greatly in size"
     if sums.sampled and not sums.errors.any():
         return f"In this sample, {form} can store every partial sum"
     if not sums.errors.any():

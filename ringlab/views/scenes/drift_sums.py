@@ -157,7 +157,7 @@ class Sums:
             note += f" Data: {self._whole.name}."
         if self.sampled:
             note += f" The picture is from a sample of {self._values.shape[1]:,} of {counts.sums:,} elements."
-        if self.sampled or counts.overflows or counts.underflows:
+        if counts.overflows or counts.underflows:
             note += f" Over all elements of {self.ranks} ranks in {self.form}, {counts}."
         return note
 
@@ -167,7 +167,7 @@ class Sums:
             return " Typical errors leave out the rounding of the inputs."
         scope = " Typical errors are over all elements, and leave out the rounding of the inputs."
         if not self.overflowed:
-            scope += f" With it, the {self.algorithm.name}'s error is {self.with_inputs()}."
+            scope += f" Including it, the {self.algorithm.name}'s error is {self.with_inputs()}."
         return scope
 
     def footnote(self) -> str:

@@ -65,13 +65,16 @@ class Walk:
 
 
 def typical_element(low: Sums, high: Sums) -> int:
-    """An element whose error in both formats is within 25% of the typical one, or else the closest.
+    """An element whose error in both formats is within 25% of the typical one, or else the closest in the first.
 
     Among several, it is the one whose smallest input is largest, so that every addition can be read.
     """
     used = np.flatnonzero(high.exact.any(axis=0))
     errors = np.abs(np.nan_to_num([low.errors[-1, used], high.errors[-1, used]], posinf=0, neginf=0))
-    distance = np.max([np.abs(one / (rms(one) or 1) - 1) for one in errors], axis=0)
+    distances = [np.abs(one / (rms(one) or 1) - 1) for one in errors]
+    distance = np.max(distances, axis=0)
+    if distance.min() > 0.25:  # as for 16-bit inputs, which fp32 adds almost exactly
+        distance = distances[0]
     near = used[distance <= max(0.25, distance.min())]
     return int(near[np.abs(high.stored[: high.ranks, near]).min(axis=0).argmax()])
 
@@ -133,7 +136,10 @@ def _finding(walk: Walk, sums: Sums) -> tuple[str, str]:
             f"Rounding the inputs changes this sum by {number(abs(walk.converted))}.{whole} {rows}"
         )
     if not walk.errors.any():
-        return f"Here {walk.form} can store every partial sum, so nothing drifts", f"{rows} Every sum lands on a tick."
+        lands = f"{rows} Every sum lands on a tick."
+        if sums.totals.from_additions or sums.overflowed:
+            return f"For this element, {walk.form} can store every partial sum", lands
+        return f"Here {walk.form} can store every partial sum, so nothing drifts", lands
     snaps = f"{rows} After each addition, the sum snaps to the nearest tick."
     if not walk.errors[-1]:
         return f"{walk.form} rounds the running sum, but here the roundings cancel", snaps
