@@ -8,7 +8,7 @@ from ...wires.network import NAMED, Network
 from . import _gradients
 from ._answers import Answer
 from ._cost import cost_of, ports_of_rounds, stand_in, stand_in_network
-from ._runs import MAX_SIMULATED, example, on_gradients
+from ._runs import MAX_SIMULATED, example
 from ._setting import Algorithm, Setting
 
 RUN = "rl.run(algorithm, list(x.astype(dtype)), wire='virtual', accumulate=dtype)"
@@ -51,10 +51,11 @@ def code_of(setting: Setting, answers: dict[str, Answer]) -> str:
     timed, summed = (answers[title].value is not None for title in ("Time", "Drift"))
     name = _algorithm(setting.algorithm)
     if not timed and not summed:
+        drawn = example(setting)
         if setting.fault.fatal:
-            small = setting.but(ranks=example(setting).ranks)
+            small = setting.but(ranks=drawn.ranks)
             return f"import ringlab as rl\nrl.run({name}, ranks={small.ranks}{_wraps(small)})"
-        if setting.dtype == "int32" or not _failed_on_gradients(setting):
+        if setting.dtype == "int32" or not drawn.on_gradients:
             return f"import ringlab as rl\nrl.run({name}, ranks={setting.ranks}, wire='virtual')"
     lines = [f"algorithm, ranks, dtype = {name}, {setting.ranks}, rl.numerics.dtype_of({setting.dtype!r})"]
     if timed:
@@ -66,12 +67,6 @@ def code_of(setting: Setting, answers: dict[str, Answer]) -> str:
     if any("Fraction(" in line for line in lines):
         lines.insert(0, "from fractions import Fraction")
     return "\n".join(["import numpy as np, ringlab as rl", *lines])
-
-
-def _failed_on_gradients(setting: Setting) -> bool:
-    if not setting.algorithm.own or setting.ranks > MAX_SIMULATED:
-        return False
-    return bool(on_gradients(setting.algorithm, setting.ranks, setting.dtype).failure)
 
 
 def _drift_lines(setting: Setting) -> list[str]:

@@ -52,7 +52,8 @@ def time_caption(setting: Setting, cost: Cost) -> str:
         sentences.append("Here every chunk pays the latency, one after another.")
     elif cost.seconds and network.plain and network.ports == 1 and not network.multiport and network.beta:
         latency = min(1, cost.rounds * float(network.alpha) / cost.seconds)
-        sentences.append(f"Latency is {percent(latency)} of it.")
+        share = "over 99%" if 0.99 < latency < 1 else percent(latency)
+        sentences.append(f"Latency is {share} of it.")
         if even := break_even(setting):
             sentences.append(f"{even[0].label.capitalize()} wins below {_parameters(even[1])} parameters.")
     return " ".join(sentences)

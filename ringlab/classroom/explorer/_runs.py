@@ -31,6 +31,7 @@ class Attempt(NamedTuple):
     ranks: int
     outcome: Run | RinglabError
     printed: str
+    on_gradients: bool = False
 
     @property
     def failure(self) -> RinglabError | None:
@@ -77,7 +78,7 @@ def simulate(algorithm: Algorithm, inputs: Array, **options: Any) -> Attempt:
 @functools.lru_cache(16)
 def on_gradients(algorithm: Algorithm, ranks: int, dtype: str) -> Attempt:
     """The simulated sum of the sampled gradients."""
-    return simulate(algorithm, _gradients.rounded(ranks, dtype))
+    return simulate(algorithm, _gradients.rounded(ranks, dtype))._replace(on_gradients=True)
 
 
 def example(setting: Setting) -> Attempt:

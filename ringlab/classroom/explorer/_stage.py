@@ -16,6 +16,7 @@ from ._runs import Attempt
 
 WHOLE_BUFFERS = 4  # ranks whose chunks all fit the card
 LOW_BOX = (440, 220)  # pixels that a laptop has for the picture, which is lower than any of the player's own
+NOTE = 12  # pixels for a word such as "waits" under a rank
 
 
 def _with_low_plans(data: Data, stopped: bool) -> Data:
@@ -31,7 +32,8 @@ def _with_low_plans(data: Data, stopped: bool) -> Data:
     if "single" in data["plans"]:
         low["single"] = layout.single(*LOW_BOX)
     if low["buffers"] is None and (layout.whole or stopped):
-        low["buffers"] = layout.network(layout.dots(complex(*LOW_BOX)), *LOW_BOX, crop=False)
+        above_notes = complex(LOW_BOX[0], LOW_BOX[1] - NOTE)
+        low["buffers"] = layout.network(layout.dots(above_notes), *LOW_BOX, crop=False)
     medium = [width for width, _ in BOXES].index(460)
     plans = {view: [*each[:medium], low[view], *each[medium + 1 :]] for view, each in data["plans"].items()}
     return data | {"plans": plans}
