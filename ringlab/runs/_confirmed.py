@@ -20,6 +20,8 @@ from ..trace._numbers import UNKNOWN, Array
 from ._holdings import Holdings, Terms, is_sum, own_terms
 from ._rank_log import Parts
 
+REORDERED = 0.01  # of the largest element: how far another order of additions may move a sum
+
 History = list[Parts]  # per event, the chunks that have new values after it
 
 
@@ -81,6 +83,12 @@ def _equal(one: Array, other: Array) -> bool:
     return one.shape == other.shape and bool(((one == other) | ((one != one) & (other != other))).all())
 
 
+def _close(one: Array, other: Array) -> bool:
+    """Whether the order of the additions can explain the difference."""
+    one, other = one.astype(complex), other.astype(complex)
+    return bool(np.allclose(one, other, rtol=0, atol=REORDERED * np.abs(other).max(), equal_nan=True))
+
+
 def _agreed(start: list[Array], histories: Sequence[History]) -> History:
     if len(histories) == 1:
         return histories[0]
@@ -126,6 +134,8 @@ class _Replay:
                     self._sends(chunk, part, place)
             for chunk, changed in holdings.changes[place].items():
                 self._changes(chunk, changed, place)
+            for chunk in () if message.sent else message.chunks:
+                self._may_be_replaced(chunk, place)
             for chunk, values in evidence.stored[place].items():
                 if own_terms(holdings.writes[place][chunk], chunk) == self._chunks[chunk].terms:
                     self._compare(chunk, values, is_kept=True)
@@ -167,6 +177,13 @@ class _Replay:
         self._holds(chunk, values, place)
         state.unconfirmed.append(place)
 
+    def _may_be_replaced(self, chunk: int, place: int) -> None:
+        """A message with the terms that the rank already has changes none of them, but may have other values."""
+        state = self._chunks[chunk]
+        if not state.hidden and [terms for terms, _ in state.arrived] == [state.terms]:
+            if not _equal(state.arrived[0][1], state.values):
+                self._changes(chunk, state.terms, place)
+
     def _compare(self, chunk: int, shown: Array, is_kept: bool) -> None:
         """Compare with what the rank sends or keeps. What it keeps may already be converted to the result."""
         state = self._chunks[chunk]
@@ -178,7 +195,7 @@ class _Replay:
             self.comparisons += 1
             if length == len(state.values):
                 state.unconfirmed = []
-        elif state.ordered:
+        elif state.ordered or not _close(shown, values):
             raise _Contradiction
         else:
             self._mask_unconfirmed(chunk)

@@ -79,8 +79,8 @@ def random_style(seed, adapters):
         message = pick(["bare", "copy"])
     if store == "variable" and (schedule != "ring" or mistake not in (None, "deadlock")):
         store = "dict"
-    if message == "bytes" and split == "rest last":
-        split = "usual"
+    if message == "doubled" and ranks == 2:  # with a division at the start, it would look like one at the end
+        message = "halved"
     size = ranks * pick([2, 3, 1200])
     if mistake in (None, "deadlock") or split == "padded":
         size += pick(range(ranks))
@@ -318,7 +318,7 @@ def check_messages(style, trace, notes):
         for place, ((event, _), (kind, (c,), _)) in enumerate(zip(trace.by_rank(rank), steps)):
             if (kind, event.kind) != ("send", "send") or (event.data is None and not style.is_ordinary):
                 continue
-            sent = cut(style, notes[rank][place][0])[c] * {"halved": 0.5, "doubled": 2}.get(style.message, 1)
+            sent = cut(style, notes[rank][place][-1])[c] * {"halved": 0.5, "doubled": 2}.get(style.message, 1)
             if style.wire_dtype or style.message.startswith("float16"):
                 sent = sent.astype(np.float16)
             assert event.data.shape == sent.shape and np.ma.filled(event.data == sent, True).all()

@@ -10,6 +10,7 @@ import random
 import ml_dtypes
 import numpy as np
 import pytest
+import yaml
 from IPython.core.formatters import DisplayFormatter
 
 import ringlab as rl
@@ -186,6 +187,85 @@ def test_a_sum_that_never_shows_is_masked():
     trace = rl.run(hidden, ranks=3, wire="virtual").trace
     assert trace.buffers(0)[1].tolist() == [None] * 8
     assert trace.buffers(1)[1].tolist() == [111] * 8
+    assert trace.holds(0)[1] == (None,) * 3 and trace.state(0).count("?") == 9
+
+
+def off_by_one(chunks, rank, send, recv):
+    return rl.algorithms.bugs.mixed_numbering([chunk.copy() for chunk in chunks], rank, send, recv)
+
+
+def test_a_wrong_ring_on_a_copy_is_masked_from_the_sum_that_it_loses():
+    trace, in_place = (rl.run(ring, wire="virtual").trace for ring in (off_by_one, rl.algorithms.bugs.mixed_numbering))
+    for round in (0, 1, 5):
+        assert trace.holds(round) == in_place.holds(round)
+        assert np.array_equal(trace.buffers(round), in_place.buffers(round))
+    for round in (2, 3, 4):
+        assert trace.holds(round) == ((None,) * 4,) * 4
+        assert not any(buffer.count() for buffer in trace.buffers(round))
+    assert (trace.owner(0), trace.order(0)) == (None, "not known")
+
+
+def test_a_program_masks_the_same_terms(tmp_path):
+    def program(comm, ring):
+        comm.allreduce(np.ones(8), algorithm=ring)
+
+    rl.launch(program, args=[off_by_one], wire="virtual").trace.save(tmp_path / "trace.json")
+    assert rl.load(tmp_path / "trace.json").collective(0).changes == rl.run(off_by_one, wire="virtual").trace.changes
+
+
+@pytest.mark.parametrize("entry", [[0, 0], [4, 0, 0], [0, 12, 0], [0, 0, "c0"]])
+def test_a_damaged_list_of_unknown_terms_is_refused(entry):
+    with pytest.raises(rl.BadInput, match="not a valid trace"):
+        rl.Trace.from_dict(rl.run("ring", wire="virtual").trace.to_dict() | {"unknown": [entry]})
+
+
+def test_a_cast_of_the_messages_alone_is_not_taken_for_the_sums():
+    def ring(chunks, rank, send, recv):
+        sums = [chunk.copy() for chunk in chunks]
+        return rl.ring_allreduce(sums, rank, lambda x, to: send(x.astype(np.float16), to), recv)
+
+    trace = rl.run(ring, [np.full(4, x, np.float32) for x in (2048, 1, 1, 1)], wire="virtual").trace
+    assert trace.buffers(0)[1].count() == 0
+    captions = " ".join(rl.show(trace)._playback.sentences)
+    assert "rounded" not in captions and captions.count("cannot see") == 1
+
+
+def test_homework_that_adds_into_a_private_array_shows_its_sums():
+    def homework(send, recv, comm):
+        total, parcel = send.copy(), send.copy()
+        for _ in range(comm.size - 1):
+            comm.Sendrecv_replace(parcel, dest=(comm.rank + 1) % comm.size, source=(comm.rank - 1) % comm.size)
+            total += parcel
+        return total
+
+    trace = rl.run(rl.interop.from_mpi4py(homework)).trace
+    assert [trace.buffers(round)[0].tolist() for round in range(3)] == [[x] * 8 for x in (1001, 1101, 1111)]
+    assert trace.events[0].data.tolist() == [1] * 8
+
+
+def test_half_chunks_without_a_dry_run_are_saved_and_sampled_in_their_places(tmp_path):
+    inputs = gradients(33, 140)
+    trace = rl.run("two_way_ring", inputs, wire="virtual").trace
+    trace.save(tmp_path / "trace.json")
+    loaded = rl.load(tmp_path / "trace.json")
+    assert (loaded.events, loaded.values) == (trace.events, trace.values)
+    assert_replayed(loaded, [inputs], whole=False)
+    assert loaded.buffers(0)[0].count() >= 33
+
+
+@pytest.mark.parametrize("dtype", ["bfloat16", "float8_e4m3fn", "float8_e5m2"])
+def test_the_extremes_of_a_sample_ignore_its_gaps(dtype):
+    inputs = [np.resize(np.float32([-2, -1, -4, -3]), 8000)] * 4
+    data = rl.run("ring", inputs, wire="virtual", wire_dtype=dtype).trace.events[0].data
+    assert (data.max(), np.min(data), data.argmax(), data.argmin()) == (-1, -4, 1, 2)
+    assert data.max().dtype == data.dtype and data[4:].max() is np.ma.masked
+
+
+def test_the_attributes_of_an_event_are_plain_data():
+    event = rl.run("ring", wire="virtual").trace.events[0]
+    event.tag = 7
+    for one in (event, pickle.loads(pickle.dumps(event)), copy.copy(event)):
+        assert vars(one) == {"tag": 7} and one.data.tolist() == [1, 1]
 
 
 @pytest.mark.parametrize("name", ["ring", "star", "pass_around", "two_way_ring"])
@@ -275,3 +355,4 @@ def test_tables_are_strings_that_display_as_tables():
     for table in (trace.table(), trace.table(1), trace.state(1)):
         shown, _ = DisplayFormatter().format(table)
         assert isinstance(table, str) and shown["text/plain"] == table and table in shown["text/html"]
+        assert yaml.safe_dump(table) == yaml.dump(table) == yaml.safe_dump(str(table))

@@ -15,6 +15,7 @@ FEW = 8  # ranks whose buffers are drawn in full: each has a colour
 NARRATED = 16  # ranks up to which captions report rounding
 LISTED = 8  # elements of a chunk
 LONGEST = 44  # letters of the arithmetic in a caption
+MASKED = "The trace cannot see all of this code's sums, so it shows the messages and leaves those sums out."
 
 
 def encode_numbers(trace: Any) -> dict[str, Any]:
@@ -66,7 +67,7 @@ class _Encoder:
         if texts := {name: text for name, text in texts.items() if text}:
             fields["numbers"] = texts
         if any(listed == "?" for cell in texts.get("cells", ()) for _, listed, _ in cell):
-            fields["masked"] = True
+            fields["masked"] = MASKED
         return fields
 
     def _steps(self, rank: int) -> Iterator[tuple[Any, dict[int, Any], Step, list[Array]]]:

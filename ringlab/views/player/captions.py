@@ -108,9 +108,8 @@ class Captions:
         return f"{cut} It has too few elements to fill them, so {self.named(run.empty)} {verb} empty."
 
     def key(self, what: str) -> str:
-        if self.run.data.get("masked"):
-            rest = "marks the rest with ?" if self.rows else "leaves the rest blank"
-            return f"The trace cannot see all of this code's sums: it shows the messages and {rest}."
+        if masked := self.run.data.get("masked"):
+            return str(masked)
         if not self.rows:
             return f"The more ranks' inputs a {what} contains, the stronger its shade."
         if self.rows.get("first"):
@@ -247,8 +246,6 @@ class Captions:
 
     def contents(self, terms: Terms) -> str:
         ranks = sorted(terms.counts)
-        if terms.unknown:
-            return "not known"
         if terms.complete or not ranks:
             return "complete" if ranks else "something else"
         if terms.most > 1:

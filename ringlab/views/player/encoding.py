@@ -3,7 +3,7 @@
 import math
 
 from ...algorithms.chunks import bounds
-from ._numbers import FEW, encode_numbers
+from ._numbers import FEW, MASKED, encode_numbers
 
 DRAWN = 64  # ranks; beyond them only counters are shown
 PHASE_LETTERS = {"adding": "a", "copying": "c", "mixed": "m"}  # anything else: "v", moving
@@ -46,7 +46,7 @@ def encode(trace, times=False, size=None):
         **({"empty": empty} if (empty := _empty_chunks(trace, size)) else {}),
         **({"missing": trace.missing} if trace.missing else {}),
         **({"unseen": unseen} if (unseen := _unseen(trace)) else {}),
-        **({"masked": True} if trace.provenance and trace._has_unknown else {}),
+        **({"masked": MASKED} if trace.provenance and trace._has_unknown else {}),
         **encode_numbers(trace),
     }
 

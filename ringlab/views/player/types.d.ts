@@ -99,7 +99,7 @@ export interface Run {
   timed: boolean;
   values: (number | string | null | (number | string | null)[])[] | null;
   numbers: Numbers;
-  masked?: boolean; // some sums are not known
+  masked?: string; // what to say if some sums are not known
   unseen?: string[]; // "rank place" of the receives whose effect is not known
   buffer: number | null;
   source: [line: number, text: string][] | null;

@@ -61,7 +61,6 @@ function repeats({ ranks, counts }) {
 /** @type {(run: Run, terms: Terms) => string} */
 function termsWords(run, terms) {
   const { ranks } = terms;
-  if (terms.unknown) return "not known";
   if (terms.complete) return "complete";
   if (!ranks.length) return "something else";
   if (terms.most > 1) return `but ${repeats(terms)}`;
@@ -76,9 +75,8 @@ export function cellWords(run, held, r, c) {
   const name = `${chunkName(run, c)} on rank ${r}`;
   if (!terms) return name;
   if (run.empty.includes(c)) return `${name}: empty, because the buffer has fewer elements than chunks`;
-  if (terms.unknown) return `${name}: not known`;
   if (terms.complete) return `${name}: all ${plural(run.P, "rank")}, complete`;
-  if (!terms.ranks.length) return `${name}: not a sum of the inputs`;
+  if (!terms.ranks.length) return `${name}: not ${terms.unknown ? "known" : "a sum of the inputs"}`;
   const there = terms.ranks.length > 8 ? `${terms.ranks.length} ranks` : `rank${terms.ranks.length > 1 ? "s" : ""} ${terms.ranks.join(", ")}`;
   const missing = terms.counts.flatMap((n, x) => (n ? [] : [x]));
   const gone = missing.length > 8 ? `${missing.length}` : missing.join(", ");
@@ -185,8 +183,7 @@ function narrateStart(run) {
 // How to read the picture as it is drawn. `what`: the thing that a row stands for.
 /** @type {(run: Run, what: string) => string} */
 function keyOf({ look, P, numbers, masked }, what) {
-  const rest = look === "shades" ? "leaves the rest blank" : "marks the rest with ?";
-  if (masked) return `The trace cannot see all of this code's sums: it shows the messages and ${rest}.`;
+  if (masked) return masked;
   const inputs = Array.from({ length: P }, (_, r) => 10 ** r);
   if (look === "digits") return `Every ${what} must end as ${inputs.join(" + ")} = ${"1".repeat(P)}.`;
   if (look === "first")
@@ -477,10 +474,9 @@ export function historyOf(run, r, c, t, input = String) {
 /** @type {(run: Run, r: number, c: number, t: number, until: number) => { lines: string[], path: number[] }} */
 export function historyWords(run, r, c, t, until) {
   const terms = run.holds[t + 1][r * run.C + c];
-  const seen = run.holds.slice(0, t + 2).every((held) => held.every((some, i) => i % run.C !== c || !some.unknown));
   const recorded = run.numbers.cells && !terms.unknown ? `. It holds [${recordedText(run, r, c, t + 1, { labels: true })}].` : "";
   const first = cellWords(run, run.holds[t + 1], r, c) + recorded;
-  if (!seen) return { lines: [first, "The trace cannot see how it was made."], path: [r] };
+  if (run.masked) return { lines: [first], path: [r] };
   const numbers = showsNumbers(run) && valueIn(run, terms, c) != null;
   const input = (rank) => (numbers ? operand(numberText(valueIn(run, run.holds[0][rank * run.C + c], c))) : `rank ${rank}`);
   const { sum, path } = historyOf(run, r, c, t, input);

@@ -114,6 +114,19 @@ def test_half_chunks_are_called_by_their_chunk(show):
     assert shown[".tip"].inner_text() == "c0a on rank 1: ranks 0, 1; 2, 3 missing"
 
 
+def test_a_sum_that_the_trace_cannot_see_is_a_question_mark(show):
+    def on_a_copy(chunks, rank, send, recv):
+        return rl.algorithms.bugs.mixed_numbering([chunk.copy() for chunk in chunks], rank, send, recv)
+
+    shown = show(rl.show(traced(on_a_copy)), reduced_motion="reduce")
+    assert "cannot see all of this code's sums" in shown.say()
+    shown.press("ArrowRight", "ArrowRight", "ArrowRight")
+    assert shown.say() == "Round 2. Rank 1 receives c2."
+    assert shown[".cell .zero"].all_text_contents() == ["?"] * 16
+    shown['[data-hit="cell 1 0"]'].first.click()
+    assert shown.say() == "c0 on rank 1: not known"
+
+
 def test_what_is_not_known_is_said(show):
     trace = traced(ranks=3)
     programs = [[(event._replace(terms=None, chunks=()), ()) for event, _ in trace.by_rank(rank)] for rank in range(3)]

@@ -109,6 +109,10 @@ SENTENCES = """([code, data, options]) => {
 }"""
 
 
+def on_a_copy(algorithm):
+    return lambda chunks, rank, send, recv: algorithm([chunk.copy() for chunk in chunks], rank, send, recv)
+
+
 def test_a_saved_animation_has_the_sentences_of_the_player(show):
     page = show(html="").page
     players = [rl.show(traced(name, 3)) for name in rl.ALGORITHMS] + [rl.show(traced(ranks=10))]
@@ -122,6 +126,9 @@ def test_a_saved_animation_has_the_sentences_of_the_player(show):
         with_values(),
         rounded(),
         rounded(size=2000),
+        traced(on_a_copy(rl.algorithms.bugs.mixed_numbering)),
+        traced(on_a_copy(rl.algorithms.bugs.mixed_numbering), 10),
+        traced(on_a_copy(rl.pass_around_allreduce)),
     )
     for player in (*players, *map(rl.show, others), rl.show(traced(ranks=1))):
         live = page.evaluate(SENTENCES, [script("player"), player.data(), player.options()])
