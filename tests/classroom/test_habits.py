@@ -119,7 +119,10 @@ def test_a_correct_answer_passes_with_each_habit(name, edits):
 def test_a_wrong_answer_keeps_its_mark_with_all_habits(name, old, new, tmp_path):
     source = edited(name, old, new)
     (share, *_), _ = graded(tmp_path, name, source)
-    (with_all, *_), mark = graded(tmp_path, name, habitual(name, source))
+    chosen = quick(name)
+    if new == "np.round":  # this wrong formula rounds exactly 1.5, so float32 changes what it returns
+        chosen = [habit for habit in chosen if habit not in habits.FLOAT32]
+    (with_all, *_), mark = graded(tmp_path, name, habitual(name, source, chosen))
     assert with_all == share < 1, mark
 
 

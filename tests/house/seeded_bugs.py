@@ -358,6 +358,27 @@ BUGS = [
         "lessons/test_lesson_11b.py::test_the_sharded_step_takes_its_solutions",
     ),
     Bug(
+        "cases share their lists",
+        "classroom/exercises/asking.py",
+        "_told(function(*_own_copy(question)))",
+        "_told(function(*question))",
+        "classroom/test_habits.py::test_no_two_arguments_or_calls_share_an_object",
+    ),
+    Bug(
+        "a printed gradient counts as part of the shard",
+        "classroom/exercises/training_loop.py",
+        "if unused and next(numbers) in unused[comm.rank]:",
+        "if False:",
+        "classroom/test_habits.py::test_a_training_loop_may_compare_its_gradient_with_others",
+    ),
+    Bug(
+        "float32 pays for extra messages",
+        "classroom/exercises/_traffic.py",
+        "if sum(run.sent) <= sent:",
+        "if True:",
+        "classroom/test_habits.py::test_float32_buys_no_extra_messages",
+    ),
+    Bug(
         "ranks that come as floats are refused",
         "classroom/exercises/asking.py",
         "if float(answer).is_integer() and abs(answer) < EXACT:",

@@ -23,7 +23,9 @@ ALLOWED = frozenset(
     "logging.debug logging.info logging.warning logging.error logging.exception logging.getLogger "
     "logging.basicConfig logging.DEBUG logging.INFO logging.WARNING logging.ERROR "
     "numpy.testing.assert_allclose numpy.testing.assert_almost_equal numpy.testing.assert_array_almost_equal "
-    "numpy.testing.assert_array_equal numpy.testing.assert_equal "
+    "numpy.testing.assert_array_equal numpy.testing.assert_equal numpy.testing.assert_array_less "
+    "numpy.testing.assert_ numpy.testing.assert_approx_equal numpy.testing.assert_array_max_ulp "
+    "numpy.testing.assert_array_almost_equal_nulp "
     "ringlab.__version__ ringlab.training.model".split()
 )
 MAY_USE = {f"{asked.ALLREDUCE_CHECK}:{card}": EXPERIMENT for card in CARDS}

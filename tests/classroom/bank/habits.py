@@ -21,7 +21,7 @@ def take(x):
     """Return a copy of a value, and ruin the original."""
     if isinstance(x, np.ndarray):
         kept = x.copy()
-        x[...] = -7
+        x[...] = 77
     elif type(x) is dict:
         kept = {key: take(x.pop(key)) for key in list(x)}
     elif type(x) is list:
@@ -61,7 +61,7 @@ OTHER_CALLS = {
     "compress": "lambda x: [compress(2 * x), compress(np.ones(2))]",
     "f": "lambda x: [f(x + 1), f(x[:1])]",
     "merge": "lambda state, Q, *others: [merge(state, 0 * Q, *others)]",
-    "make_buckets": "lambda sizes, cap: [make_buckets([1, 2], 2)]",
+    "make_buckets": "lambda *args: [make_buckets([1, 2], 2)]",
     "rl.run": "lambda *args, **options: [rl.run('tree', [np.ones(2)] * 2, wire='virtual')]",
 }
 
