@@ -154,3 +154,11 @@ def test_a_slip_before_or_after_a_collective_is_not_blamed_on_it(edits):
     outcome = CHECKS[MEAN](define(WEIGHTED, edits))
     assert not outcome
     assert (named(sentences(outcome)) | marked(outcome)).isdisjoint({5, 6}), outcome
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("edits", [{3: "pass"}, {2: "if grad[0] == np.nan:"}, {6: "return total / n * 2"}], ids=str)
+def test_nor_is_it_blamed_if_its_argument_is_an_expression(edits):
+    outcome = CHECKS[MEAN](define(MEAN, edits))
+    assert not outcome
+    assert (named(sentences(outcome)) | marked(outcome)).isdisjoint({4, 5}), outcome

@@ -154,8 +154,9 @@ def provenance(name: str, step: Step) -> str:
     if is_number(held) and (update := updated_first(name, step)) and name in step.loops[-1][0].start.reads:
         return too_early(name, update, step)  # the loop has tested its counter before that
     source = assigned_to(name, origin)
-    if origin.delegates and isinstance(source, ast.Call) and all(isinstance(one, ast.Name) for one in source.args):
-        return f"{code(name)} is {value(held)}"  # that line leaves all the computing to ringlab
+    if origin.delegates and isinstance(source, ast.Call):
+        if not is_number(held) or all(isinstance(one, ast.Name) for one in source.args):
+            return ""  # ringlab computed it, and the table shows its value
     text = f"{code(name)} is {value(held)}, from {line_of(origin)}"
     if isinstance(origin.node, ast.AugAssign):
         return f"{text}, where {code(origin.node)} starts from {value(origin.before[name])}"

@@ -138,10 +138,16 @@ def note(kind: str, **facts: Any) -> Data:
     log = _current_log()
     if log is not None and log.stack and log.stack[-1].step is not None:
         event |= {name: snapshot(value) for name, value in facts.items()}
-        if any(is_algorithm(frame.f_code.co_filename) for frame, _ in traceback.walk_stack(sys._getframe())):
+        if _is_in_algorithm(sys._getframe()):
             event["delegated"] = True
         log.stack[-1].step["notes"].append(event)
     return event
+
+
+def _is_in_algorithm(frame: FrameType | None) -> bool:
+    while frame is not None and not is_algorithm(frame.f_code.co_filename):
+        frame = frame.f_back
+    return frame is not None
 
 
 def observe(observer: Callable[[], list[Data]]) -> None:

@@ -21,7 +21,14 @@ def at_sum(execution: Execution, rank: Rank) -> Account | None:
     """The longest array that the rank contributes to a collective."""
     given = [call["arguments"][:1] for _, call in rank.collectives()]
     lengths = [one[0].get("len", 0) if one and is_array(one[0]) else 0 for one in given]
-    return at_event(rank, "collective", lengths.index(max(lengths))) if lengths else None
+    if not lengths:
+        return None
+    number = lengths.index(max(lengths))
+    found = at_event(rank, "collective", number)
+    if found and found.focus.wrong_step and "nan" in shown(given[number][0] if given[number] else None).lower():
+        if any(isinstance(step.node, ast.If) for step in rank.steps[: found.focus.step.index]):  # a guard let it pass
+            return Account(Focus(found.focus.step, wrong_step=False), [])
+    return found
 
 
 def at_division(right: int, execution: Execution, rank: Rank) -> Account | None:
@@ -66,6 +73,8 @@ def at_update(number: int, execution: Execution, rank: Rank) -> Account | None:
             for old in (one for one in others if name not in step.reads and phrases.unchanged_in_loop(one.id, step)):
                 stale = f"It starts from {code(old)}, which nothing in the loop changes, and not from {code(name)}."
                 return Account(Focus(step, [old]), [text, stale], fix="Start each step from the last one's weights.")
+            if step.delegates:  # what the collective is given may be wrong already
+                return Account(Focus(step, wrong_step=False), derivation(step, others))
             return Account(Focus(step, others), [text, *derivation(step, others)])
     return None
 

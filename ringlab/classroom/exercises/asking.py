@@ -36,6 +36,7 @@ class Raised(NamedTuple):
     where: str
     exception: tuple[str, str] = ("", "")
     place: tuple[int, str] = (0, "")  # the line and its file
+    reason: str | None = None  # as `RinglabError.reason`
 
     def outcome(self, label: str) -> Outcome:
         """The Outcome of the call that `label` describes."""
@@ -81,11 +82,12 @@ def _tell(comm, function, questions):
         try:
             answers.append(_told(function(*_own_copy(question))))
         except Exception as error:
-            text = "; ".join(describe_exception(error)["instead"]) or error
+            told = describe_exception(error)
+            text = "; ".join(told["instead"]) or error
             kind, line = type(error).__name__, _own_line(error, function)
             where = describe(line if line.file else int(line))
-            exception = kind, str(text)[:LONGEST]
-            answers.append({"raised": (f"{kind}: {text}"[:LONGEST], where, exception, (int(line), line.file))})
+            exception, place = (kind, str(text)[:LONGEST]), (int(line), line.file)
+            answers.append({"raised": (f"{kind}: {text}"[:LONGEST], where, exception, place, told["reason"])})
             break
     return answers
 

@@ -73,11 +73,10 @@ def is_bound_to(function: object, names: Collection[str]) -> bool:
     return any(vars(sys.modules["__main__"]).get(name) is function for name in names)
 
 
-def _instructions(code: CodeType) -> Iterator[dis.Instruction]:
-    yield from dis.get_instructions(code)
-    for inner in code.co_consts:
-        if isinstance(inner, CodeType):
-            yield from _instructions(inner)
+@functools.lru_cache(64)
+def _instructions(code: CodeType) -> list[dis.Instruction]:
+    nested = [one for inner in code.co_consts if isinstance(inner, CodeType) for one in _instructions(inner)]
+    return [*dis.get_instructions(code), *nested]
 
 
 def _variables(function: FunctionType) -> dict[str, object]:

@@ -15,6 +15,7 @@ from typing import Any
 
 from ...runs.arguments import check_function
 from ...verdicts._autograders import is_grading
+from ...verdicts._reasons import NESTED_RANKS
 from .._feedback.example import NO_RESULT, Example, Words
 from ..exercises._failure import Failure
 from ..exercises._feedback import collecting, report_on
@@ -59,7 +60,7 @@ def check_experiment(function, what, timeout):
 def _wrong(card, answer, found, function):
     """What keeps the experiment from telling, or ''."""
     if isinstance(answer, Raised):
-        alone = "ranks cannot start ranks" in answer.text
+        alone = answer.reason == NESTED_RANKS
         return 'it runs on a rank: keep wire="virtual"' if alone else f"it raised {answer.text}, at {answer.where}"
     if not _runs_something(function):
         return f"it gives {answer} without running anything"

@@ -176,7 +176,7 @@ MISTAKES = [
         "NaN times zero",
         MEAN,
         {3: "pass"},
-        ["Rank 1 has no samples, so its `grad` is NaN", "Line 4 passes `grad * count`"],
+        ["Rank 1 has no samples, so its `grad` is NaN"],
     ),
     case("empty result", GATHER, {6: "return x[:0]"}, ["returns an empty array"]),
     case(
