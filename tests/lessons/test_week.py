@@ -3,6 +3,7 @@
 import builtins
 import itertools
 import re
+import runpy
 import symtable
 from pathlib import Path
 
@@ -21,6 +22,7 @@ SITTINGS = [
     for part, minutes in zip(lessons.split(", "), times.split("+"), strict=True)
 ]
 ORDER = list(dict.fromkeys(lesson for lesson, *_ in SITTINGS))
+TIMES = runpy.run_path(str(ROOT / "tools" / "lesson_times.py"))
 
 
 def cells_of(lesson):
@@ -50,6 +52,20 @@ def test_each_class_has_5_minutes_to_spare():
     classes = [(int(length), times) for when, _, _, times, _ in DAYS for length in re.findall(r"(\d+) minutes", when)]
     assert len(classes) == 3
     assert all(sum(map(int, times.split("+"))) + 5 <= length for length, times in classes)
+
+
+@pytest.mark.parametrize("path", TIMES["LESSONS"], ids=lambda path: path.stem.partition("_")[0])
+def test_a_lesson_states_the_time_that_the_method_gives(path):
+    stated = int(re.search(r"Estimated time\D*(\d+)", nbformat.read(path, 4).cells[0].source)[1])
+    assert stated == pytest.approx(sum(TIMES["minutes_by_section"](path).values()), abs=5)
+
+
+@pytest.mark.parametrize(("lesson", "side", "heading", "minutes"), [sitting for sitting in SITTINGS if sitting[1]])
+def test_the_plan_gives_a_part_of_a_lesson_the_time_of_its_sections(lesson, side, heading, minutes):
+    [path] = ROOT.glob(f"notebooks/{lesson}_*.ipynb")
+    sections = TIMES["minutes_by_section"](path)
+    split, times = list(sections).index(heading), list(sections.values())
+    assert minutes == pytest.approx(sum(times[:split] if side == "until" else times[split:]), abs=5)
 
 
 @pytest.mark.parametrize("lesson", ORDER)
