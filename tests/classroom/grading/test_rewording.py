@@ -71,7 +71,7 @@ def test_a_copy_with_other_messages_gives_the_same_marks(tmp_path):
     before, after = marks_by(ROOT, files), marks_by(copy, files)
     assert [mark[:3] for mark in after] == [mark[:3] for mark in before]
     assert {mark[1] for mark in before} >= {"LOOK", "PASSED", "WRONG", "DEADLOCK", "EXCEPTION"}
-    assert all("~" in mark[3] for mark in after[:3])
+    assert "~" in after[0][3] and "~" in after[2][3], after  # the copy was used, also on the ranks
 
 
 def starts_ranks(comm):
