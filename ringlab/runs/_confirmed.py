@@ -171,6 +171,8 @@ class _Replay:
         elif arrived[-1:] == [terms]:
             self._mask_unconfirmed(chunk)
             values, state.ordered = parts[-1], True
+        elif place + 1 < len(self._history):  # after its last event, a rank may return anything
+            raise _Contradiction
         if not values.size:
             self._mask_unconfirmed(chunk)
         state.terms, state.arrived = terms, []

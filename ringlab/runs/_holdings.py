@@ -153,7 +153,7 @@ class _Rank:
         nothing late.
         """
         buffer: list[Contents] = [((chunk, (self.rank,)),) for chunk in self.chunks]
-        seen = {(chunk, frozenset([self.rank])) for chunk in self.chunks}  # as sets, since a message may be scaled
+        seen: list[list[Terms]] = [[(self.rank,)] for _ in self.chunks]  # in the buffer or in a received message
         ignores = False
         may_ignore = self.final is not None and any(self.writes[:-1])
         for message, written in zip(self.messages, self.writes):
@@ -161,15 +161,17 @@ class _Rank:
             present = all(own_terms(buffer[chunk], chunk) == terms for chunk, terms in carried)
             if message.sent:
                 may_ignore &= present and not written
-                if not present and not seen.issuperset((chunk, frozenset(terms)) for chunk, terms in carried):
-                    return False
+                if not present and any(set(terms) not in map(set, seen[chunk]) for chunk, terms in carried):
+                    return False  # compared as sets, since a message may be scaled
             else:
                 may_ignore &= written.keys() <= set(message.chunks)
                 ignores |= not written and (message.terms is None or not present)
-                seen.update((chunk, frozenset(terms)) for chunk, terms in carried)
+                for chunk, terms in carried:
+                    seen[chunk].append(terms)
             for chunk, held in written.items():
                 buffer[chunk] = held
-                seen.update((one, frozenset(terms)) for one, terms in held or ())
+                for one, terms in held or ():
+                    seen[one].append(terms)
         if self.final is not None and list(self.final) != buffer:
             return False
         return any(self.writes) and (may_ignore or not ignores)
@@ -231,7 +233,7 @@ class _Chunk:
     def __init__(self, chunk: int, rank: int, changes: Changes) -> None:
         self._chunk, self._changes = chunk, changes
         self._held: Terms = (rank,)
-        self._had = {self._held}
+        self._had: set[Terms] = {self._held}
         self.arrived: dict[int, Terms] = {}  # by event, the messages whose outcome has not shown yet
         self.lost: list[int] = []  # those that a later copy replaced before it did
 

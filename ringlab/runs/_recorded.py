@@ -121,7 +121,7 @@ class _Decoder:
         """Return the split that fits the most messages, and the chunks in each rank's messages."""
         size, count = self.logs.size, self.run.nchunks
         edges = bounds(size, self.run.ranks, count // self.run.ranks)
-        tried = []
+        tried: list[tuple[int, int, Split, list[list[Parts | None]]]] = []
         for lengths in self._candidates([end - begin for begin, end in itertools.pairwise(edges)]):
             split = Split(lengths, size, self.logs.plan.head)
             parts = [log.parts(split) for log in self.ranks]
@@ -153,7 +153,8 @@ class _Decoder:
         start = [self._chunks(buffer) for buffer in self.logs.buffers]
         if [where.stop - where.start for where in self.in_snapshot] != list(map(len, start[0])):
             return set(range(self.run.nchunks))  # the samples of the buffer miss the edges of these chunks
-        expected, found = set(), set()
+        expected: set[int] = set()
+        found: set[int] = set()
         for log, holdings in zip(self.ranks, self.run.holdings):
             last = len(log.calls) - (log.rank in self.run.probe.finished)  # any code may store its result at the end
             for place in range(min(last, log.events)):
@@ -163,6 +164,8 @@ class _Decoder:
                     where = self.in_snapshot[chunk]
                     if after.size and not same_bits(before[where], after[where]):
                         found.add(chunk)
+        if not expected:  # nothing shows that the code uses the buffer for more than its result
+            return set(range(self.run.nchunks))
         return {chunk for chunk in expected - found if any(mine[chunk].any() for mine in start)}  # zeros never change
 
     def _in_place(self, unwritten: set[int]) -> bool:

@@ -5,7 +5,7 @@ from typing import Any
 import numpy as np
 
 
-class NarrowMaskedArray(np.ma.MaskedArray):  # type: ignore[type-arg]
+class NarrowMaskedArray(np.ma.MaskedArray):
     """Finds its extremes in float32, which holds each of its values exactly."""
 
     def _widened(self) -> Any:

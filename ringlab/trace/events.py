@@ -58,7 +58,7 @@ class Event(_Labelled):
         return record.numbers.data(self.rank, place)
 
     @property
-    def __dict__(self):
+    def __dict__(self):  # type: ignore[override]
         """The labels, so that `vars(event)` is plain data."""
         return {name: value for name, value in _attributes(self).items() if name != "_recorded"}
 

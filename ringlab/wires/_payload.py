@@ -13,7 +13,7 @@ from .tensors import to_numpy
 NUMBERS = (int, float, complex, np.generic, np.ndarray)
 
 
-class FromBytes(np.ndarray):  # type: ignore[type-arg]
+class FromBytes(np.ndarray):
     """Bytes that were read in a dtype which their sender may not have meant."""
 
 

@@ -355,8 +355,11 @@ def sweep(count, first=0):
                     traceback.extract_tb(error.__traceback__)[-1].lineno,
                     flush=True,
                 )
-    for (what, where), (programs, failed, masked, total) in sorted(totals.items()):
-        print(f"{what:18} {where:10} {programs:5} programs, {failed} failed, {masked / max(1, total):6.1%} masked")
+        if (seed + 1 - first) % 500 == 0 or seed + 1 == first + count:
+            print(f"After {seed + 1 - first} programs:")
+            for kind, (programs, failed, masked, total) in sorted(totals.items()):
+                share = masked / max(1, total)
+                print(f"{', '.join(kind):30} {programs:5} programs, {failed} failed, {share:6.1%} masked", flush=True)
     return any(failed for _, failed, _, _ in totals.values())
 
 
