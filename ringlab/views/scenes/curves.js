@@ -140,6 +140,7 @@ function playChart(data, { title, subtitle, stage, picture, paint, slide, captio
     function choose(i) {
       range = undefined;
       write(source, links[i].source);
+      controls.querySelector(".menu").title = links[i].source; // a low window has no room for the line
       change({ alpha: links[i].alpha, rate: links[i].rate }, true);
     }
     return [

@@ -13,7 +13,7 @@ import STYLE from "./figures.css";
 import { SLIDE, drawScene, layoutWidth, onSlide, phrases } from "./marks.js";
 
 const MARGIN = 8; // pixels that a figure leaves free in its window
-const SAVINGS = ["tight", "no-source", "no-subtitle"]; // classes that make a frame lower, the least missed first
+const SAVINGS = ["tight", "no-source", "no-subtitle", "no-key"]; // classes that lower a frame, the least missed first
 
 // Only what changes is written, so that a screen reader does not repeat it.
 export function write(node, words) {
@@ -65,6 +65,7 @@ export function mountFigures(host, { figures, first }, kinds, { slide = false } 
     const parts = {
       title: html("p", { class: "title" }),
       subtitle: html("p", { class: "subtitle" }),
+      key: html("p", { class: "short-key", "aria-hidden": "true" }),
       stage: html("div", { class: "stage" }, picture),
       caption: html("p", { class: "say", role: "status" }),
       controls: html("div", { class: "bar" }),

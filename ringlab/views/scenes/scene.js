@@ -4,7 +4,7 @@ import { button } from "../player/frame.js";
 import { html } from "../player/glyphs.js";
 import { everyFrame, menu, mountFigures, playLabel, reducedMotion, write } from "./figures.js";
 
-export function playScenes({ menus, scenes }, { title, subtitle, picture, paint, caption, controls }) {
+export function playScenes({ menus, scenes }, { title, subtitle, key, picture, paint, caption, controls }) {
   const chosen = menus.map(({ first }) => first);
   let scene, drawing, width, time, goal, cancel;
   let [untouched, detailed] = [true, false];
@@ -65,6 +65,7 @@ export function playScenes({ menus, scenes }, { title, subtitle, picture, paint,
     scene = scenes[chosen.reduce((index, choice, i) => index * menus[i].choices.length + choice, 0)];
     [time, untouched, slider.max] = [scene.steps[scene.opens].end, true, last()];
     write(subtitle, scene.subtitle);
+    write(key, scene.key ?? "");
     toggle.hidden = !scene.toggle;
     bits.hidden = !scene.steps[0].detail;
   }
