@@ -2067,4 +2067,19 @@ BUGS = [
         "shift.clip(0, ",
         "numerics/test_typical_error.py::test_every_sum_has_the_bits_of_the_formats_own_addition",
     ),
+    # nbval outside the clone; the explorer in the web book
+    Bug(
+        "nbval's settings outlast the notebook that uses ringlab",
+        "classroom/lab/_nbval.py",
+        'patch.setenv("RINGLAB_PROGRESS", "off")',
+        'os.environ["RINGLAB_PROGRESS"] = "off"',
+        "lessons/test_plain_nbval.py::test_the_rules_reach_only_the_notebooks_that_use_ringlab",
+    ),
+    Bug(
+        "a state of the book's explorer is compared with its neighbour",
+        "classroom/explorer/_guided.py",
+        "_ask(explorer, question)\n        control.index = index",
+        "explorer._question.value = question\n        control.index = index",
+        "views/browser/test_site_explorer.py::test_every_state_of_the_page_equals_the_live_panel",
+    ),
 ]
