@@ -77,5 +77,5 @@ def _start_kernel(
     except RuntimeError:
         manager, client = start(**options)
     execute = client.execute
-    client.execute = lambda code, **how: execute(code, **how | {"store_history": True})  # type: ignore[method-assign,assignment,misc]
+    client.execute = lambda code, **how: execute(code, **how | {"store_history": True})  # type: ignore[method-assign]
     return manager, client
