@@ -133,7 +133,7 @@ def test_10_overlap():
     few = saved("10", "always exposed")[0]["data"]
     for backward, exposed in zip(few[::3], few[2::3], strict=True):
         assert exposed["base"][-1] >= round(backward["base"][-1] + backward["x"][-1], 2) and exposed["x"][-1] > 0
-    eight, many = (numbers("10", words, r"(\S+) ms exposed") for words in ("always exposed", "The more ranks"))
+    eight, many = (numbers("10", words, r"(\S+) ms exposed") for words in ("always exposed", "every bucket pays"))
     assert many[:5] == sorted(many[:5], reverse=True) and all(np.greater(many, eight))
 
 
