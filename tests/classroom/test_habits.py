@@ -209,7 +209,7 @@ def test_a_wrong_training_loop_gets_the_same_diagnosis_when_it_prints_gradients(
     source = edited("training_loop", *edits)
     printing = "        print(gradient(w, batch[comm.rank :: comm.size]), gradient(w, batch))\n        grad ="
     plain = in_lesson("training_loop", source)
-    assert not plain
+    assert re.match("not right yet: when (3 ranks share|the batches do not divide)", plain.text)
     assert in_lesson("training_loop", source.replace("        grad =", printing)).text == plain.text
 
 

@@ -19,7 +19,7 @@ from ...verdicts.locations import Line, describe
 from .._feedback.recorder import Stopped
 from ._failure import Diagnosis
 from ._feedback import Attempt, point_to, register
-from ._heartbeat import Heartbeat
+from ._heartbeat import heartbeat
 from .arrays import _as_list
 from .outcome import Outcome, wrong
 from .playing import failure, takes
@@ -76,9 +76,9 @@ def _call(watch, function, question):
 
 def _tell(comm, function, questions):
     """On the rank: the answers as plain data."""
-    answers, heartbeat = [], Heartbeat()
+    answers = []
     for question in questions:
-        heartbeat.beat()
+        heartbeat()
         try:
             answers.append(_told(function(*_own_copy(question))))
         except Exception as error:

@@ -9,7 +9,7 @@ from .._feedback.example import NO_RESULT, Example, Words, literal
 from ._cases import split
 from ._failure import Diagnosis
 from ._feedback import point_to
-from ._heartbeat import Heartbeat
+from ._heartbeat import heartbeat
 from .case_checks import Answer, Case, check_cases, is_vector, returned_but
 from .outcome import Outcome, judged
 
@@ -46,9 +46,8 @@ def check(quantize: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
         """The distinct results, each with the first call that gave it and its count; False if `rng` is ignored."""
         rng = np.random.default_rng(0)
         tally: dict[str, list[Any]] = {}
-        heartbeat = Heartbeat()
         for number in range(DRAWS):
-            heartbeat.beat()
+            heartbeat()
             draw = np.asarray(quantize(np.array(x), levels, rng)).tolist()
             if draw is None and not number:
                 return None

@@ -119,8 +119,8 @@ def check(train_replica: Answer) -> Outcome:
             rank = next((r for r, (w, _) in enumerate(run) if not _close(w, example.expected)), None)
             if rank is None:
                 used = [[samples for _, samples in calls] for _, calls in run]
-                what = "shards, by rank and step" if are_shards else "samples, by rank and call of `gradient`"
-                point_to(example=Example(call, Words("each sample once, shared evenly"), used, what))
+                label = "shards, by rank and step" if are_shards else "samples, by rank and call of `gradient`"
+                point_to(example=Example(call, Words("each sample once, shared evenly"), used, label))
             else:
                 point_to(example=replace(example, actual=run[rank][0], what=f"result on rank {rank}"))
             return wrong(f"when {what}, {problem}")

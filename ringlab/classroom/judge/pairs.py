@@ -23,7 +23,7 @@ from .._feedback.repeat import capturing_prints
 from .._feedback.report import Report
 from ..exercises import _feedback
 from ..exercises._failure import Failure, exception_of
-from ..exercises._heartbeat import Heartbeat
+from ..exercises._heartbeat import heartbeat
 from ..exercises.asking import Raised, ask
 from ..exercises.case_checks import is_vector
 from ._magnitudes import is_misscaled, wrong_factor
@@ -181,6 +181,7 @@ def _verdict(name, found, lines, printed, details=(), report=None):
     return remembered(verdict)
 
 
+@np.printoptions(threshold=SIZES[0])  # printing every element in every step would exceed the time limit
 def _try(comm, method, first):
     """On a rank, for each size: what all said in the last steps, and what this one sent, had to send, and owes.
 
@@ -189,9 +190,9 @@ def _try(comm, method, first):
     if method.squeeze(np.arange(1.0, 5)) is None:
         return None
     memory, last, totals = Memory(), [], [np.zeros((3, size)) for size in SIZES]
-    trips, heartbeat = [], Heartbeat()
+    trips = []
     for step in range(first, first + STEPS):
-        heartbeat.beat()
+        heartbeat()
         gradients = {i: _gradient(np.arange(size), comm.rank, step) for i, size in enumerate(SIZES)}
         corrected = memory.corrected(gradients)
         last = [*last[1 - SHARED :], [method.compress(x) for x in corrected.values()]]
@@ -201,7 +202,7 @@ def _try(comm, method, first):
         for i, total in enumerate(totals):
             total[1:] += sent[i], gradients[i]
     for messages in itertools.chain(*hand_round(last, comm.rank, comm.size, comm.send, comm.recv)):
-        heartbeat.beat()
+        heartbeat()
         for total, message in zip(totals, messages, strict=True):
             total[0] += method.decompress(message)
     sums = [[*total, memory.owed.get(i, np.full(SIZES[i], np.nan))] for i, total in enumerate(totals)]

@@ -6,7 +6,7 @@ what `compress` lets through; and the three ranks that fly off without a memory 
 
 import numpy as np
 
-from ...classroom.exercises._heartbeat import Heartbeat
+from ...classroom.exercises._heartbeat import heartbeat
 from ...classroom.exercises._tolerance import is_close
 from ...classroom.exercises.outcome import Outcome, judged, not_written, wrong
 from ...classroom.exercises.playing import ended_by, takes, two
@@ -62,10 +62,9 @@ def _tell(comm, step, gradients):
         steps[0].append(sent)
         steps[1].append(memory)
     point, memories = np.ones(3), [np.zeros(3) for _ in range(3)]
-    heartbeat = Heartbeat()
     with np.errstate(all="ignore"):
         for _ in range(STEPS):
-            heartbeat.beat()
+            heartbeat()
             pairs = [step(slope(point), mine, compress) for slope, mine in zip(three_slopes(), memories)]
             memories = [np.array(mine) for _, mine in pairs]
             point = point - RATE * sum(np.array(sent) for sent, _ in pairs) / 3
