@@ -284,7 +284,9 @@ def examine(style, folder, wire="virtual"):
         inputs = [np.full(style.size, 10**rank, np.float32) for rank in range(style.ranks)]
     try:
         trace = rl.run(algorithm_of(style, str(folder)), inputs, wire=wire, wire_dtype=style.wire_dtype).trace
-    except rl.Deadlock as error:
+    except (rl.Deadlock, rl.RankException) as error:  # a stuck rank may take a message of the wrong size
+        if style.mistake != "deadlock":
+            raise
         trace = error.trace
     trace.save(folder / "trace.json")
     loaded = rl.load(folder / "trace.json")
