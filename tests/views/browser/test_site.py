@@ -111,7 +111,8 @@ def test_every_page_withholds_answers_plays_offline_fits_a_phone_and_is_accessib
     assert {name: wrong for name, wrong in found.items() if wrong} == {}
     texts = "".join(lesson.read_text(encoding="utf-8") for lesson in lessons)
     assert played["guesses"] == texts.count("rl.predict(") >= 50
-    assert played["players"] == 1 + texts.count("mountRing") + texts.count("mountGraph") >= 7
+    outside_lessons = 2  # on the first page, and in the explorer
+    assert played["players"] == outside_lessons + texts.count("mountRing") + texts.count("mountGraph") >= 7
     assert played["figures"] == texts.count('"application/vnd.plotly.v1+json": {') >= 30
 
 
