@@ -119,7 +119,7 @@ def test_eight_bit_gradients_are_scaled_so_that_precision_sets_their_error(dtype
     errors = [answers_of(Setting(ranks=ranks, dtype=dtype))["Drift"] for ranks in (2, 8, 32, 128, 1024)]
     values = [error.value for error in errors]
     assert values == sorted(values) and 0.3 * u < values[0] < u
-    assert all(error.unit == "scaled" for error in errors)
+    assert all("scaled to fit" in error.note for error in errors)
 
 
 def test_sampling_noise_is_the_spread_of_sums_over_other_batches():
@@ -128,8 +128,8 @@ def test_sampling_noise_is_the_spread_of_sums_over_other_batches():
         sums = np.array([record[rng.integers(256, size=ranks)].sum(0) for _ in range(300)])
         spread = np.sqrt(sums.var(axis=0).sum()) / np.linalg.norm(record[:ranks].sum(0))
         assert _gradients.sampling_noise(ranks) == pytest.approx(spread, rel=0.05)
-    assert "larger" in answers_of(Setting(ranks=256, dtype="bf16"))["Drift"].caveat
-    assert "smaller" in answers_of(Setting(ranks=256, dtype="fp8"))["Drift"].caveat
+    for ranks, dtype, words in ((256, "bf16", "Small"), (64, "fp8", "Sizeable"), (256, "fp8", "Too high")):
+        assert answers_of(Setting(ranks=ranks, dtype=dtype))["Drift"].caveat.startswith(words)
 
 
 @pytest.mark.parametrize("link", LINKS, ids=lambda link: link.name)
@@ -157,13 +157,36 @@ def test_a_switch_has_a_port_per_worker_as_in_the_manual(name, ranks):
 
 def test_what_differs_from_nccl_is_said_beside_the_number():
     for arguments in ({}, {"algorithm": "tree"}, {"slow": (0, 1)}):
-        assert "pipelined tree does scale" in rl.explore(**arguments)._headings["Time"].value
+        assert "tree is faster" in rl.explore(**arguments)._headings["Time"].value
     assert "plain tree: 39.8 ms" in rl.explore()._headings["Time"].value
     assert "NCCL" not in rl.explore(beside="star")._headings["Time"].value
+    assert "NCCL" not in rl.explore(1024, size=1024)._headings["Time"].value  # pipelining saves no latency
+    assert "throttle NCCL" in rl.explore(slow=(0, 1))._notes["Time"].value
     for name in ("double_tree", *WITH_SWITCH):
-        assert "is not NCCL" in rl.explore(beside=name)._headings["Time"].value
+        assert "time will differ" in rl.explore(beside=name)._headings["Time"].value
     many = rl.explore(8)
-    assert "uses every link" in many._headings["Steps"].value and "No link is idle" in many._notes["Steps"].value
+    assert "No link is idle" in many._headings["Steps"].value and "No link is idle" in many._notes["Steps"].value
+
+
+def test_what_the_model_leaves_out_is_said_beside_the_number():
+    for algorithm, beside in (("halving", "tree"), ("halving", "ring"), ("ring", "halving")):
+        time = answers_of(Setting(Algorithm(algorithm), Algorithm(beside), 1024))["Time"]
+        assert "halving can be slower" in time.note
+    doubling = answers_of(Setting(Algorithm("doubling"), RING, 1024))["Time"]
+    assert "No link is shared" in doubling.caveat and "wins below" in doubling.note
+    for dtype in ("fp16", "bf16"):
+        assert "loss scaling" in answers_of(Setting(dtype=dtype))["Drift"].note
+    steps, _, drift = answers_of(Setting(Algorithm("direct"), RING, 8, dtype="bf16")).values()
+    assert "would take 2 rounds" in steps.caveat and "add in fp32" in drift.note
+
+
+def test_it_opens_by_saying_what_is_computed_and_then_what_the_factors_compare():
+    explorer = rl.explore()
+    assert "all-reduce" in explorer._notes["Steps"].value
+    move(explorer, dtype="fp16")
+    assert "before your last change" in explorer._notes["Steps"].value
+    move(explorer, ranks=3)
+    assert "its value on 4 ranks" in explorer._notes["Steps"].value
 
 
 def test_choosing_the_other_menus_algorithm_swaps_the_two():
@@ -207,7 +230,7 @@ def test_each_question_is_answered_by_its_control_as_explained():
     assert "Plain tree wins below 20 million parameters" in explorer.still()  # lesson 06's question
     assert ratios(3, rl.Network.preset("400G"))[1] > 0.95
     assert ratios(4, 1024)[2] > 4 and over_tree("Drift") > 4
-    assert "Only 16 ranks" in explorer.still() and "synthetic" in explorer.still()
+    assert "Only 16 of the 1,024 ranks" in explorer.still() and "and random data" in explorer.still()
     assert ratios(5, SLOW_LINK) == pytest.approx([1, 10, 1], rel=0.01)
     assert move(explorer, size=1024)[1] < 1.2 * move(explorer, fault=Fault())[1]
 

@@ -10,7 +10,7 @@ from html import escape
 from ...verdicts import BadInput, Interrupted, RinglabError
 from ...views.scenes.drift_sums import number, percent
 from ...views.scenes.units import size_text, time_text
-from . import _drift, _gradients, _notes, _runs
+from . import _drift, _notes, _runs
 from ._cost import cost_of
 from ._setting import Setting
 
@@ -57,8 +57,7 @@ def _error(setting: Setting) -> Answer:
     error = _drift.error_of(setting.algorithm, setting.ranks, setting.dtype)
     if not math.isfinite(error):
         return Answer("overflow", note=f"A sum is too large for {setting.dtype}.")
-    unit = "scaled" if setting.dtype in _gradients.SCALED else ""
-    return Answer(percent(error), error, unit, _notes.drift_caveat(setting, error), _notes.drift_caption(setting))
+    return Answer(percent(error), error, caveat=_notes.drift_caveat(setting, error), note=_notes.drift_caption(setting))
 
 
 ANSWERS: dict[str, Callable[[Setting], Answer]] = {"Steps": _steps, "Time": _time, "Drift": _error}
@@ -85,8 +84,11 @@ def _failed(setting: Setting, error: RinglabError) -> dict[str, Answer]:
     advice = "The sum needs the input of every rank."
     if setting.algorithm.own and not setting.fault.fatal:
         advice = "rl.check finds the first mistake in your function."
+    outcome = error.verdict.replace("_", " ").lower()
+    if outcome == "killed":
+        outcome = "cut short: a rank died"
     return {
-        "Steps": Answer(error.verdict.replace("_", " ").lower(), caveat=caveat),
+        "Steps": Answer(outcome, caveat=caveat),
         "Time": Answer("no result", note=f"{error.verdict}: {error}"),
         "Drift": Answer("no result", note=advice),
     }

@@ -47,10 +47,10 @@ def size_label(size: int) -> str:
 
 
 def network_label(network: Network) -> str:
-    """A network's name, bandwidth and latency.
+    """A network's name, latency and bandwidth. A narrow menu cuts off the end, and half of "14 µs" would mislead.
 
     >>> network_label(Network.preset("400G")), network_label(Network.preset("InfiniBand NDR"))
-    ('ideal 400G · 50 GB/s, 1 µs', 'InfiniBand NDR · 50 GB/s, 14 µs')
+    ('ideal 400G · 1 µs, 50 GB/s', 'InfiniBand NDR · 14 µs, 50 GB/s')
     """
     if network == ROUNDS:
         return "none: count rounds"
@@ -62,7 +62,7 @@ def network_label(network: Network) -> str:
     elif network not in NAMED.values():
         name = f"your {name}"
     rate = f"{size_text(1 / float(network.beta))}/s" if network.beta else "unlimited"
-    return f"{name} · {rate}, {time_text(float(network.alpha))}"
+    return f"{name} · {time_text(float(network.alpha))}, {rate}"
 
 
 def _options(values: Iterable[Any], label: Callable[[Any], str]) -> list[tuple[str, Any]]:

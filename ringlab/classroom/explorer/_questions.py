@@ -21,10 +21,11 @@ QUESTIONS = (
         Setting(),
         "dtype",
         "An fp16 number has 2 bytes instead of 4, so each rank sends half as much, and a large model takes half the "
-        "time. But it has 11 significant bits instead of 24, so each rounding is 2¹³ = 8,192 times as coarse, and "
-        "the inputs must be rounded too. bf16 gives up 3 more bits to keep fp32's range. "
-        "Rounding matters little while it is far below the sampling noise: the amount by which the sum would differ "
-        "from its average over many random batches. Lesson 09 tests this in training.",
+        "time. But it has 11 significant bits instead of 24, so the error is thousands of times as large. "
+        "That matters little while it is far below the sampling noise: how much the sum varies with the batches that "
+        "the ranks happen to draw. fp16 also has a narrow range, so training must scale the loss to keep small "
+        "gradients from becoming 0. bf16 is coarser but has fp32's range, which is why it is often preferred "
+        "(lesson 09).",
     ),
     Question(
         "Do twice the ranks take twice as long? Drag the ranks.",
@@ -32,8 +33,8 @@ QUESTIONS = (
         "ranks",
         "Not for a large model. A ring of P ranks needs 2(P − 1) rounds, but sends only 1/P of the buffer in each, so "
         "no rank ever sends twice its buffer. Only the latency, paid once per round, keeps growing (lesson 06). "
-        "The plain tree sends the whole buffer at each of its levels, one level after another. NCCL's tree pipelines "
-        "chunks through all levels at once, so its transfer time does not grow with their number (lesson 15).",
+        "The plain tree sends the whole buffer at each of its levels, one level after another. NCCL, NVIDIA's library "
+        "for GPUs, streams chunks through all levels at once, so more levels add only latency (lesson 15).",
     ),
     Question(
         "When does a tree beat the ring? Choose fewer parameters.",
@@ -41,7 +42,8 @@ QUESTIONS = (
         "size",
         "Every round costs one latency, however little it carries. On 1,024 ranks the ring needs 2,046 rounds and the "
         "plain tree 20, so the tree wins for small buffers. It sends the whole buffer in each round, so it loses for "
-        "large ones (lesson 06). NCCL's tree avoids most of that cost by pipelining chunks (lesson 15).",
+        "large ones (lesson 06). NVIDIA's library NCCL has a ring and a faster, pipelined tree, and chooses by the "
+        "size of the buffer and the cluster (lesson 15).",
     ),
     Question(
         "Does more bandwidth always help? Choose the 400G network.",
@@ -49,16 +51,16 @@ QUESTIONS = (
         "network",
         "Four times the bandwidth shortens only the transfers. With a small buffer on many ranks, the ring spends "
         "nearly all its time on latency: it is latency-bound, and needs fewer rounds or a lower latency (lesson 06). "
-        "The ideal networks all have 1 µs. Between real nodes, NCCL expects 3 to 14 µs per round.",
+        "The ideal networks all have 1 µs. Between real nodes, the NCCL library expects 3 to 14 µs per round.",
     ),
     Question(
-        "Does the order of the additions matter? Drag the ranks.",
+        "In bf16, does the order of additions matter? Drag the ranks.",
         Setting(dtype="bf16"),
         "ranks",
-        "Both algorithms make P − 1 additions, each with an error in proportion to its result. "
-        "The ring adds one input at a time to a growing sum, so most of its results are large. "
-        "The tree adds in pairs, so most are small. "
-        "On many ranks the ring's sum also starts to swallow whole inputs, and its error climbs faster (lesson 09).",
+        "This question uses bf16, where rounding is easy to see. Every addition is rounded, and the larger the sum, "
+        "the larger the error. The ring adds one input at a time to a growing sum, so most of its sums are large. "
+        "The tree adds in pairs, so most are small. On many ranks, the ring's sum grows so large that adding a small "
+        "input no longer changes it, and the error climbs faster (lesson 09).",
     ),
     Question(
         "Can one link or rank hold up all the others? Choose a fault.",

@@ -26,12 +26,12 @@ from ...views.widgets.mounted import MountedScene
 from ...views.widgets.stills import paragraphs, typed
 from ...views.widgets.widget import Widget, text_of
 from ...wires import WIRES
-from ._answers import ANSWERS, Answer, answers_of, heading, measurement
+from ._answers import ANSWERS, Answer, answers_of, change, heading, measurement
 from ._arguments import setting_of, with_advice
 from ._code import code_of, opening_line
 from ._controls import Controls
 from ._figures import drift_figure, time_figure
-from ._notes import picture_caption
+from ._notes import ALL_REDUCE, picture_caption
 from ._questions import QUESTIONS
 from ._runs import example
 from ._setting import Fault, Setting
@@ -273,9 +273,18 @@ class Explorer(Panel):
             self._figures[title].show(None if answer.value is None else figure(setting))
         self._stage.show(drawn)
         caption = self._answers["Steps"].note or picture_caption(setting, drawn.ranks, self._stage.follows_one_chunk)
+        if not caption and not drawn.failure:
+            caption = self._hint()
         self._notes["Steps"].value = paragraphs(escape(caption))
         self._printed.value = _printed_html(setting)
         self._code.code = code_of(setting, self._answers)
+
+    def _hint(self) -> str:
+        """What the factors mean or, until there are any, what is being computed."""
+        factors = [change(answer, self._before.get(title))[0] for title, answer in self._answers.items()]
+        if not any(factors):
+            return ALL_REDUCE
+        return f"Each × compares a number with its value{self._then or ' before your last change'}."
 
     def _measure(self, _: object) -> None:
         self._say(self._measured, "Running…")

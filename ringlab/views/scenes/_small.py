@@ -75,7 +75,7 @@ def curves_scene(
         marks += _curve(one, chosen, solid, main=one is placed[0])
     marks += _names(placed)
     if any(max(one.points) > solid for one in curves):
-        marks.append(text(0, TOP + 1, "dashed: synthetic", anchor="start", colour="soft", size=12, halo=True))
+        marks.append(text(0, TOP + 1, "dashed: random data", anchor="start", colour="soft", size=12, halo=True))
     rows = (f"{one.name}: " + ", ".join(f"{label(v)} on {p}" for p, v in one.points.items()) for one in curves)
     return _scene(f"{what} against the number of ranks, on log scales. {'. '.join(rows)}.", marks)
 
@@ -93,11 +93,12 @@ def _curve(curve: Curve, chosen: int, solid: float, main: bool) -> Iterator[Mark
 
 
 def _names(curves: list[Curve]) -> Iterator[Mark]:
-    """Name the upper curve above its end, and the lower one below."""
+    """Name the upper curve above its end, and the lower one below, clear of both curves."""
     shared = set.intersection(*(set(one.points) for one in curves))
     upper = min(curves, key=lambda one: one.points[max(shared or one.points)])
     for one in curves:
-        last_ys = list(one.points.values())[-2:]
+        spanned = list(one.points)[-1 - math.ceil(len(one.name) / 3) :]  # three letters fit between two points
+        last_ys = [curve.points[p] for curve in curves for p in spanned if p in curve.points]
         y = max(TOP - 2, min(last_ys) - 7) if one is upper else min(AXIS + 2, max(last_ys) + 17)
         x = _x(max(one.points))
         anchor = "end" if x > SPAN / 2 else "start"

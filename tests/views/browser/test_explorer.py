@@ -37,9 +37,11 @@ MOVES = [
     (4, {"Network": "ideal 400G"}, "510 rounds, 79.7 kB"),
     (5, {"Ranks": "End"}, "2,046 rounds, 497 MB"),
     (6, {"Fault": "one slow link"}, "Time: 149 ms"),
-    (0, {"Fault": "one killed rank"}, "Steps: killed"),
+    (0, {"Fault": "one killed rank"}, "Steps: cut short"),
     (3, {"Format": "fp8", "Parameters": "70 billion", "Network": "home upload"}, "Time: 15.6 h"),
     (0, {"Format": "fp32", "Algorithm": "tree"}, "20 rounds, 2.8 TB"),
+    (5, {"Algorithm": "halving", "Ranks": "End"}, "20 rounds, 497 MB"),
+    (0, {"Algorithm": "direct"}, "2,046 rounds, 497 MB"),
 ]
 
 
