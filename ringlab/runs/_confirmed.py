@@ -62,7 +62,8 @@ def confirmed(ranks: Sequence[Evidence], op: str) -> list[History] | None:
                     histories = [replay.history() for replay in replays]
             except (_Contradiction, TypeError):  # NumPy cannot add every pair of dtypes
                 continue
-            if any(replay.comparisons for replay in replays):
+            divided = {one for replay in replays for one in replay.divided}  # a final division affects every chunk
+            if any(replay.comparisons for replay in replays) and len(divided) < 2:
                 found.append(histories)
     if not found:
         return None
@@ -109,6 +110,7 @@ class _Chunk:
     def __init__(self, terms: Terms, values: Array) -> None:
         self.terms, self.values = terms, values
         self.hidden = False
+        self.divided = False  # whether the rank has turned this sum into the mean
         self.ordered = True  # False for a sum of several messages, which the code may have added in another order
         self.arrived: list[tuple[Terms, Array]] = []
         self.unconfirmed: list[int] = []  # the events whose values nothing has confirmed yet
@@ -122,6 +124,7 @@ class _Replay:
         self._chunks = [_Chunk((rank,), values) for values in evidence.start]
         self._history: History = [{} for _ in evidence.parts]
         self.comparisons = 0
+        self.divided: set[bool] = set()  # of the returned chunks
 
     def history(self) -> History:
         evidence, holdings = self._evidence, self._evidence.holdings
@@ -143,6 +146,9 @@ class _Replay:
         for chunk, values in enumerate(evidence.returned):
             self._compare(chunk, values, is_kept=True)
             self._mask_unconfirmed(chunk)
+            state = self._chunks[chunk]
+            if values.size and not _equal(state.values, state.values / self._ranks):
+                self.divided.add(state.divided)
         return self._history
 
     def _sends(self, chunk: int, part: Array, place: int) -> None:
@@ -175,7 +181,7 @@ class _Replay:
             raise _Contradiction
         if not values.size:
             self._mask_unconfirmed(chunk)
-        state.terms, state.arrived = terms, []
+        state.terms, state.arrived, state.divided = terms, [], False
         self._holds(chunk, values, place)
         state.unconfirmed.append(place)
 
@@ -195,6 +201,7 @@ class _Replay:
         shown, values = shown[:length], state.values[:length]
         if _equal(shown, values) or (is_kept and is_result(shown, values, self._ranks)):
             self.comparisons += 1
+            state.divided |= not _equal(shown, values.astype(shown.dtype))
             if length == len(state.values):
                 state.unconfirmed = []
         elif state.ordered or not _close(shown, values):

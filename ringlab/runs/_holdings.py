@@ -223,6 +223,8 @@ class _Rank:
         """Whether every change reaches the buffer before the next send, as when two receives precede their sums."""
         if any(None in changed.values() for changed in changes):
             return False
+        if not any(writes):
+            return all(message.sent for message in self.messages)
         receives_next = [not message.sent for message in self.messages[1:]] + [False]
         return all(receives or not late for receives, late in zip(receives_next, _late(changes, writes)))
 

@@ -85,8 +85,12 @@ def random_style(seed, adapters):
     if mistake in (None, "deadlock") or split == "padded":
         size += pick(range(ranks))
     casts = not adapter and message in ("bare", "copy", "pair") and store != "float64 copies"
+    divides = pick(["never"] * 5 + ["first", "owner", "last"])
+    stale_buffer = (store, mistake, divides) == ("views", "off by one", "owner")
+    if stale_buffer or (store, ranks, divides) == ("variable", 2, "first"):  # no message reveals these divisions
+        divides = "never"
     return Style(
-        *(schedule, store, split, message, pick(["never"] * 5 + ["first", "owner", "last"]), pick([True, False])),
+        *(schedule, store, split, message, divides, pick([True, False])),
         *(adapter, mistake, pick(range(2 * ranks - 2)), ranks, size, pick([None] * 4 + ["float16"]) if casts else None),
         seed,
     )
@@ -315,7 +319,9 @@ def examine(style, folder, wire="virtual"):
 
 
 def check_messages(style, trace, notes):
-    for rank in range(style.ranks if style.mistake != "sends input" else 0):
+    if style.mistake == "sends input" or (style.mistake == "wrong slot" and style.size % style.ranks):
+        return  # the notes lack what these send: the input, or sums in the padding
+    for rank in range(style.ranks):
         steps = [step for step in steps_of(style, rank) if step[0] != "turn"]
         for place, ((event, _), (kind, (c,), _)) in enumerate(zip(trace.by_rank(rank), steps)):
             if (kind, event.kind) != ("send", "send") or (event.data is None and not style.is_ordinary):
