@@ -187,7 +187,7 @@ class Chunks(list):
         return self
 
     def __repr__(self):
-        return f"Chunks({[part.tolist() for part in self]})"
+        return f"Chunks([{', '.join(map(_as_text, self))}])"
 
 
 class Row(list):
@@ -226,6 +226,13 @@ class RowChunks(Chunks):
     def holds(self, row):
         """Whether a Row is one of these chunks, and so lives as long as they do."""
         return any(one is row for one in self._rows.values())
+
+
+def _as_text(part):
+    """A chunk written as a list. A long one is abbreviated, as NumPy abbreviates an array."""
+    if len(part) <= max(np.get_printoptions()["threshold"], 6):
+        return repr(part.tolist())
+    return f"[{', '.join([*map(repr, part[:3].tolist()), '...', *map(repr, part[-3:].tolist())])}]"
 
 
 def _among(arrays, x):

@@ -35,6 +35,7 @@ def test_a_chunk_indexes_like_a_list():
     with pytest.raises(IndexError):
         chunks[3]
     assert repr(chunks) == "Chunks([[0.0, 1.0], [2.0, 3.0], [4.0]])"
+    assert repr(Chunks(np.arange(2001), 1)) == "Chunks([[0, 1, 2, ..., 1998, 1999, 2000]])"
 
 
 def test_plus_of_a_maximum_keeps_the_larger_from_either_side():

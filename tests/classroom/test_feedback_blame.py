@@ -162,3 +162,25 @@ def test_nor_is_it_blamed_if_its_argument_is_an_expression(edits):
     outcome = CHECKS[MEAN](define(MEAN, edits))
     assert not outcome
     assert (named(sentences(outcome)) | marked(outcome)).isdisjoint({4, 5}), outcome
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("call", CALLS[:3])
+@pytest.mark.parametrize("slip", ["chunks = [one[: rank + 1] for one in chunks]", "chunks = chunks[0][0]"])
+def test_an_error_inside_a_built_in_algorithm_is_not_blamed_on_passing_it_functions(call, slip):
+    verdict = rl.check(define(assembled(call, slip, "slip call")[0]), what="mean", ranks=4)
+    assert not verdict and "never called" not in sentences(verdict), verdict
+
+
+@pytest.mark.slow
+def test_a_function_that_lacks_its_parentheses_is_still_named():
+    verdict = rl.check(define(assembled(CALLS[0], "len(recv)", "call slip")[0]), what="mean", ranks=4)
+    assert "`recv` is a function that is used as a value" in sentences(verdict)
+
+
+@pytest.mark.slow
+def test_results_that_differ_in_precision_do_not_look_the_same():
+    slip = EACH + "chunks[c] = np.float32(chunks[c]) / len(chunks)"
+    report = repr(rl.check(define(assembled(CALLS[0], slip, "call slip")[0]), what="mean", ranks=4))
+    expected, actual = re.findall(r"(?m)^(?:Expected|Your) result.*?: (.*)", report)
+    assert expected != actual and "in a single element" in report, report

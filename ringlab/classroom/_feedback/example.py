@@ -13,6 +13,7 @@ MAX_ITEMS = 12  # shown of each list
 MAX_DEPTH = 4
 MAX_TEXT = 240  # characters of a value
 DIGITS = 6
+FLOAT32_DIGITS = 9  # enough to tell any two float32 numbers apart
 NO_RESULT: Any = object()  # of a call that raised or did not end
 
 
@@ -35,11 +36,21 @@ class Example:
 
     def rows(self) -> list[tuple[str, str]]:
         """Return the labels and texts to show."""
-        rows = [("Case", harmless(self.call, 3 * MAX_TEXT)), (f"Expected {self.what}", _quoted(self.expected))]
+        case = ("Case", harmless(self.call, 3 * MAX_TEXT))
         if self.actual is NO_RESULT:
-            return rows
-        rows.append((f"Your {self.what}", _quoted(self.actual)))
+            return [case, (f"Expected {self.what}", _quoted(self.expected))]
         difference = _difference(self.expected, self.actual, self.tolerance)
+        digits = DIGITS
+        if difference:  # then the two results should not look the same
+            telling = (
+                n for n in range(DIGITS, FLOAT32_DIGITS + 1) if literal(self.expected, n) != literal(self.actual, n)
+            )
+            digits = next(telling, DIGITS)
+        rows = [
+            case,
+            (f"Expected {self.what}", _quoted(self.expected, digits)),
+            (f"Your {self.what}", _quoted(self.actual, digits)),
+        ]
         return [*rows, ("First difference", difference)] if difference else rows
 
 

@@ -65,6 +65,8 @@ def in_plain_words(
         plain = f"the loop runs over {code(operands[0])}, which is a single number and not a sequence"
         return plain, f"Loop over {code(f'range({code_of(operands[0])})')}."
     if named := [one for one, kind in list(zip(operands, kinds))[is_call:] if kind == "function"]:
+        if is_call and not re.search(r"(function|method)'", message):  # a function is an ordinary argument
+            return "", ""
         return (
             f"{code(named[0])} is a function that is used as a value, and never called",
             "Add parentheses and its arguments.",

@@ -139,7 +139,7 @@ class FailingCase:
         given = "the chunks " + in_a_list((f"`{literal(one)}`" for one in starts), MAX_DIGITS)
         if all(np.ptp(one) == 0 for one in buffers):
             given = in_a_list((literal(one[0]) for one in buffers), MAX_DIGITS)
-            given += f" in each of {plural(buffers[0].size, 'element')}"
+            given += " in a single element" if buffers[0].size == 1 else f" in each of {buffers[0].size} elements"
         call = f"`{judged.name}` on {plural(self.ranks, 'rank')}, starting with {given}"
         if wrong.verdict == "OVER_BOUND":
             limits = judged.at_most

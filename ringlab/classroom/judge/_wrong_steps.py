@@ -457,6 +457,8 @@ def _wrong_return(rank: Rank, finding: Finding) -> Account:
     if not isinstance(last.node, ast.Return):
         return Account(Focus(last, wrong_step=False), [sentence(finding.text)])
     what = f"{code(last.node.value)}, which is {phrases.value(rank.main.value)}" if last.node.value else "None"
+    if isinstance(last.node.value, ast.Constant):
+        what = code(last.node.value)
     text = sentence(f"{line_of(last)} returns {what}, but the result has to be all the chunks, in their order")
     names = [node for node in [last.node.value] if isinstance(node, ast.Name)]
     written = last.node.value is not None and code_of(last.node.value) == rank.main.parameters[0]
