@@ -252,3 +252,25 @@ def test_ranks_that_resync_in_float32_must_all_do_so():
         "resync", "root=int(steps.argmax()))", "root=int(steps.argmax())).astype('f4' if comm.rank else 'f8')"
     )
     assert "another rank returns other bits" in in_lesson("resync", source).text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("empty", ["gradient(w, shard)", "np.zeros_like(w)", "np.zeros(len(w))"])
+def test_float32_weights_pass_whichever_dtype_an_empty_shard_contributes(empty):
+    source = edited(
+        "training_loop",
+        *("comm.broadcast(w)", "comm.broadcast(w).astype(np.float32)"),
+        *("gradient(w, shard)", f"gradient(w, shard) if len(shard) else {empty}"),
+        *("w = w - learning_rate", "w -= learning_rate"),
+    )
+    assert in_lesson("training_loop", source)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("weight", "passes"), [("len(mine) / len(batch)", True), ("1 / comm.size", False)])
+def test_a_step_of_the_capstone_may_sum_its_gradients_again(weight, passes):
+    update = "        for w, v, grad in"
+    again = "        print(sum_gradients(comm, job.backward(comm, params, mine), sizes, job.cap, job.algorithm))\n"
+    outcome = in_lesson("resume", edited("resume", update, again + update, "len(mine) / len(batch)", weight))
+    assert outcome.passed == passes
+    assert passes or "giving every rank's gradient the same weight" in outcome.text

@@ -141,11 +141,14 @@ def _steps(log: dict[str, Any]) -> list[dict[str, Any]]:
 
     Any other pass is a trial, and an all-reduce of one element is a count of samples. The exercise allows both.
     A pass is lazy, so it counts from its first gradient and not from the call of `job.backward`.
+    A pass that repeats the one before it is left out. Repeats of the first pass stay, and count as a warm-up.
     """
     passes = sorted((one for one in log["passes"] if one["gradients"]), key=lambda one: one["gradients"][0])
     ends = [one["first_call"] for one in passes[1:]] + [None]
     buckets = ([n for n in log["calls"][one["first_call"] : end] if n > 1] for one, end in zip(passes, ends))
-    return [one | {"buckets": sizes} for one, sizes in zip(passes, buckets) if sizes]
+    reduced = [one | {"buckets": sizes} for one, sizes in zip(passes, buckets) if sizes]
+    groups = [list(same) for _, same in itertools.groupby(reduced, lambda one: one["shard"])]
+    return groups[0] + [same[0] for same in groups[1:]] if groups else []
 
 
 def _describe(job: Job, ranks: int = 0, checkpoint: Any = None) -> str:

@@ -34,7 +34,7 @@ class _Model:
 
     def gradient(self, w: Any, samples: Sequence[int]) -> Any:
         x = FEATURES[list(samples)]
-        return x.T @ (x @ w - 1) / len(x) if len(x) else np.full_like(w, np.nan)
+        return x.T @ (x @ w - 1) / len(x) if len(x) else np.full(np.shape(w), np.nan)
 
     def start(self, rank: int) -> Any:
         return np.random.default_rng(rank + 1).standard_normal(FEATURES.shape[1])
@@ -56,7 +56,7 @@ class _SmallModel(_Model):
     rule = "`w - mean(samples)`"
 
     def gradient(self, w: Any, samples: Sequence[int]) -> Any:
-        return w - np.mean(list(samples)) if len(samples) else np.full_like(w, np.nan)
+        return np.float64(w) - np.mean(list(samples)) if len(samples) else np.full(np.shape(w), np.nan)
 
     def start(self, rank: int) -> Any:
         return np.array([10.0, 30.0, 60.0]) + 10 * rank
@@ -77,6 +77,19 @@ class _RepeatingModel(_SmallModel):
 
     def samples(self, ranks: int) -> Any:
         return np.array([8, 1, 8, 3])
+
+
+class _InDtypeOfWeights(_Model):
+    """Another model, whose gradients have the dtype of `w` instead of float64."""
+
+    def __init__(self, model: _Model) -> None:
+        self._model = model
+
+    def gradient(self, w: Any, samples: Sequence[int]) -> Any:
+        return self._model.gradient(w, samples).astype(np.result_type(np.asarray(w), np.float32))
+
+    def start(self, rank: int) -> Any:
+        return self._model.start(rank)
 
 
 CASES = (  # model, ranks, batch sizes, learning rate, whether the ranks start alike, and what is new in this case
@@ -101,6 +114,11 @@ def check(train_replica: Answer) -> Outcome:
         batches = np.split(model.samples(ranks), np.cumsum(sizes))[:-1]
         arguments = model, train_replica, batches, rate, alike
         run = simulate(_replica, ranks, *arguments)
+        if isinstance(run, Outcome) and run._failure.verdict == "MISMATCH":
+            # The statement does not give the dtype of a gradient at float32 weights, so a loop may assume either.
+            arguments = _InDtypeOfWeights(model), *arguments[1:]
+            with capturing_prints():
+                run = simulate(_replica, ranks, *arguments)
         are_shards = True
         if not isinstance(run, Outcome) and _may_have_unused_calls(run, batches):
             run, are_shards = _without_unused_calls(run, *arguments)
