@@ -122,13 +122,18 @@ def test_eight_bit_gradients_are_scaled_so_that_precision_sets_their_error(dtype
     assert all("scaled to fit" in error.note for error in errors)
 
 
+@pytest.mark.parametrize("ranks", [4, 1024])
+def test_drift_says_that_it_includes_the_rounding_of_the_inputs(ranks):
+    assert "with input rounding" in answers_of(Setting(ranks=ranks, dtype="fp16"))["Drift"].note
+
+
 def test_sampling_noise_is_the_spread_of_sums_over_other_batches():
     record, rng = _gradients.exact(256, "fp64"), np.random.default_rng(0)
     for ranks in (4, 64):
         sums = np.array([record[rng.integers(256, size=ranks)].sum(0) for _ in range(300)])
         spread = np.sqrt(sums.var(axis=0).sum()) / np.linalg.norm(record[:ranks].sum(0))
         assert _gradients.sampling_noise(ranks) == pytest.approx(spread, rel=0.05)
-    for ranks, dtype, words in ((256, "bf16", "Small"), (64, "fp8", "Sizeable"), (256, "fp8", "Too high")):
+    for ranks, dtype, words in ((256, "bf16", "Far below"), (64, "fp8", "Sizeable"), (256, "fp8", "Too high")):
         assert answers_of(Setting(ranks=ranks, dtype=dtype))["Drift"].caveat.startswith(words)
 
 
@@ -157,7 +162,7 @@ def test_a_switch_has_a_port_per_worker_as_in_the_manual(name, ranks):
 
 def test_what_differs_from_nccl_is_said_beside_the_number():
     for arguments in ({}, {"algorithm": "tree"}, {"slow": (0, 1)}):
-        assert "tree is faster" in rl.explore(**arguments)._headings["Time"].value
+        assert "pipelined tree scales well" in rl.explore(**arguments)._headings["Time"].value
     assert "plain tree: 39.8 ms" in rl.explore()._headings["Time"].value
     assert "NCCL" not in rl.explore(beside="star")._headings["Time"].value
     assert "NCCL" not in rl.explore(1024, size=1024)._headings["Time"].value  # pipelining saves no latency

@@ -41,7 +41,7 @@ def time_caveat(setting: Setting) -> str:
     if _builtins(setting) & set(PATTERNS_ONLY):
         return "A real library's time will differ."
     if _pipelining_would_help(setting):
-        return "The NCCL library's tree is faster."
+        return "NCCL's pipelined tree scales well."
     if _with_distant_partners(setting):
         return "No link is shared in this model."
     return ""
@@ -98,15 +98,15 @@ def drift_caveat(setting: Setting, error: float) -> str:
         return f"Too high: sampling noise is {noise:.0%}."
     if error > noise / 10:
         return f"Sizeable: sampling noise is {noise:.0%}."
-    return f"Small: sampling noise is {noise:.0%}."
+    return f"Far below the {noise:.0%} sampling noise."
 
 
 def drift_caption(setting: Setting) -> str:
     """What was summed, and what the error alone does not show."""
-    data = "GPT-2 gradients of tiny batches"
+    data = "tiny batches of GPT-2"
     if setting.ranks > _gradients.recorded_ranks():
-        data = "GPT-2 gradients and random data"
-    return f"Typical error, simulated on {data}. {_beyond_the_error(setting)}"
+        data = "GPT-2 and random data"
+    return f"Typical error with input rounding, simulated on {data}. {_beyond_the_error(setting)}"
 
 
 def _beyond_the_error(setting: Setting) -> str:
@@ -120,8 +120,8 @@ def _beyond_the_error(setting: Setting) -> str:
     if setting.dtype not in _gradients.SCALED:
         return noise
     if (lost := _gradients.underflow(setting.ranks, setting.dtype)) >= 0.01:
-        return f"Even scaled to fit, {percent(lost)} of them become 0. {noise}"
-    return f"They are scaled to fit {setting.dtype}'s range. {noise}"
+        return f"Even scaled to fit, {percent(lost)} of the inputs become 0. {noise}"
+    return f"Gradients are scaled to fit {setting.dtype}. {noise}"
 
 
 def picture_caption(setting: Setting, drawn: int, one_chunk: bool) -> str:
