@@ -31,6 +31,7 @@ dependencies:
   - psutil>=5.9.5
   - pytest>=8
   - python-dateutil>=2.9
+  - pyyaml>=6
   - tinycss2>=1.2
   - tqdm>=4.66
   - traitlets>=5.7.1
