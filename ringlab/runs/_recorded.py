@@ -90,12 +90,33 @@ class Recorded:
     def numbers(self) -> Numbers:
         return _Decoder(self).numbers()
 
+    @functools.cached_property
+    def rank_logs(self) -> list[RankLog]:
+        entries = [log() if callable(log) else read(bytes(log)) for log in self.logs.logs]
+        return [RankLog(rank, entries, self.programs[rank], self.probe) for rank in range(len(entries))]
+
+    def omits_elements(self) -> bool:
+        """Whether the chunks as sent are too short for the buffer, as when code drops the remainder of a division.
+
+        The dry run has a size of its own, so it then describes a different run.
+        """
+        if self.probe is None or self.logs.builtin:
+            return False
+        nbytes = {
+            message.chunks[0]: event[3]
+            for holdings, program in zip(self.holdings, self.programs)
+            for message, event in zip(holdings.messages, program)
+            if len(message.chunks) == 1
+        }
+        if sum(nbytes.values()) == self.logs.size * self.logs.buffers[0].itemsize:  # no need to decode the logs
+            return False
+        longest = dict(sorted(pair for log in self.rank_logs for pair in log.lengths()))
+        return len(longest) == self.nchunks and sum(longest.values()) < self.logs.size
+
 
 class _Decoder:
     def __init__(self, run: Recorded) -> None:
-        self.run, self.logs = run, run.logs
-        entries = [log() if callable(log) else read(bytes(log)) for log in run.logs.logs]
-        self.ranks = [RankLog(rank, entries, run.programs[rank], run.probe) for rank in range(len(entries))]
+        self.run, self.logs, self.ranks = run, run.logs, run.rank_logs
         self.split, self.parts = self._split()
         self.in_snapshot = self.split.slices(self.logs.plan.positions)
         self.in_sample = self.split.slices(self.logs.positions)

@@ -75,7 +75,10 @@ def build(probe, programs, more=(), ended=None, logs=None, **about):
         if missing:  # the results belong to a later round
             logs = dataclasses.replace(logs, returned=[UNKNOWN] * ranks, outputs=[UNKNOWN] * ranks)
         followed = probe if foretold and trace.provenance else None
-        trace._attach(Recorded(logs, followed, holdings, programs, trace.nchunks), logs.plan.ranks)
+        recorded = Recorded(logs, followed, holdings, programs, trace.nchunks)
+        if not missing and recorded.omits_elements():
+            return build(None, programs, logs=logs, **about)
+        trace._attach(recorded, logs.plan.ranks)
     return trace
 
 

@@ -1716,6 +1716,13 @@ BUGS = [
         "numerics/test_numerics_views.py::test_a_sum_of_long_floats_is_rounded_too",
     ),
     Bug(
+        "a lost remainder is shown as summed",
+        "runs/recording.py",
+        "if not missing and recorded.omits_elements():",
+        "if False:",
+        "trace/test_student_programs.py::test_a_lost_remainder_is_not_shown_as_summed",
+    ),
+    Bug(
         "a rounded message is taken for the sum that the rank holds",
         "runs/_confirmed.py",
         "if _equal(shown, values) or (",
