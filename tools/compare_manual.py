@@ -86,7 +86,8 @@ def record(page: Path) -> None:
 
 def run_page(page: Path, package: Path) -> list[str]:
     with tempfile.TemporaryDirectory() as folder:
-        environment = os.environ | {"PYTHONPATH": str(package), "HOME": folder}
+        path = os.pathsep.join([str(Path(sys.executable).parent), os.environ["PATH"]])  # for this environment's mpiexec
+        environment = os.environ | {"PYTHONPATH": str(package), "HOME": folder, "PATH": path, "RINGLAB_PROGRESS": "off"}
         command = [sys.executable, str(Path(__file__).resolve()), "--record", str(page)]
         done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False)
     text = done.stdout + done.stderr + f"exit code {done.returncode}"
