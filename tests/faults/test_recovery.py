@@ -64,7 +64,7 @@ def test_what_cannot_be_is_said(call, says):
 
 
 def test_a_limit_that_learns_follows_the_silences():
-    """Worked out from a mean of 8 and a deviation of 4: 8 + 16; then 8 + (16 - 8) / 8 and 4 + (8 - 4) / 4, and so on."""
+    """From a mean of 8 and a deviation of 4: 8 + 16; then 8 + (16 - 8) / 8 and 4 + (8 - 4) / 4, and so on."""
     assert deadlines.learning([8, 16, 9]) == [1.0, 24.0, 9 + 4 * 5]
     assert deadlines.learning([8, 16, 9], floor=26) == [1.0, 26, 29]
 
