@@ -27,6 +27,24 @@ def test_rounded_sums_are_drawn_as_the_ranks_hold_them():
     assert rows(shown, 8) == ["2048", "2052", "2052", "2048"] * 4
 
 
+@pytest.mark.parametrize("mistake", ["scales its messages", "ignores the all-gather"])
+def test_only_rounds_with_a_visible_addition_are_called_reduce_scatter(mistake):
+    def ring(chunks, rank, send, recv):
+        p, scale = len(chunks), 2 if mistake == "scales its messages" else 1
+        if mistake == "ignores the all-gather":
+            chunks = [chunk.copy() for chunk in chunks]
+        for k in range(2 * p - 2):
+            send(scale * chunks[(rank - k) % p], (rank + 1) % p)
+            message = recv((rank - 1) % p) / scale
+            if k < p - 1:
+                chunks[(rank - k - 1) % p] += message
+            elif mistake == "scales its messages":
+                chunks[(rank - k - 1) % p] = message
+        return chunks
+
+    assert re.findall(r"Round (\d), reduce-scatter", said(player(algorithm=ring))) == ["0", "1", "2"]
+
+
 def test_small_arrays_are_drawn_whole_and_large_ones_by_a_named_element():
     assert rows(player([np.arange(10)] * 4), 0)[:4] == ["0, 1, 2", "3, 4, 5", "6, 7", "8, 9"]
     large = player([np.arange(8000)] * 4)

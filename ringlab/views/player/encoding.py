@@ -26,13 +26,14 @@ def encode(trace, times=False, size=None):
         return _counters(trace)
     initial = [number(terms) for rank in trace.initial for terms in rank] if trace.provenance else None
     moves, edits = _pair_messages(trace, number, times)
+    unseen = _unseen(trace)
     return {
         "name": str(trace.algorithm),
         "P": trace.ranks,
         "C": trace.nchunks,
         "R": trace.rounds,
         "op": trace.op,
-        "phases": "".join(PHASE_LETTERS.get(trace.phase(k), "v") for k in range(trace.rounds)),
+        "phases": _phases(trace, unseen),
         "phaseNames": {PHASE_LETTERS[phase]: name for phase, name in trace.phase_names.items()},
         "init": initial,
         "moves": moves,
@@ -45,10 +46,29 @@ def encode(trace, times=False, size=None):
         **({"clock": trace.clock} if times else {}),
         **({"empty": empty} if (empty := _empty_chunks(trace, size)) else {}),
         **({"missing": trace.missing} if trace.missing else {}),
-        **({"unseen": unseen} if (unseen := _unseen(trace)) else {}),
+        **({"unseen": unseen} if unseen else {}),
         **({"masked": MASKED} if trace.provenance and trace._has_unknown else {}),
         **encode_numbers(trace),
     }
+
+
+def _phases(trace, unseen):
+    """A letter for each round. A round is called adding only if a receiver is seen to hold more than its message."""
+    unseen, adding = set(unseen), set()
+    for rank in range(trace.ranks):
+        for place, (event, changes) in enumerate(trace.by_rank(rank)):
+            if event.kind == "send" or event.round in adding or f"{rank} {place}" in unseen:
+                continue
+            came = dict(zip(event.chunks or (), event.terms or ()))
+            if any(_exceeds(terms or (), came[chunk]) for chunk, terms in changes if chunk in came):
+                adding.add(event.round)
+    phases = [trace.phase(k) for k in range(trace.rounds)]
+    seen = [phase if phase != "adding" or k in adding else "moving" for k, phase in enumerate(phases)]
+    return "".join(PHASE_LETTERS.get(phase, "v") for phase in seen)
+
+
+def _exceeds(terms, came):
+    return len(terms) > len(came) or set(terms) > set(came)
 
 
 def _unseen(trace):
