@@ -189,7 +189,7 @@ def test_it_opens_by_saying_what_is_computed_and_then_what_the_factors_compare()
     explorer = rl.explore()
     assert "all-reduce" in explorer._notes["Steps"].value
     move(explorer, dtype="fp16")
-    assert "before your last change" in explorer._notes["Steps"].value
+    assert "the factor by which" in explorer._notes["Steps"].value
     move(explorer, ranks=3)
     assert "its value on 4 ranks" in explorer._notes["Steps"].value
 

@@ -284,7 +284,9 @@ class Explorer(Panel):
         factors = [change(answer, self._before.get(title))[0] for title, answer in self._answers.items()]
         if not any(factors):
             return ALL_REDUCE
-        return f"Each × compares a number with its value{self._then or ' before your last change'}."
+        if not self._then:
+            return "Each × is the factor by which a number has changed."
+        return f"Each × compares a number with its value{self._then}."
 
     def _measure(self, _: object) -> None:
         self._say(self._measured, "Running…")
