@@ -37,6 +37,7 @@ class Logs:
     op: str
     builtin: bool
     tapped: bool  # whether a cast or a wrap stood between the algorithm and the wire
+    compressed: bool  # whether the dry run used the algorithm's uncompressed stand-in
     positions: Array
     inputs: list[Array]
     buffers: list[Array]
@@ -67,8 +68,9 @@ class Logs:
             return found
 
         tapped = bool(spec.wraps or spec.dtypes.cast)
+        compressed = hasattr(spec.function, "marked")
         arrays = map(sampled, (spec.inputs, spec.buffers, returned, outputs))
-        return cls(logs[: plan.ranks], plan, size, spec.op, builtin, tapped, positions, *arrays)
+        return cls(logs[: plan.ranks], plan, size, spec.op, builtin, tapped, compressed, positions, *arrays)
 
 
 class Recorded:
@@ -100,7 +102,7 @@ class Recorded:
 
         The dry run has a size of its own, so it then describes a different run.
         """
-        if self.probe is None or self.logs.builtin:
+        if self.probe is None or self.logs.builtin or self.logs.compressed:
             return False
         nbytes = {
             message.chunks[0]: event[3]

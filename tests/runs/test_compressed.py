@@ -71,6 +71,13 @@ def test_without_loss_it_is_the_sum():
         np.testing.assert_array_equal(run.outputs[2], rl.run("ring", inputs, wire="virtual").outputs[2])
 
 
+@pytest.mark.parametrize(("ranks", "size", "k"), [(2, 4, 1), (2, 5, 2), (3, 9, 2)])
+def test_short_compressed_messages_keep_their_contributions(ranks, size, k):
+    inputs = list(np.random.default_rng(0).normal(size=(ranks, size)))
+    trace = rl.run(compression.gathered(compression.top_k(k=k)), inputs, wire="virtual").trace
+    assert {terms for row in trace.holds(trace.rounds - 1) for terms in row} == {tuple(range(ranks))}
+
+
 def test_the_run_says_how_far_off_it_is():
     inputs = [np.array([3.0, 0, 0, 1]), np.array([1.0, 0, 0, 2])]
     run = rl.run("ring", inputs, wire="virtual", wraps=[compression.top_k(k=1)])
