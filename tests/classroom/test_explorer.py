@@ -102,7 +102,7 @@ def test_its_code_reproduces_the_numbers_and_its_line_reopens_it(arguments):
     exec(explorer._code.code, names)
     assert [names["sent"], names["seconds"], names["drift"]] == pytest.approx(move(explorer))
     assert f">{names['rounds']} rounds" in explorer.still()
-    assert f"{names['noise']:.0%}." in explorer._answers["Drift"].caveat
+    assert f" {names['noise']:.0%}" in explorer._answers["Drift"].caveat
     assert move(eval(explorer.line, names)) == pytest.approx(move(explorer))
 
 

@@ -141,4 +141,4 @@ def test_large_data_need_less_extra_memory_than_they_have_and_show_progress(monk
     finally:
         tracemalloc.stop()
     assert peak < values.nbytes
-    assert "Measuring the errors" in capsys.readouterr().err
+    assert "Measuring the errors" in "".join(capsys.readouterr())  # a notebook's bar uses stdout

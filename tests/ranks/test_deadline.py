@@ -59,7 +59,11 @@ def test_the_default_deadline_does_not_blame_a_healthy_rank_that_was_starved(mon
         comm.wrap([rl.faults.delay(rank=1, round=2, seconds=60)])
         comm.allreduce([1.0] * 4)
 
-    monkeypatch.setattr(_deadline, "times_of", lambda pid: {"main": ("R", 0.0, 0.0)})
+    class Starved(_deadline.LoadClock):
+        def _threads(self):
+            return {(0, "main"): ("R", 0.0, 0.0)}
+
+    monkeypatch.setattr(_deadline, "LoadClock", Starved)  # the deadline's clock only, not that of the sleeping rank
     monkeypatch.setattr(_deadline, "AT_MOST", 1000)
     with pytest.raises(rl.verdicts.Stall, match="rank 1 made no progress"):
         rl.launch(step, 4, timeout=1)
