@@ -11,6 +11,7 @@ from ..trace.trace import Trace
 from ..verdicts import locations
 from ..wires.record import RECV, SEND, More
 from ..wires.virtual.rounds import connected, rounds_of
+from ._contradicted import is_contradicted, without_terms
 from ._holdings import holdings_of
 from ._recorded import Recorded
 
@@ -30,13 +31,13 @@ def counted(programs, more=()):
     return tuple(zip(*counts, strict=True))
 
 
-def build(probe, programs, more=(), ended=None, logs=None, **about):
+def build(probe, programs, more=(), ended=None, logs=None, wrong="", **about):
     """A Trace from recorded programs, with provenance from the probe when it made the same calls.
 
     programs: per rank a list of (kind, peer, line, nbytes, start, end) in program order, kind SEND or RECV.  more: per
     rank the More that was not kept; then the trace is the beginning of the run.  ended: as the trace's values, what the
     chunks began with at the end. Where adding the values does not lead there, the trace goes without them.
-    logs: the `Logs` of the values that the ranks recorded.
+    logs: the `Logs` of the values that the ranks recorded.  wrong: what the run says of its result, if that is wrong.
     """
     missing = sum(beyond.events for beyond in more)
     if missing:
@@ -77,8 +78,14 @@ def build(probe, programs, more=(), ended=None, logs=None, **about):
         followed = probe if foretold and trace.provenance else None
         recorded = Recorded(logs, followed, holdings, programs, trace.nchunks)
         if not missing and recorded.omits_elements():
-            return build(None, programs, logs=logs, **about)
+            return build(None, programs, logs=logs, wrong=wrong, **about)
+        if wrong and not missing and is_contradicted(recorded):
+            if not all(event.chunks for event in trace.events):  # the dry run has lost track of the chunks too
+                return build(None, programs, logs=logs, wrong=wrong, **about)
+            built = [list(map(without_terms, rows)) for rows in built]
+            trace = Trace(built, ranks, rounds, **(about | {"values": None}), nchunks=probe.chunks)
         trace._attach(recorded, logs.plan.ranks)
+    trace._wrong = wrong
     return trace
 
 

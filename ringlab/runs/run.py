@@ -194,6 +194,7 @@ def report(spec: RunSpec, probe: Provenance | None, outcome: Outcome) -> Run:
     about = _about(spec) | {"source": source.source_of(function)}
     about["ended"] = _first_values(flat, spec.ranks, pieces_of(function)) if about["values"] else None
     about["logs"] = Logs.of(spec, outcome.logs, flat, outputs)
+    about["wrong"] = judged[0] if isinstance(verdict, WrongResult) else ""
     if not backend_of(spec.wire).local and spec.world is not None:
         about["clock_error"] = spec.world.clock_error
     settings = {"wire": spec.wire, "network": spec.network, "dtypes": dtypes, "choice": spec.choice, "about": about}

@@ -90,6 +90,7 @@ def trace_provenance(function: Function, ranks: int, diagnose: bool = False, blo
         finished=[tracer.rank for tracer in tracers if tracer.finished],
         ended=ended,
         delegated=[tracer.delegated for tracer in tracers],
+        totals=[tracer.totals for tracer in tracers],
         borrowed=sorted({name for tracer in tracers for name in tracer.borrowed}),
         **fields,
     )
@@ -202,6 +203,7 @@ class _RankTracer:
         self._report_progress()
         rows = self._as_rows(value)
         self.final = None if rows is None else [contents(row, self.ranks, self.pieces) for row in rows]
+        self.totals = [float(row.sum()) for row in rows or ()]
         self.weights = None
         if rows and self.diagnose:
             own = (row.reshape(self.ranks, -1)[chunk].tolist() for chunk, row in enumerate(rows))

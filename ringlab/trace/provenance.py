@@ -34,6 +34,8 @@ class Provenance:
     # By event, the `layout` of those messages that are more than plain chunks.
     packed: list[dict[int, list[tuple[Contents, int, int]]]] = field(default_factory=list)
     delegated: list[list[int]] = field(default_factory=list)  # the events that a `borrowed` algorithm made
+    # The sum of the coefficients in each returned chunk, such as P in a sum and 1 in a mean. Always filled in.
+    totals: list[list[float]] = field(default_factory=list)
 
     def layout(self, rank: int, place: int) -> list[tuple[Contents, int, int]]:
         """For each array in a message: its contents, and the numbers of other elements before and after them."""

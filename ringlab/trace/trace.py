@@ -39,6 +39,7 @@ class Trace:
     """
 
     _recorded: Any = None  # has the attributes `numbers` and `sampled`
+    _wrong = ""  # what the run says of its result, if that is wrong
 
     def __init__(
         self,
@@ -365,6 +366,7 @@ class Trace:
             "values": self.values,
             "source": self.source,
             "failure": self.failure,
+            **({"wrong": self._wrong} if self._wrong else {}),
             "clock": self.clock,
             "missing": self.missing,
             "clock_error": self.clock_error,
@@ -381,6 +383,7 @@ class Trace:
         if data.get("calls") is not None:
             saved_calls.restore_sites(fields["programs"], data["calls"])
         trace = cls(**fields)
+        trace._wrong = str(data.get("wrong") or "")
         if data.get("calls") is not None:
             saved_calls.attach(trace, data["calls"])
         if data.get("numbers") is not None:
@@ -404,7 +407,7 @@ class Trace:
     def _message(self, event):
         if event.terms is None:
             return f"{event.nbytes} bytes"
-        return self._parts(event.chunks, event.terms)
+        return self._parts(event.chunks, [terms or None for terms in event.terms])
 
     def _parts(self, chunks, terms):
         """'c3 0··3', or 'c0-c3 01··' for several chunks with equal terms, or just their names."""

@@ -312,6 +312,7 @@ def examine(style, folder, wire="virtual"):
             for chunk, terms in enumerate(trace.holds(round)[rank] if trace.provenance else ()):
                 if terms is not None:
                     assert any(has_terms(one, chunk, terms, style.ranks) for one in dry[rank][events]), (round, rank)
+    assert all(all(event.terms or ()) for event in trace.events)  # these only add and scale, as their dry runs say
     if style.is_ordinary:
         assert not masked and "masked" not in encode(trace) and trace.provenance
     check_messages(style, trace, real)

@@ -16,6 +16,7 @@ NARRATED = 16  # ranks up to which captions report rounding
 LISTED = 8  # elements of a chunk
 LONGEST = 44  # letters of the arithmetic in a caption
 MASKED = "The trace cannot see all of this code's sums, so it shows the messages and leaves those sums out."
+UNTRACED = "The trace shows this code's values, but cannot tell whose inputs they contain."
 
 
 def encode_numbers(trace: Any) -> dict[str, Any]:
@@ -68,6 +69,8 @@ class _Encoder:
             fields["numbers"] = texts
         if any(listed == "?" for cell in texts.get("cells", ()) for _, listed, _ in cell):
             fields["masked"] = MASKED
+        elif "cells" in texts and self.trace._has_unknown:
+            fields["masked"] = UNTRACED
         return fields
 
     def _steps(self, rank: int) -> Iterator[tuple[Any, dict[int, Any], Step, list[Array]]]:
@@ -206,6 +209,8 @@ class _Encoder:
         return ""
 
     def _end(self) -> str:
+        if self.trace._wrong and any(None in held for held in self.trace.holds(self.trace.rounds - 1)):
+            return f"The result is not the {self.trace.op}."
         for rank in range(self.trace.ranks):
             if any(self.trace._discarded(event) for event, _ in self.trace.by_rank(rank)[-1:]):
                 return f"Rank {rank} does not return the sums that it had."

@@ -49,6 +49,7 @@ def encode(trace, times=False, size=None):
         **({"unseen": unseen} if unseen else {}),
         **({"masked": MASKED} if trace.provenance and trace._has_unknown else {}),
         **encode_numbers(trace),
+        **({"wrong": trace._wrong} if trace._wrong else {}),
     }
 
 
