@@ -377,4 +377,5 @@ def test_the_tree_is_the_best_pipeline_and_wins_only_for_small_buffers():
     hops, transfer = 2 * 6, 2 * 25 * MIB * 8e-11
     best = min((hops + pieces) * (5e-5 + transfer / pieces) for pieces in range(1, 200))
     assert lesson.ring_or_tree(25 * MIB, *links) == pytest.approx(best, rel=1e-3)
+    assert lesson.ring_or_tree(168 * MIB, *links) == lesson.ring(168 * MIB, *links)
     assert lesson.ring_or_tree(475 * MIB, *links) == lesson.ring(475 * MIB, *links)
