@@ -213,7 +213,8 @@ def _partial_credit(failed: Result, run: Callable[..., Result], milestones: Mapp
         if result.verdict == "PASSED":
             passed.append(milestone)
             continue
-        if not missed:
+        # The whole check's diagnosis is the safer one: in a milestone's few cases, different mistakes can coincide.
+        if not missed and result.verdict != failed.verdict:
             failed = result._replace(text=f"{milestone}: {result.text}")
         missed.append(milestone)
         if result.verdict in FATAL:

@@ -130,6 +130,18 @@ def test_an_exception_in_one_milestone_leaves_the_credit_for_the_next(tmp_path):
     assert (mark.share, mark.verdict) == (0.5, "EXCEPTION")
 
 
+@pytest.mark.parametrize(
+    ("name", "source"),
+    [
+        ("mean", mistakes.edited(mistakes.MEAN, {6: "return total / comm.size"})),
+        ("mean", mistakes.edited(mistakes.MEAN, {6: "return total / count"})),
+        ("star", "def door(p, k): return (p - 1) / k"),
+    ],
+)
+def test_the_grader_names_no_cause_that_fits_only_one_milestone(name, source, tmp_path, without_reports):
+    assert " ".join(in_lesson(name, source).text.split()).endswith(graded(tmp_path, name, source).text)
+
+
 # The lesson's check warns of exactly those uses of ringlab's algorithms for which the grader gives nothing.
 WARNING = "earns no credit"
 ARGS = "chunks, rank, send, recv"
