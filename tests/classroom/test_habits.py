@@ -274,3 +274,13 @@ def test_a_step_of_the_capstone_may_sum_its_gradients_again(weight, passes):
     outcome = in_lesson("resume", edited("resume", update, again + update, "len(mine) / len(batch)", weight))
     assert outcome.passed == passes
     assert passes or "giving every rank's gradient the same weight" in outcome.text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("place", ["        grads = (", "        for w, v, grad in"])
+@pytest.mark.parametrize(("cap", "passes"), [("job.cap", True), ("1", False)])
+def test_a_step_of_the_capstone_may_sum_statistics_to_print(place, cap, passes):
+    log = "        print(comm.allreduce(np.float32([len(mine), step]), algorithm=job.algorithm))\n"
+    outcome = in_lesson("resume", edited("resume", place, log + place, "job.cap", cap))
+    assert outcome.passed == passes
+    assert passes or "makes buckets of" in outcome.text

@@ -238,8 +238,7 @@ def _diagnose_communication(run: Any, job: Job) -> Problem | None:
     with_count = (sizes, [1, *sizes], [*sizes, 1])  # the number of samples may travel with the gradients
     allowed = [[n for n in stages.bucket_sizes(one, job.cap) if n > 1] for one in with_count]
     lead, calls = "the weights are correct, but", steps[0]["buckets"] if len(steps) == job.steps else run[0]["calls"]
-    without_counts = [calls[:i] + calls[i + 1 :] for i, n in enumerate(calls) if n == job.ranks]  # one for each rank
-    if len(steps) < job.steps or not any(one in allowed for one in [calls, *without_counts]):
+    if len(steps) < job.steps or not any(_includes(calls, buckets) for buckets in allowed):
         text = f"gets {calls} elements{' in a step' * (len(steps) == job.steps)}" if calls else "never ran"
         rule = f"\nIn the order of arrival the sizes are {sizes}, and `job.cap` makes buckets of {allowed[0]}."
         return Problem(
@@ -267,6 +266,12 @@ def _diagnose_communication(run: Any, job: Job) -> Problem | None:
             event=("gradient", numbers[gaps.argmax() + 1]),
         )
     return None
+
+
+def _includes(calls: list[int], buckets: list[int]) -> bool:
+    """Whether the buckets are among a step's all-reduces, in order. The others may carry counts or statistics."""
+    remaining = iter(calls)
+    return all(size in remaining for size in buckets)
 
 
 def _starts_on_rank_0(run: Any) -> list[float]:
