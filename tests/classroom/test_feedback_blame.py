@@ -184,3 +184,9 @@ def test_results_that_differ_in_precision_do_not_look_the_same():
     report = repr(rl.check(define(assembled(CALLS[0], slip, "call slip")[0]), what="mean", ranks=4))
     expected, actual = re.findall(r"(?m)^(?:Expected|Your) result.*?: (.*)", report)
     assert expected != actual and "in a single element" in report, report
+
+
+@pytest.mark.slow
+def test_a_result_that_is_not_chunks_is_not_shown_as_a_bare_type():
+    source, _ = assembled(CALLS[0], "chunks = [one.mean() for one in chunks]", "call slip")
+    assert "something other than the chunks (list)" in repr(rl.check(define(source), what="mean", ranks=4))

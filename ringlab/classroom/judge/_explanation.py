@@ -157,7 +157,7 @@ class FailingCase:
         expected: Any = _by_chunk(right, self.ranks)
         actual = results[rank] if results else NO_RESULT
         if isinstance(actual, dict):
-            actual = Words(actual["returned"])
+            actual = Words(f"something other than the chunks ({actual['returned']})")
         elif results and actual.size != right.size:
             expected = right
         elif results:
