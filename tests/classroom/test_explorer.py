@@ -170,7 +170,18 @@ def test_what_differs_from_nccl_is_said_beside_the_number():
     for name in ("double_tree", *WITH_SWITCH):
         assert "time will differ" in rl.explore(beside=name)._headings["Time"].value
     many = rl.explore(8)
-    assert "No link is idle" in many._headings["Steps"].value and "No link is idle" in many._notes["Steps"].value
+    assert "No link is idle" in many._headings["Steps"].value and "every link busy" in many._notes["Steps"].value
+
+
+def test_a_slider_that_returns_to_its_start_compares_nothing():
+    explorer = rl.explore(4)
+    slider, heading = explorer._controls.widgets["ranks"], explorer._headings["Steps"]
+    start = heading.value
+    for _ in range(2):
+        slider.value = 8
+        assert f"× {(7 / 8) / (3 / 4):.2f}" in heading.value and "on 4 ranks" in heading.value
+        slider.value = 4
+        assert heading.value == start
 
 
 def test_what_the_model_leaves_out_is_said_beside_the_number():

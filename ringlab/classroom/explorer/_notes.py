@@ -106,7 +106,7 @@ def drift_caption(setting: Setting) -> str:
     data = "tiny batches of GPT-2"
     if setting.ranks > _gradients.recorded_ranks():
         data = "GPT-2 and random data"
-    return f"Typical error with input rounding, simulated on {data}. {_beyond_the_error(setting)}"
+    return f"Drift: typical error with input rounding, simulated on {data}. {_beyond_the_error(setting)}"
 
 
 def _beyond_the_error(setting: Setting) -> str:
@@ -137,5 +137,5 @@ def picture_caption(setting: Setting, drawn: int, one_chunk: bool) -> str:
     if setting.algorithm.builtin in WITH_SWITCH:
         caption += " The animation has more rounds, because its switch has one port."
     elif one_chunk and setting.algorithm.builtin == "ring" and not setting.fault:
-        caption += " No link is idle."
+        caption += " No link is idle." if drawn < setting.ranks else " The others keep every link busy."
     return caption.strip()

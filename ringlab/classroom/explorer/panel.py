@@ -140,6 +140,7 @@ class Explorer(Panel):
         self._answers: dict[str, Answer] = {}
         self._before: dict[str, Answer] = {}
         self._then, self._last_moved = "", ""
+        self._previous = setting
         self._stage = Stage()
         self._controls = Controls(setting, self._changed)
 
@@ -235,8 +236,11 @@ class Explorer(Panel):
         question = self._question.value
         if question and field != question.control and not self._why.value:
             self._question.index = 0  # the reader has moved on
-        if field != "ranks" or self._last_moved != "ranks":  # the slider is compared with where it began
-            self._before = self._answers
+        dragging = field == self._last_moved == "ranks"  # the slider is compared with where it began
+        if dragging and self._controls.read() == self._previous:
+            self._before, field = {}, ""  # it is back there, and its next move begins anew
+        elif not dragging:
+            self._before, self._previous = self._answers, self._setting
             self._then = f" on {self._setting.ranks} ranks" if field == "ranks" else ""
         if field == "fault" and self._controls.read().fault:
             self._before, self._then = answers_of(self._setting.but(fault=Fault())), " without a fault"
