@@ -137,11 +137,11 @@ NOTEBOOK = """
     def times(comm):
         %time 5
     def shows(comm):
-        display(5)
+        display(500 + comm.rank)
 """
 
 
-@pytest.mark.parametrize(("name", "uses"), [("lists", "get_ipython"), ("times", "get_ipython"), ("shows", "display")])
+@pytest.mark.parametrize(("name", "uses"), [("lists", "get_ipython"), ("times", "get_ipython")])
 def test_a_function_that_needs_the_notebook_is_told_so(name, uses):
     from IPython.core.interactiveshell import InteractiveShell
 
@@ -149,9 +149,21 @@ def test_a_function_that_needs_the_notebook_is_told_so(name, uses):
     shell.run_cell(textwrap.dedent(NOTEBOOK))
     with shell.builtin_trap, pytest.raises(BadInput) as caught:
         rl.launch(shell.user_ns[name])
-    assert str(caught.value) == (
-        f"{name} uses {uses}, and ranks have no notebook\nleave out lines with ! and %, and write print for display"
-    )
+    assert str(caught.value) == f"{name} uses {uses}, and ranks have no notebook\nleave out lines with ! and %"
+
+
+@pytest.mark.parametrize("wire", ["pipe", "virtual"])
+@pytest.mark.parametrize("imports", ["", "from IPython.display import display"])
+def test_display_prints_on_a_rank(imports, wire, capsys):
+    from IPython.core.interactiveshell import InteractiveShell
+
+    shell = InteractiveShell()
+    shell.run_cell(imports + textwrap.dedent(NOTEBOOK))
+    with shell.builtin_trap:
+        rl.launch(shell.user_ns["shows"], ranks=2, wire=wire)
+    printed = capsys.readouterr().out
+    assert "500" in printed and "501" in printed
+    assert shell.user_ns.get("display") is not print
 
 
 def test_a_world_in_a_function_is_named_as_its_author_writes_it():

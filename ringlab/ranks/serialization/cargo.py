@@ -16,7 +16,6 @@ from ...verdicts.units import in_mib
 from ...verdicts.wording import with_article
 from . import namespaces
 
-NOTEBOOK = {"get_ipython", "display"}
 LOOKED_AT = 100_000  # objects; who hides a lock behind more is told its type only
 
 OPEN = (  # of these a learner knows what is in them
@@ -72,13 +71,17 @@ def too_heavy(named, size, limit, weigh):
 
 def check_notebook(function):
     """BadInput when a function needs the notebook: `!ls` and `%time` are calls of `get_ipython`."""
-    for name in NOTEBOOK & {variable for variable, _ in namespaces.named(function.__code__)[1]}:
-        value = function.__globals__.get(name, getattr(builtins, name, None))
-        if str(getattr(value, "__module__", "")).startswith("IPython"):
-            raise BadInput(
-                f"{function.__name__} uses {name}, and ranks have no notebook",
-                "leave out lines with ! and %, and write print for display",
-            )
+    if uses_ipython(function, "get_ipython"):
+        text = f"{function.__name__} uses get_ipython, and ranks have no notebook"
+        raise BadInput(text, "leave out lines with ! and %")
+
+
+def uses_ipython(function: types.FunctionType, name: str) -> bool:
+    """Whether a function reads the variable `name`, and that is IPython's."""
+    value = function.__globals__.get(name, getattr(builtins, name, None))
+    if not str(getattr(value, "__module__", "")).startswith("IPython"):
+        return False
+    return any(variable == name for variable, _ in namespaces.named(function.__code__)[1])
 
 
 def found_by_name(thing):

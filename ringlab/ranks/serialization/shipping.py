@@ -167,7 +167,15 @@ class _Pickler(cloudpickle.Pickler):
                     cargo.check_notebook(thing)
                     self._modules.look(thing)
                     self._share_variables(thing)
+                    if cargo.uses_ipython(thing, "display"):
+                        return self._printing(thing)
         return super().reducer_override(thing)
+
+    def _printing(self, function: types.FunctionType) -> tuple[object, ...]:
+        """Reduce a function so that its `display` is `print`, since a rank has no notebook."""
+        make, arguments, (attributes, slots), *rest = super().reducer_override(function)
+        slots["__globals__"]["display"] = print
+        return make, arguments, (attributes, slots), *rest
 
     def code(self, thing):
         """Whose code `thing` has, after it was packed: OURS, HARMLESS or ANY."""
