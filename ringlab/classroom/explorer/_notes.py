@@ -106,7 +106,7 @@ def drift_caption(setting: Setting) -> str:
     data = "tiny batches of GPT-2"
     if setting.ranks > _gradients.recorded_ranks():
         data = "GPT-2 and random data"
-    return f"Drift: typical error with input rounding, simulated on {data}. {_beyond_the_error(setting)}"
+    return f"Typical error with input rounding, simulated on {data}. {_beyond_the_error(setting)}"
 
 
 def _beyond_the_error(setting: Setting) -> str:
