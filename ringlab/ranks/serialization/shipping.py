@@ -163,7 +163,7 @@ class _Pickler(cloudpickle.Pickler):
             elif not self._found(thing):
                 if cargo.found_by_name(thing):
                     self._modules.define(thing)
-                if kind is types.FunctionType:
+                if type(thing) is types.FunctionType:
                     cargo.check_notebook(thing)
                     self._modules.look(thing)
                     self._share_variables(thing)
