@@ -20,7 +20,7 @@ from ..trace.provenance import Provenance
 from ..trace.source import is_builtin
 from ..wires._value_log import MANY, Entries, Sampling, read
 from ._confirmed import Evidence, History, confirmed, is_result
-from ._holdings import Holdings
+from ._holdings import Holdings, Terms
 from ._rank_log import Parts, RankLog, Split
 from .spec import RunSpec
 
@@ -193,8 +193,28 @@ class _Decoder:
 
     def _in_place(self, unwritten: set[int]) -> bool:
         if self.run.probe is not None:
-            return not unwritten and all(holdings.in_place for holdings in self.run.holdings)
+            if unwritten or not all(holdings.in_place for holdings in self.run.holdings):
+                return False
+            return self.logs.builtin or not any(map(self._may_copy_elsewhere, self.ranks))
         return all(map(self._returns_buffer, self.ranks)) and (self.logs.builtin or self._buffers_follow_receives())
+
+    def _may_copy_elsewhere(self, log: RankLog) -> bool:
+        """Whether a message with a chunk's own terms, but other values, leaves the buffer alone and yet may be kept.
+
+        The dry run cannot see where such a message goes, because a copy of it changes no terms.
+        """
+        holdings, returned = self.run.holdings[log.rank], self._chunks(self.logs.returned[log.rank])
+        held: dict[int, Terms | None] = dict.fromkeys(range(self.run.nchunks), (log.rank,))
+        for place, message in enumerate(holdings.messages[: log.events]):
+            for chunk, terms in message.carried():
+                if message.sent or terms != held[chunk] or chunk in holdings.changes[place]:
+                    continue
+                before, after = (log.snapshot(at)[self.in_snapshot[chunk]] for at in (place - 1, place))
+                came = self.parts[log.rank][place].get(chunk, UNKNOWN)
+                if same_bits(before, after) and not (same_bits(after, came) or same_bits(after, returned[chunk])):
+                    return True
+            held |= holdings.changes[place]
+        return False
 
     def _returns_buffer(self, log: RankLog) -> bool:
         last, returned = log.snapshot(log.events - 1), self.logs.returned[log.rank]

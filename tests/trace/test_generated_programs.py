@@ -338,6 +338,15 @@ def test_a_trace_shows_only_what_the_rank_held(seed, tmp_path):
     examine(random_style(seed, [None, None, "mpi4py"]), tmp_path / "run")
 
 
+@pytest.mark.parametrize("size", [8, 4800])
+@pytest.mark.parametrize("store", ["views", "buffer"])
+@pytest.mark.parametrize("change", [{"message": "float16"}, {"divides": "owner"}, {"message": "halved"}], ids=str)
+def test_a_copy_that_changes_values_but_no_terms(change, store, size, tmp_path):
+    style = Style(store=store, mistake="overwrites", writes_back=True, size=size, seed=1, **change)
+    masked, _ = examine(style, tmp_path / "run")
+    assert store == "views" or not masked
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("adapter", [None, "mpi4py", "torch"])
 def test_the_same_on_real_processes(adapter, tmp_path):
