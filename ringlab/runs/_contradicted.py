@@ -42,7 +42,8 @@ def _has_unequal_weights(probe: Provenance) -> bool:
     for final, totals in zip(probe.final, probe.totals):
         for contents, total in zip(final or (), totals):
             terms = [(chunk, term) for chunk, some in contents or () for term in some]
-            if len(set(terms)) < len(terms) and not np.isclose(len(terms), [total, total * probe.ranks]).any():
+            counted = [total, total * probe.ranks]  # in a sum, or in a mean
+            if len(set(terms)) < len(terms) and not np.isclose(len(terms), counted, rtol=ROUNDING).any():
                 return True
     return False
 

@@ -38,10 +38,11 @@ def contents(vector: Any, ranks: int, pieces: int = 1) -> Contents:
     if counts.tolist().count(1) != len(positions):
         if not np.isfinite(counts).all() or counts.min() <= 0:
             return None
+        tolerance = 0.01 if counts.min() < 0.5 else 1e-6  # a 16-bit message rounds a factor such as 1/3
         if np.abs(counts - np.rint(counts)).max() > 1e-6:
             counts = counts / counts.min()
         whole = np.rint(counts)
-        if (whole < 1).any() or np.abs(counts - whole).max() > 1e-6:
+        if (whole < 1).any() or np.abs(counts - whole).max() > tolerance:
             return None
         positions = np.repeat(where, whole.astype(int)).tolist()
     elif positions and (chunk := positions[0] // ranks) == positions[-1] // ranks:  # the common case

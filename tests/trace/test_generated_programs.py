@@ -347,6 +347,14 @@ def test_a_copy_that_changes_values_but_no_terms(change, store, size, tmp_path):
     assert store == "views" or not masked
 
 
+@pytest.mark.parametrize("ranks", [3, 5, 6])
+@pytest.mark.parametrize("mistake", [None, "adds twice", "wrong slot"])
+def test_a_ring_that_divides_first_and_sends_fp16_keeps_its_values(mistake, ranks, tmp_path):
+    style = Style(store="buffer", message="float16", divides="first", writes_back=True, mistake=mistake, seed=1)
+    masked, _ = examine(dataclasses.replace(style, ranks=ranks, size=2 * ranks), tmp_path / "run")
+    assert not masked
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("adapter", [None, "mpi4py", "torch"])
 def test_the_same_on_real_processes(adapter, tmp_path):
