@@ -21,6 +21,7 @@ from . import ledger
 from ._cells import nodes_in
 from .answering import orders
 from .lab import copies
+from .lab._tour import exercise_id
 from .lab.core_path import is_core
 from .question_ids import guesses_by_id, question_id, released
 
@@ -95,7 +96,7 @@ def asked_in(path):
             ):
                 exercises.append(name)
             case ast.Call(ast.Attribute(ast.Attribute(ast.Attribute(ast.Name("rl"), "exercises"), name), "check")):
-                exercises.append(name)
+                exercises.append(exercise_id(name, ", ".join(map(ast.unparse, node.args))))
             case ast.Assign([ast.Name(name)], ast.List() as values):
                 lists[name] = values
             case ast.Assign([ast.Name(name)], ast.Attribute(ast.Attribute(ast.Name("rl"), "exercises"), exercise)):

@@ -10,6 +10,7 @@ import numpy as np
 
 from ...runs.run import run
 from ...wires.network import Network
+from ..lab._tour import exercise_id
 from ._cases import split
 from ._failure import Diagnosis
 from ._feedback import point_to
@@ -65,13 +66,14 @@ def check(cost, questions=CASES):
         point_to(needs=range(4) if right and all(question) else ())
         return Diagnosis(f"{returned(said)}, but the ring takes {right:.6g} seconds")
 
+    call = exercise_id("cost", getattr(cost, "__name__", "")) + "(p, nbytes, alpha, beta)"
     return check_cases(
-        "cost(p, nbytes, alpha, beta)",
+        call,
         cost,
         list(cases),
         diagnose,
         "your formula matches simulated runs for P = 1 to 9",
-        example=_example_of("cost(p, nbytes, alpha, beta)", expected),
+        example=_example_of(call, expected),
         mistakes=_mistakes,
         fix="The time is the number of rounds in both phases, times the time of a message that carries one chunk.",
     )

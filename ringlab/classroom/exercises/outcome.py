@@ -19,6 +19,7 @@ from .._feedback.report import Report
 from ..judge import _borrowing
 from ..judge.hinting import remember_exercise
 from ..judge.status import Status, banner
+from ..lab._tour import exercise_id
 from . import _feedback
 from ._failure import NOT_RIGHT, Diagnosis, Failure
 
@@ -142,7 +143,8 @@ def judged(check: Function) -> Function:
         else:
             attempted = outcome.verdict != "NOT_WRITTEN"
         if attempted and _has_own_cases(check, answer, options):
-            ledger.keep("exercises", exercise, bool(outcome))
+            function = next(iter([*answer, *options.values()]), None)
+            ledger.keep("exercises", exercise_id(exercise, getattr(function, "__name__", "")), bool(outcome))
         return outcome
 
     return cast(Function, noted)

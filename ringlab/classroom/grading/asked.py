@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ...verdicts import BadInput
+from ..lab._tour import exercise_id
 from . import statements, submission
 from .statements import Aliases, Statement
 
@@ -285,7 +286,7 @@ class _Master:
             cell = self._notebook.cells[tested[-1].cell - 1]
             names = tuple(name for one in tested for name in one.binds)
             checks = [name for test in group for name in self._checks.get(test, ())]
-            ours = [name.split(".")[2] for name in checks if name.startswith(EXERCISES)]
+            ours = [exercise_id(name.split(".")[2], names[0]) for name in checks if name.startswith(EXERCISES)]
             alone = len(tested) > 1 and any((one,) in groups for one in tested)  # they have tests of their own too
             before = {one for test in group for one in self._before(test) if one not in self._tests}
             setup = [one for one in before if set(self._answers_used(one)) <= set(tested)]

@@ -1,14 +1,17 @@
 """What was assigned: which lessons and exercises count, and for how many points."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from ...verdicts import BadInput, given
 from ..lab import copies
+from ..lab._tour import TOUR
 from .asked import Exercise, Lesson
+from .marks import Mark
 
 Key = tuple[str, str]  # lesson and exercise
+TOUR_NOT_SET = "beside other lessons, the tour counts only with --lesson tour"
 
 
 @dataclass(frozen=True)
@@ -34,6 +37,14 @@ class Assignment:
             for exercise in lesson.exercises
             if lesson.name in (self.lessons or handed_in) and self.counts(exercise)
         }
+
+    def _without_unassigned_tour(self, judged: Mapping[str, Sequence[Mark]]) -> Mapping[str, Sequence[Mark]]:
+        """Drop the tour's marks if it only came along with other lessons, as it does in a student's whole folder."""
+        handed_in = {mark.lesson for marks in judged.values() for mark in marks if mark.exercise}
+        if self.lessons or TOUR not in handed_in or len(handed_in) == 1:
+            return judged
+        not_set = [Mark.of_file("NOT_SET", TOUR_NOT_SET)]
+        return {path: [mark for mark in marks if mark.lesson != TOUR] or not_set for path, marks in judged.items()}
 
 
 def choose_lessons(words: Sequence[str], masters: Path) -> list[str]:

@@ -145,6 +145,7 @@ class _Job:
             )
 
     def _grades(self, judged: Mapping[str, Sequence[Mark]]) -> tuple[list[Grade], dict[tuple[str, str], float]]:
+        judged = self.assignment._without_unassigned_tour(judged)
         stopped = [Mark.of_file("NOT_JUDGED", "grading was interrupted")]
         marks = {file: [file.skipped] if file.skipped else judged.get(file.path, stopped) for file in self.owners}
         points = self.assignment.points(self.known, {mark.lesson for some in judged.values() for mark in some})

@@ -16,6 +16,7 @@ ALLREDUCES: dict[str, tuple[tuple[int, ...], Any]] = {
     "my_ring": (RANKS, "ring"),
     "my_allreduce": ((8,), {"rounds": 6, "bytes": 1.75}),
     "ring_sum": (RANKS, "ring"),
+    "tour_ring": (RANKS, "ring"),
 }
 COMPRESSOR, COMPRESSED_SHARE = "compress", 0.25
 

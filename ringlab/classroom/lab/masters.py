@@ -14,6 +14,7 @@ from pathlib import Path
 
 from ringlab.classroom.audit import page
 from ringlab.classroom.lab import copies
+from ringlab.classroom.lab._tour import TOUR
 from ringlab.verdicts.atomic_write import atomic_write
 from ringlab.views.widgets.frontend import HIDE_DEAD_VIEW, NO_VIEW, WIDGET_MIME
 
@@ -102,7 +103,7 @@ def cleaned(notebook):
 
 def stamped(notebook, name):
     """The notebook, changed in place, with its lesson id, and with the code of questions and answers folded."""
-    if name[0].isdigit():
+    if name[0].isdigit() or name == TOUR:
         notebook.metadata["ringlab"] = {"lesson": name.partition("_")[0]}
     for cell in notebook.cells:
         for tag in FOLDED.keys() & cell.metadata.get("tags", ()):

@@ -10,6 +10,7 @@ import jinja2
 
 from ...verdicts import BadInput
 from ..lab import copies, masters
+from ..lab._tour import TOUR
 from ..lab.core_path import is_core
 from . import pages, writing
 from .addresses import GitHubFolder, Source
@@ -111,10 +112,13 @@ def _fold(cell: dict[str, Any]) -> None:
 
 def _index(books: dict[str, dict[str, Any]], published: GitHubFolder) -> str:
     lines = [MARK, "# ringlab in Colab"]
+    tour = f"{TOUR}.ipynb"
+    if tour in books:
+        lines += ["", f"[The tour]({published.link(tour)}) covers the ring's steps, cost and drift in one lab."]
     for heading, core in (("Core path", True), ("Electives", False)):
         lines += ["", f"## {heading}", ""]
         for name, book in books.items():
             prose = (line for cell in book["cells"] if cell["cell_type"] == "markdown" for line in cell["source"])
             title = next((line[2:].strip() for line in prose if line.startswith("# ")), name)
-            lines += [f"- [{title}]({published.link(name)})"] * (is_core(name) == core)
+            lines += [f"- [{title}]({published.link(name)})"] * (is_core(name) == core and name != tour)
     return "\n".join([*lines, ""])

@@ -24,6 +24,7 @@ from ...verdicts.stored_files import MAX_NOTEBOOK_BYTES, read_text
 from ...views.built import _colours, script
 from ...views.player.player import show
 from ..lab import copies
+from ..lab._tour import TOUR
 from ..lab.core_path import is_core
 from . import instructions, writing
 from ._plain_text import plain_text
@@ -180,7 +181,7 @@ def site(folder, published=None, repository=""):
         raise BadInput(f"{folder} has another index.html already", "name a new folder: ringlab export -o site")
     guides = [*masters.glob("*.md"), *masters.parent.glob("docs/teaching*.md")]
     numbered = sorted(masters.glob("[0-9]*_*.ipynb"))
-    sources = [*numbered, *masters.glob("explorer.ipynb"), *sorted(guides)]
+    sources = [*numbered, *masters.glob(f"{TOUR}.ipynb"), *masters.glob("explorer.ipynb"), *sorted(guides)]
     pages = {source.name: f"{source.stem}.html" for source in sources}
     deck = {f"{DECK}.{suffix}": name for suffix, name in DECK_FORMS.items() if (folder / f"{DECK}.{suffix}").is_file()}
     pages |= {f"../{address}": address for address in deck}
@@ -190,20 +191,21 @@ def site(folder, published=None, repository=""):
         if sys.stderr.isatty():
             print(f"page {len(made)} of {len(sources)}", end="\r", file=sys.stderr)
     lessons = made[: len(numbered)]
-    guides = made[len(lessons) :]
+    tour = [page for page in made if page.address == f"{TOUR}.html"]  # empty if the course has dropped it
+    guides = made[len(lessons) + len(tour) :]
     player = markup(instructions.output(show(run("ring", wire="virtual"))._repr_html_()))
     tracks = {
         "Core path": [page for page in lessons if page.is_core],
         "Electives": [page for page in lessons if not page.is_core],
     }
     book = {"tracks": tracks, "guides": guides, "manual": (folder / "manual" / "index.html").is_file()}
-    book |= {"repository": repository, "deck": deck, "colab": lessons[0].colab if lessons else ""}
+    book |= {"repository": repository, "deck": deck, "colab": lessons[0].colab if lessons else "", "tour": tour}
     texts = {"index.html": framed("index.html.j2", player=player, **book)}
     for page in made:
         track = next((track for track in tracks.values() if page in track), None)
-        told = {"page": page, "body": markup(page.body), "lesson": bool(track), "track": track}
+        told = {"page": page, "body": markup(page.body), "lesson": page not in guides, "track": track}
         texts[page.address] = framed("lesson.html.j2", **told, **book)
-    parts = [part for page in lessons for part in parts_of(page)]
+    parts = [part for page in (*lessons, *tour) for part in parts_of(page)]
     texts["assets/search.js"] = f"window.ringlabParts = {json.dumps(parts, ensure_ascii=False)};\n"
     texts |= {"assets/page.css": looks(), "assets/page.js": script("page"), "assets/plotly.min.js": plotly()}
     texts |= {f"assets/katex.{suffix}": katex(suffix) for suffix in ("js", "css")}
