@@ -1,10 +1,10 @@
 """A ring all-reduce you can watch: run it on real processes, trace every chunk, and animate it.
 
     import ringlab as rl
-    run = rl.run(rl.ring_allreduce)    # four processes; rank r starts with 10**r
-    print(run)                         # 24 messages, 384 bytes, every rank holds the sum
-    print(run.trace.table(round=1))    # who sent which chunk to whom
-    rl.show(run)                       # in a notebook: the animation
+    run = rl.run(rl.ring_allreduce)        # four processes; rank r starts with 10**r
+    print(run)                             # 24 messages, 384 bytes, every rank holds the sum
+    print(run.trace.table(values=True))    # rank 0 -> rank 1  chunk 0  [10, 10] + [1, 1] = [11, 11]
+    rl.show(run)                           # in a notebook: the animation
 
 Start with these names. Each has its own page, such as help(rl.run).
 

@@ -14,7 +14,7 @@ from . import wrapping
 from .call_sites import warn
 from .remarks import LowPrecision, NotFinite, Overflow, WrappedAround, tell
 
-SHOWN_OFF = 1e-3  # relative error from which a run with short floats says how far it is off
+SHOWN_OFF = 1e-3  # relative error from which a run calls its result rounded
 
 
 def on_options(accumulate, default):
@@ -204,26 +204,6 @@ def _outside(arrays, info):
     floor, ceiling = divmod(info.min, 2**32), divmod(info.max, 2**32)
     below = (high < floor[0]) | ((high == floor[0]) & (low < floor[1]))
     return below | (high > ceiling[0]) | ((high == ceiling[0]) & (low > ceiling[1]))
-
-
-def on_rounding(inputs, flat, op, *dtypes):
-    """How far off results in short floats are, as a sentence, or None when it is too little to be seen.
-
-    inputs: per rank what it brought, flat and real.  The largest error counts as a share of what could be lost: of
-    sum|x|, or of the largest (smallest) number itself.
-    """
-    short = [dtype for dtype in dtypes if is_short(dtype)]
-    if not short:
-        return None
-    with np.errstate(all="ignore"):
-        wide = [array.astype(np.float64) for array in inputs]
-        right = functools.reduce(REDUCE[op], wide)
-        weight = np.abs(right) if op in ("max", "min") else sum(np.abs(array) for array in wide)
-        off = max((np.nanmax(np.abs(value - right) / weight, initial=0) for value in flat), default=0)
-    if not SHOWN_OFF <= off < np.inf:
-        return None
-    share = f"{100 * off:.2g}" if off < 0.995 else f"{100 * off:.0f}"
-    return f"up to {share} % off in {max(short, key=lambda dtype: format_of(dtype).u).name}"
 
 
 # What comm.allreduce and its kin find on the ranks

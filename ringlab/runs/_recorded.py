@@ -144,8 +144,12 @@ class _Decoder:
         """Return the split that fits the most messages, and the chunks in each rank's messages."""
         size, count = self.logs.size, self.run.nchunks
         edges = bounds(size, self.run.ranks, count // self.run.ranks)
+        usual = [end - begin for begin, end in itertools.pairwise(edges)]
+        if self.logs.compressed and any(len(log.message(0)) > 1 for log in self.ranks if log.events):
+            # Indices and values may happen to be as long as chunks.
+            return Split(usual, size, self.logs.plan.head), [[{} for _ in log.calls] for log in self.ranks]
         tried: list[tuple[int, int, Split, list[list[Parts | None]]]] = []
-        for lengths in self._candidates([end - begin for begin, end in itertools.pairwise(edges)]):
+        for lengths in self._candidates(usual):
             split = Split(lengths, size, self.logs.plan.head)
             parts = [log.parts(split) for log in self.ranks]
             misfits = sum(one is None for mine in parts for one in mine)

@@ -2,9 +2,10 @@
 
 import numpy as np
 
-from ..ranks.number_warnings import SHOWN_OFF, on_cut, on_rounding
+from ..ranks.number_warnings import SHOWN_OFF, on_cut
 from ..verdicts import BadInput, WrongResult
-from ..wires.dtypes import format_of, is_float
+from ..wires.dtypes import format_of, is_float, is_short
+from ._precision import describe_rounding
 from .reference import reference
 
 PROMISES = {
@@ -18,12 +19,12 @@ PROMISES = {
 NEAR = 1e-3  # gossip has agreed when no rank is further from the mean than this share of how far they were
 
 
-def judge_outputs(function, inputs, buffers, flat, op, probe, wire_dtype=None):
+def judge_outputs(function, inputs, buffers, flat, op, probe, wire_dtype=None, outputs=None):
     """(words, None or WrongResult): the flat results against what `function` promises.
 
     inputs: per rank what it brought.  buffers: the same, flat and in the dtype of the sum.  flat: per rank what came
     back.  wire_dtype: the dtype of the messages.  How far a result may be off says `reference`; where that allows a
-    visible error, or a loss in some orders of adding, the words say so.
+    visible error, or a loss in some orders of adding, the words say so.  outputs: what the caller gets of `flat`.
     """
     promise = getattr(function, "postcondition", "allreduce")
     if promise == "mean":
@@ -47,9 +48,9 @@ def judge_outputs(function, inputs, buffers, flat, op, probe, wire_dtype=None):
             return (on_cut(wire_dtype) if right.modulus else "the sum overflows in some orders of adding"), None
         if lost:  # nobody holds a sum that is too large for its format; the algorithm cannot help it
             return (_words(buffers, flat, probe) if all_complete(probe, len(flat)) else "ranks agree"), None
-        off = on_rounding([array.reshape(-1) for array in inputs], flat, op, buffers[0].dtype, wire_dtype)
-        if off:
-            return f"every rank holds a rounded {op}, {off}", None
+        if outputs and any(map(is_short, (inputs[0].dtype, buffers[0].dtype, wire_dtype))):
+            if rounding := describe_rounding(inputs, outputs, op):
+                return rounding, None
         return _rounded(flat, right.values, op) or words, None
     words = _words(buffers, flat, probe, wrong=True)
     homework = hasattr(function, "input_dtype") and op == "sum"  # which is often asked to average

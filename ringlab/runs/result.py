@@ -1,11 +1,17 @@
 """A `Run`: what one all-reduce did."""
 
-import functools
+from typing import TYPE_CHECKING
 
 from ..ranks.backend import backend_of
+from ..trace.trace import Trace
 from ..verdicts.compat import accepts_old_call, run_arguments
 from ..verdicts.wording import plural
 from . import recording
+
+if TYPE_CHECKING:  # Jedi completes the result of a property, but not that of a cached one
+    from builtins import property as cached_property
+else:
+    from functools import cached_property
 
 
 @accepts_old_call(run_arguments)
@@ -17,7 +23,7 @@ class Run:
     outputs
         One array per rank, with the shape and dtype of the inputs.
     verdict
-        None if the outputs are correct, otherwise a `WrongResult`.
+        None if the outputs are correct, otherwise a `WrongResult`. To test the code on other inputs, use `rl.check`.
     seconds
         The slowest rank's time in the collective. It is simulated on the virtual wire.
     sent, received, messages
@@ -39,10 +45,17 @@ class Run:
         self._programs, self._probe, self._about, self._more = programs, probe, about, more
         self.sent, self.received, self.messages = recording.counted(programs, more)
 
-    @functools.cached_property
-    def trace(self):
+    @cached_property
+    def trace(self) -> Trace:
         """Every send and receive, up to 4,096 per rank on a real wire."""
-        return recording.build(self._probe, self._programs, self._more, algorithm=self.algorithm, **self._about)
+        trace = recording.build(self._probe, self._programs, self._more, algorithm=self.algorithm, **self._about)
+        trace._hidden_mistake = self._hidden_mistake
+        return trace
+
+    @property
+    def _hidden_mistake(self) -> bool:
+        """Whether the code is wrong although its outputs are right."""
+        return self.verdict is None and bool(self._about.get("wrong"))
 
     @property
     def rounds(self):

@@ -17,6 +17,8 @@ from ..wires import ENGINES
 from ..wires.choice import AUTO, choose
 from ..wires.network import need, of
 from . import post_mortem
+from ._hidden_mistake import hidden_mistake
+from ._precision import describe_formats
 from ._recorded import Logs
 from .arguments import asked_or_of, check_call, check_inputs, check_options, check_size, check_world, resolve
 from .foreign_code import adapter_advice
@@ -183,18 +185,23 @@ def report(spec: RunSpec, probe: Provenance | None, outcome: Outcome) -> Run:
     if promises_mean(function) and probe and not probe.followed:
         probe = None  # shares of numbers, which marks cannot follow
     outputs = [result_of(value, spec.inputs[0].shape, dtypes.result, op, spec.ranks) for value in flat]
-    words, verdict = judge_outputs(function, spec.inputs, spec.buffers, flat, op, probe, dtypes.wire)
+    words, verdict = judge_outputs(function, spec.inputs, spec.buffers, flat, op, probe, dtypes.wire, outputs)
     if spec.compressed:
         from .compressed import judge_compressed
 
         words, verdict = judge_compressed(words, verdict, function, spec.buffers, outputs, op, probe)
+    mistake = ""
+    if verdict is None and getattr(function, "postcondition", "allreduce") == "allreduce":
+        mistake = hidden_mistake(probe, op)
+    words = mistake or words
     lost = number_warnings.on_numbers(spec.inputs, outputs, flat, op, dtypes.sum, dtypes.wire)
     lost += never_struck(spec.wraps, probe, outcome.programs, backend_of(spec.wire).simulated)
+    lost += describe_formats(spec, outcome)
     judged = (f"{words} ({'; '.join(lost)})" if lost else words), verdict
     about = _about(spec) | {"source": source.source_of(function)}
     about["ended"] = _first_values(flat, spec.ranks, pieces_of(function)) if about["values"] else None
     about["logs"] = Logs.of(spec, outcome.logs, flat, outputs)
-    about["wrong"] = judged[0] if isinstance(verdict, WrongResult) else ""
+    about["wrong"] = judged[0] if isinstance(verdict, WrongResult) else mistake
     if not backend_of(spec.wire).local and spec.world is not None:
         about["clock_error"] = spec.world.clock_error
     settings = {"wire": spec.wire, "network": spec.network, "dtypes": dtypes, "choice": spec.choice, "about": about}

@@ -40,6 +40,7 @@ class Trace:
 
     _recorded: Any = None  # has the attributes `numbers` and `sampled`
     _wrong = ""  # what the run says of its result, if that is wrong
+    _hidden_mistake = False  # whether the code is wrong although its outputs are right
 
     def __init__(
         self,
@@ -269,17 +270,29 @@ class Trace:
         """The standard names of this run's phases, such as {"adding": "reduce-scatter", "copying": "all-gather"}."""
         return phase_names(self)
 
-    def table(self, round=None):
-        """Return a text table of what each rank sends, receives and then holds.
+    def table(self, round=None, values=False):
+        """Return the messages of the run as text, round by round.
 
         Parameters
         ----------
         round
             The round to show, counted from 0. By default, all rounds.
+        values
+            If true, each message gets a line with its recorded numbers. In
+            `rank 0 -> rank 1  chunk 0  [4] + [1] = [5]`, rank 1 had [4], received [1] and now has [5]. A sum that was
+            rounded is marked, and `?` is a value that the trace cannot confirm. Long chunks are abbreviated, and so
+            are tables of over 500 messages; `buffers` gives the arrays.
+
+            Otherwise each rank gets a column, which shows whose inputs it sends, gets and then holds. `c3 0··3` is
+            chunk 3 with the inputs of ranks 0 and 3, and a dot for each missing rank. `*` marks a complete chunk,
+            `r1x2` means that rank 1 is counted twice, and `?` is unknown. Above 8 ranks, `2 of 9` counts the inputs.
         """
+        if values:
+            return self._value_table(round)
         if round is None:
             tables = [self.table(r) for r in range(self.rounds)] or [f"{self!r}: nothing moved"]
-            return _Table("\n\n".join(tables + ([f"This is {self.lacks}."] if self.missing else [])))
+            text = "\n\n".join(tables + ([f"This is {self.lacks}."] if self.missing else []))
+            return _Table(text, self._key)
         round = self._check("round", round, max(1, self.rounds))
         phase = self.phase(round)
         head = f"round {round}, {self.phase_names.get(phase, phase)}" if self.provenance else f"round {round}"
@@ -295,10 +308,47 @@ class Trace:
                 rows["then holds"][event.rank] = text
         if not self.provenance:
             del rows["then holds"]
-        return _grid(head, [f"rank {rank}" for rank in range(self.ranks)], rows)
+        return _Table(_grid(head, [f"rank {rank}" for rank in range(self.ranks)], rows), self._key)
+
+    def _value_table(self, round):
+        from ._value_table import ValueTable
+
+        if round is not None:
+            round = self._check("round", round, max(1, self.rounds))
+        numbers = self._recorded and self._recorded.numbers
+        table = ValueTable(self._programs, numbers, self.op, self.nchunks // max(1, self.ranks), self._phase_name)
+        paragraphs = table.paragraphs(round) or [f"{self!r}: nothing moved"]
+        if round is None:
+            if self.missing:
+                paragraphs.append(f"This is {self.lacks}.")
+            if self.failure:
+                paragraphs.append(f"The run failed. {self.failure['text']}")
+            elif self.op == "mean":
+                paragraphs.append(f"The outputs are the final sums divided by {self.ranks}.")
+        return _Table("\n\n".join(paragraphs))
+
+    def _phase_name(self, round):
+        """The standard name of a round's phase, or "" if it has none."""
+        if not self.provenance:
+            return ""
+        phase = self.phase(round)
+        if phase == "mixed":
+            return " and ".join(self.phase_names.values())
+        return self.phase_names.get(phase, "")
+
+    @property
+    def _key(self):
+        """How to read the terms in `table` and `state`."""
+        if not (self.provenance and self.events):
+            return ""
+        return (
+            f'c0 is chunk 0. "{slots((0,), self.ranks)}" is not a value: it says '
+            f"{'which' if self.ranks <= 8 else 'how many'} ranks' inputs a chunk contains. "
+            '"*" marks a complete chunk, "r1x2" means that rank 1 is counted twice, and "?" is unknown.'
+        )
 
     def state(self, round):
-        """Return a text table of whose data each chunk holds on each rank, with "?" where that is not known.
+        """Return a text table of whose data each chunk holds on each rank, in the notation of `table`.
 
         Parameters
         ----------
@@ -311,7 +361,7 @@ class Trace:
             self.name_of(chunk): [slots(held[rank][chunk], self.ranks) for rank in range(self.ranks)]
             for chunk in range(self.nchunks)
         }
-        return _grid(head, [f"rank {rank}" for rank in range(self.ranks)], rows)
+        return _Table(_grid(head, [f"rank {rank}" for rank in range(self.ranks)], rows), self._key)
 
     def owner(self, chunk):
         """Return the rank that first holds the complete chunk, or None. Raises `BadInput` for an unknown chunk."""
@@ -367,6 +417,7 @@ class Trace:
             "source": self.source,
             "failure": self.failure,
             **({"wrong": self._wrong} if self._wrong else {}),
+            **({"hidden_mistake": True} if self._hidden_mistake else {}),
             "clock": self.clock,
             "missing": self.missing,
             "clock_error": self.clock_error,
@@ -384,6 +435,7 @@ class Trace:
             saved_calls.restore_sites(fields["programs"], data["calls"])
         trace = cls(**fields)
         trace._wrong = str(data.get("wrong") or "")
+        trace._hidden_mistake = bool(data.get("hidden_mistake"))
         if data.get("calls") is not None:
             saved_calls.attach(trace, data["calls"])
         if data.get("numbers") is not None:
@@ -474,11 +526,13 @@ def load(path):
 class _Table(str):
     """Text that a notebook displays as `print` would. In HTML, a wide table scrolls instead of wrapping."""
 
-    __slots__ = ()
+    _key: str  # shown only in HTML
 
-    def __new__(cls, text):
+    def __new__(cls, text, key=""):
         _register_with_yaml()
-        return super().__new__(cls, text)
+        table = super().__new__(cls, text)
+        table._key = key
+        return table
 
     def _repr_pretty_(self, printer, cycle):
         printer.text(str(self))
@@ -486,7 +540,10 @@ class _Table(str):
     def _repr_html_(self):
         import html
 
-        return f'<pre tabindex="0" style="white-space:pre;overflow-x:auto;margin:0">{html.escape(self)}</pre>'
+        text = f'<pre tabindex="0" style="white-space:pre;overflow-x:auto;margin:0">{html.escape(self)}</pre>'
+        if self._key:
+            text += f"<p>{html.escape(self._key)} For the numbers, use <code>trace.table(values=True)</code>.</p>"
+        return text
 
 
 @functools.cache
@@ -510,4 +567,4 @@ def _grid(head, columns, rows):
     lines = []
     for name, row in zip(names, cells, strict=True):
         lines.append("   ".join([name.ljust(width), *(c.ljust(w) for c, w in zip(row, widths, strict=True))]).rstrip())
-    return _Table("\n".join(lines))
+    return "\n".join(lines)

@@ -1,0 +1,107 @@
+"""What the summary of a run in 16 or 8 bits says: its typical error, and the formats of its messages and sums."""
+
+import functools
+import math
+from collections.abc import Sequence
+
+import numpy as np
+
+from ..algorithms.chunks import REDUCE
+from ..trace._numbers import Array
+from ..trace.source import is_builtin
+from ..verdicts.wording import listed
+from ..wires._value_log import SENT, WIRE_OUT, read
+from ..wires.dtypes import is_float, is_short, short_name
+from .spec import Outcome, RunSpec
+
+BLOCK = 2**15  # elements that are widened to float64 at a time
+
+
+def typical_error(inputs: Sequence[Array], outputs: Sequence[Array], op: str = "sum") -> float:
+    """Return the largest norm(output - exact) / norm(exact) among the outputs.
+
+    It is NaN if some value is not finite, and infinite if the exact result is zero and an output is not.
+    """
+    inputs = [array.reshape(-1) for array in inputs]
+    outputs = [array.reshape(-1) for array in outputs]
+    size, errors = 0.0, np.zeros(len(outputs))
+    with np.errstate(all="ignore"):
+        for begin in range(0, inputs[0].size, BLOCK):
+            block = slice(begin, begin + BLOCK)
+            exact = functools.reduce(REDUCE[op], (array[block].astype(np.float64) for array in inputs))
+            if op == "mean":
+                exact /= len(inputs)
+            size = math.hypot(size, _norm(exact))
+            errors = np.hypot(errors, [_norm(array[block].astype(np.float64) - exact) for array in outputs])
+        if not errors.any():
+            return 0.0
+        return float(errors.max() / size)
+
+
+def percent(share: float) -> str:
+    """Two significant digits, as in "0.038%"."""
+    return np.format_float_positional(100 * share, precision=2, fractional=False, trim="-") + "%"
+
+
+def describe_rounding(inputs: Sequence[Array], outputs: Sequence[Array], op: str) -> str:
+    """Describe outputs that are correct up to rounding. Return "" if some value is not finite."""
+    others = [output for output in outputs[1:] if not np.array_equal(_bytes(output), _bytes(outputs[0]))]
+    error = typical_error(inputs, [outputs[0], *others], op)
+    if math.isnan(error):
+        return ""
+    if not error:
+        return f"every rank holds the {op}"
+    held, worst = f"every rank holds a rounded {op}", ""
+    if any((output != outputs[0]).any() for output in others):  # 0 and -0 differ only in their bytes
+        held, worst = f"ranks hold different roundings of the {op}", " on the worst rank"
+    if math.isinf(error):
+        return f"{held}, but the exact {op} is 0"
+    return f"{held}, typical error {percent(error)}{worst}"
+
+
+def describe_formats(spec: RunSpec, outcome: Outcome) -> list[str]:
+    """Return remarks on the formats of a run, if any of them has 16 bits or fewer."""
+    given, sums, wire, _ = spec.dtypes
+    if not any(map(is_short, (given, sums, wire))):
+        return []
+    verb = "compared" if spec.op in ("max", "min") else "added"
+    if spec.compressed:
+        text = f"sent compressed and {verb} in {sums.name}"
+    elif (sent := _sent_formats(spec, outcome)) - {wire.name}:  # the code casts, so its sums may have any format
+        text = f"passed to the code in {sums.name} and sent in {listed(sorted(sent))}"
+    elif wire == sums:
+        text = f"sent and {verb} in {sums.name}"
+    else:
+        text = f"sent in {wire.name} and {verb} in {sums.name}"
+    if not is_short(given):
+        return [text]
+    arguments = []
+    if sums.itemsize > given.itemsize:
+        arguments.append(f'accumulate="{short_name(given)}"')
+    if wire.itemsize > given.itemsize and wire != sums:
+        arguments.append(f'wire_dtype="{short_name(given)}"')
+    if not arguments:
+        return [text]
+    advice = f"{' with '.join(arguments)} keeps them in {given.name}"
+    return [f"{given.name} inputs were {text}, then converted back", advice]
+
+
+def _sent_formats(spec: RunSpec, outcome: Outcome) -> set[str]:
+    """The floating-point dtypes that rank 0 was recorded sending, if the user's code had a say in them."""
+    if not outcome.logs or spec.sampling is None or (is_builtin(spec.function) and not spec.wraps):
+        return set()
+    log = outcome.logs[0]
+    entries = log() if callable(log) else read(bytes(log))
+    wanted = WIRE_OUT if spec.wraps or spec.dtypes.cast else SENT
+    arrays = [array for (kind, _, _), message in entries.items() if kind == wanted for array in message]
+    return {dtype.name for dtype in {array.head.dtype for array in arrays if array.size} if is_float(dtype)}
+
+
+def _bytes(array: Array) -> Array:
+    return array.ravel().view(np.uint8)
+
+
+def _norm(values: Array) -> float:
+    """Scaled, so that no square underflows. It is NaN if a value is not finite."""
+    scale = np.abs(values).max() or 1.0
+    return float(scale * np.sqrt(np.square(values / scale).sum()))
