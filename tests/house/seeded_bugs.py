@@ -1622,8 +1622,8 @@ BUGS = [
     Bug(
         "an update writes over a learner's work",
         "classroom/lab/copies.py",
-        'if known.get("copy") == _mark(copy) is not None and',
-        "if _mark(copy) is not None and",
+        'return known.get("copy") == _mark(copy) is not None',
+        "return _mark(copy) is not None",
         "classroom/test_copies.py::test_an_update_keeps_a_learners_work",
     ),
     Bug(
@@ -1687,9 +1687,9 @@ BUGS = [
     ),
     Bug(
         "a lesson made from another one is taken for that",
-        "classroom/grading/editions.py",
-        "(*evidence(lesson), lesson.name in likely)",
-        "evidence(lesson)",
+        "classroom/grading/_recognition.py",
+        ", lesson.name in self._assigned])",
+        "])",
         "classroom/grading/test_reading.py::test_a_lesson_that_was_made_from_another_one_is_told_from_it",
     ),
     # jobs of MPI
