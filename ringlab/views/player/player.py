@@ -248,7 +248,12 @@ def _is_builtin(trace):
     """Whether the trace's source is one of the library's files, which the reader has not seen."""
     name = str(trace.algorithm)
     function = getattr(algorithms, name, None) or getattr(bugs, name, None)
-    return callable(function) and source_of(function) == [tuple(line) for line in trace.source or ()]
+    return callable(function) and bool(trace.source) and _code(source_of(function) or ()) == _code(trace.source)
+
+
+def _code(source):
+    """Numbered lines as text without docstrings, which differ in the traces of earlier releases."""
+    return "\n".join(text for _, text in source).split('"""')[::2]
 
 
 def _wrong(run):
