@@ -36,7 +36,7 @@ but a number of micro-batches in `rl.training.train`. The [glossary](glossary.md
 COURSE_INTRODUCTION = """| To | Use |
 | --- | --- |
 | Draw a run or a curve | [`rl.timeline`](#rltimeline), [`rl.plot`](#rlplot), [`rl.views`](#rlviews) |
-| Model its cost | [`rl.cost`](#rlcost), [`rl.read_nccl`](#rlread_nccl), [`rl.plan`](#rlplan) |
+| Model a cluster | [`rl.read_nccl`](#rlread_nccl), [`rl.plan`](#rlplan) |
 | Study rounding and compression | [`rl.numerics`](#rlnumerics), [`rl.compression`](#rlcompression) |
 | Inject faults and recover | [`rl.faults`](#rlfaults) |
 | Train a model | [`rl.training`](#rltraining), [`rl.buckets`](#rlbuckets), [`rl.sharding`](#rlsharding) |"""
@@ -108,8 +108,6 @@ def entry(path: str, thing: Any, level: int = 3) -> Iterator[str]:
     else:
         if thing not in (rl.Comm, rl.Trace, rl.Run, backends.Wire):  # users do not construct these
             yield signature(path, thing)
-        if thing in rl.ALGORITHMS.values():  # the method is described at the top of its module
-            yield next(docstring(inspect.getmodule(thing)))
         yield from docstring(thing)
         if inspect.isclass(thing):
             yield from members(thing.__name__, thing)
@@ -137,11 +135,12 @@ def api() -> Iterator[str]:
                 continue
             section = library if value is rl.close else course
             section += entry(f"rl.{name}", value)
+    first = {name: [] if name in modules else list(entry(f"rl.{name}", top[name])) for name in FRONT_DOOR}
     for prefix, module in modules.items():
         if is_older(rl, prefix):
             older.append(prefix)
             continue
-        section = library if prefix in LIBRARY_MODULES else course
+        section = first.get(prefix, library if prefix in LIBRARY_MODULES else course)
         section += (f"### `rl.{prefix}`", next(docstring(module)))
         for name, value in public(module).items():
             path = name if top.get(name) is value else f"{prefix}.{name}"
@@ -156,8 +155,8 @@ def api() -> Iterator[str]:
     rows = [f"| [`rl.{name}`](#{anchors[name]}) | {text} |" for name, text in FRONT_DOOR.items()]
     yield API_INTRODUCTION.format(table="\n".join(["| Name | Purpose |", "| --- | --- |", *rows]))
     yield "## Start here"
-    for name in FRONT_DOOR:
-        yield from entry(f"rl.{name}", top[name])
+    for blocks in first.values():
+        yield from blocks
     yield from ("## Library", *library, "## Course", COURSE_INTRODUCTION, *course)
     listed = ", ".join(f"`rl.{name}`" for name in sorted(older))
     yield from ("## Older lessons", OLDER_INTRODUCTION, textwrap.fill(listed, 120))

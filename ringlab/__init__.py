@@ -15,6 +15,7 @@ Start with these names. Each has its own page, such as help(rl.run).
     Trace            Every message of a run, by round.
     show             Animate a run.
     explore          One panel of controls for the steps, time and drift of an all-reduce.
+    cost             Closed forms for the time, rounds and bytes, such as cost.seconds.
     curves           Draw the cost model: time against ranks and buffer size.
     show_drift       Animate the rounding error of a sum in low precision.
     load             Read a saved trace.
@@ -25,8 +26,10 @@ Start with these names. Each has its own page, such as help(rl.run).
     World            Worker processes whose lifetime you control.
     RinglabError     The base class of Deadlock, RankKilled, BadInput and the other errors.
 
-The course adds figures, exercises and models, such as rl.timeline, rl.cost, rl.numerics and rl.training. docs/api.md
+The course adds figures, exercises and models, such as rl.timeline, rl.numerics and rl.training. docs/api.md
 lists every name, and docs/architecture.md explains the source. Each name is imported when it is first used.
+
+PYTEST_DONT_REWRITE (this marker lets a program import ringlab before it starts pytest)
 """
 
 from .verdicts import exports  # first, because it reports a learner's file that hides a standard module
