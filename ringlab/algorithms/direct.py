@@ -39,7 +39,7 @@ def direct_all_gather(chunks, rank, send, recv):
 
 
 def direct_allreduce(chunks, rank, send, recv):
-    """Return the chunks summed over all ranks, on every rank."""
+    """Direct all-reduce: every rank sends chunk c to rank c, which adds them and sends the sum to all the others."""
     direct_reduce_scatter(chunks, rank, send, recv)
     direct_all_gather(chunks, rank, send, recv)
     return chunks

@@ -35,7 +35,7 @@ def trees(p):
 
 
 def double_tree_allreduce(chunks, rank, send, recv):
-    """Return the chunks summed over all ranks, on every rank."""
+    """Double binary tree all-reduce: two trees each sum half of the chunks on the way up, and copy them back down."""
     p = len(chunks)
     todo = []  # (step, place in the step, kind, chunk, peer); kind 0 sends, 1 adds, 2 replaces
     for tree, parents in enumerate(trees(p)):

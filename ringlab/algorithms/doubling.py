@@ -23,7 +23,7 @@ Both partners add the same two numbers, and a + b is b + a to the last bit: all 
 
 
 def doubling_allreduce(chunks, rank, send, recv):
-    """Return the chunks summed over all ranks, on every rank."""
+    """Recursive doubling all-reduce: partners swap and add whole buffers, at distances 1, 2, 4 and so on."""
     p = len(chunks)
     players = 1
     while players * 2 <= p:

@@ -19,7 +19,7 @@ MPICH's all-reduce starts with the nearest partner instead, which suits real net
 
 
 def halving_allreduce(chunks, rank, send, recv):
-    """Return the chunks summed over all ranks, on every rank."""
+    """Recursive halving and doubling all-reduce: partners swap ever smaller halves, the farthest partner first."""
     p = len(chunks)
     players = 1
     while players * 2 <= p:

@@ -19,7 +19,7 @@ make a ring over the whole buffer, and hand the sum back. The leader moves g tim
 
 
 def hierarchical_allreduce(chunks, rank, send, recv, group=None):
-    """Return the chunks summed over all ranks, on every rank. `group` is the number of ranks per node."""
+    """Hierarchical all-reduce: rings within each node of `group` ranks, across the nodes, and within them again."""
     p = len(chunks)
     if group is None:
         group = p // max(nodes for nodes in range(1, p + 1) if p % nodes == 0 and nodes * nodes <= p)
@@ -52,7 +52,7 @@ def hierarchical_allreduce(chunks, rank, send, recv, group=None):
 
 
 def leader_allreduce(chunks, rank, send, recv, group=None):
-    """Return the chunks summed over all ranks, on every rank. Only one rank per node communicates across nodes."""
+    """Leader all-reduce: each node of `group` ranks sums on its first rank, and only these leaders form a ring."""
     p = len(chunks)
     if group is None:
         group = p // max(nodes for nodes in range(1, p + 1) if p % nodes == 0 and nodes * nodes <= p)

@@ -21,7 +21,7 @@ chunk, the last; with as many elements as workers that chunk is empty.
 
 
 def switch_allreduce(chunks, rank, send, recv, pieces=1):
-    """Return the chunks summed over all ranks, on every rank. Rank p - 1 is the switch, which does the additions."""
+    """In-network all-reduce: the last rank is a switch, which adds each chunk and sends the sum to every worker."""
     p = len(chunks)
     switch = p - 1
     parts = []  # (chunk, from, to)
@@ -43,7 +43,7 @@ def switch_allreduce(chunks, rank, send, recv, pieces=1):
 
 
 def nvls_allreduce(chunks, rank, send, recv):
-    """Return the sum on every rank. The switch reduces each chunk, and the chunk's owner has it distributed."""
+    """NVLink SHARP all-reduce: the last rank is a switch, which sums each chunk for its owner, then distributes it."""
     p = len(chunks)
     switch = p - 1
     if rank == switch:

@@ -16,7 +16,7 @@ bottleneck is gone. More servers than ranks are as many as ranks.
 
 
 def parameter_server_allreduce(chunks, rank, send, recv, servers=2):
-    """Return the chunks summed over all ranks, on every rank."""
+    """Parameter server all-reduce: the first `servers` ranks, two by default, each sum a share and send it to all."""
     p = len(chunks)
     servers = min(servers, p)
     for k in range(1, servers + 1):  # each client begins at another server

@@ -12,7 +12,7 @@ order, so the replicas can differ in their last bits.
 
 
 def pass_around_allreduce(chunks, rank, send, recv):
-    """Return the chunks summed over all ranks, on every rank."""
+    """Pass-around all-reduce: whole buffers travel around the ring for p - 1 rounds, and every rank adds them all."""
     p = len(chunks)
     parcel = [chunks[i] for i in range(p)]
     for _ in range(p - 1):

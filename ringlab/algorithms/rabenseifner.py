@@ -15,7 +15,7 @@ If p is not a power of two, the first ranks pair up, and the even rank of each p
 
 
 def rabenseifner_allreduce(chunks, rank, send, recv):
-    """Return the chunks summed over all ranks, on every rank."""
+    """Rabenseifner's all-reduce, as in MPICH: recursive halving and doubling, the nearest partner first."""
     p = len(chunks)
     pairs = p - (1 << (p.bit_length() - 1))
     active = [r for r in range(p) if r % 2 or r >= 2 * pairs]  # a power of two of them

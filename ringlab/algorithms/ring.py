@@ -45,7 +45,19 @@ def all_gather(chunks, rank, send, recv, shift=0):
 
 
 def ring_allreduce(chunks, rank, send, recv):
-    """Return the chunks summed over all ranks, on every rank."""
+    """Ring all-reduce: p - 1 rounds of reduce-scatter add the chunks, then p - 1 rounds of all-gather copy the sums.
+
+    Pass it to `rl.run`, which calls it on each of the p ranks: `rl.run(rl.ring_allreduce, [[1, 2], [10, 20]])`.
+
+    Parameters
+    ----------
+    chunks
+        This rank's buffer, cut into p arrays. It is summed in place and returned.
+    rank
+        This rank's number, from 0 to p - 1.
+    send, recv
+        `send(x, dst)` sends to rank `dst`, and `recv(src)` returns the next message from rank `src`.
+    """
     reduce_scatter(chunks, rank, send, recv)
     all_gather(chunks, rank, send, recv)
     return chunks

@@ -15,7 +15,7 @@ doors of rank 0 work at once: about half the time, and still every byte through 
 
 
 def star_allreduce(chunks, rank, send, recv):
-    """Return the chunks summed over all ranks, on every rank."""
+    """Star all-reduce: every rank sends its whole buffer to rank 0, which adds them and sends the sum back."""
     p = len(chunks)
     if rank == 0:
         for src in range(1, p):
@@ -33,7 +33,7 @@ def star_allreduce(chunks, rank, send, recv):
 
 
 def pipelined_star_allreduce(chunks, rank, send, recv):
-    """Return the chunks summed over all ranks, on every rank. Rank 0 sends each chunk as soon as it is complete."""
+    """Pipelined star all-reduce: rank 0 adds one chunk at a time, and sends each back as soon as it is complete."""
     p = len(chunks)
     if rank == 0:
         for i in range(p):

@@ -16,7 +16,7 @@ rows that is 2(X - 1) + 2(Y - 1) rounds instead of the ring's 2(XY - 1), and not
 
 
 def torus_allreduce(chunks, rank, send, recv, columns=None):
-    """Return the chunks summed over all ranks, on every rank."""
+    """2D torus all-reduce: rings along the rows of a grid with `columns` columns, along its columns, and back."""
     p = len(chunks)
     if columns is None:
         columns = p // max(rows for rows in range(1, p + 1) if p % rows == 0 and rows * rows <= p)

@@ -55,7 +55,7 @@ def broadcast(chunks, rank, send, recv, root=0):
 
 
 def tree_allreduce(chunks, rank, send, recv):
-    """Return the chunks summed over all ranks, on every rank."""
+    """Binomial tree all-reduce: reduce whole buffers to rank 0, then broadcast the sum, in 2 ceil(log2 p) rounds."""
     reduce(chunks, rank, send, recv)
     broadcast(chunks, rank, send, recv)
     return chunks

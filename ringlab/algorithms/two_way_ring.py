@@ -15,7 +15,7 @@ the ring with twice its latency. With 2 ranks both neighbours are the same rank,
 
 
 def two_way_ring_allreduce(chunks, rank, send, recv):
-    """Return the chunks summed over all ranks, on every rank."""
+    """Two-way ring all-reduce: two rings run in opposite directions, each with half of every chunk."""
     p = len(chunks)
     up, down = (rank + 1) % p, (rank - 1) % p
     half = [(len(chunks[i]) + 1) // 2 for i in range(p)]
