@@ -52,7 +52,10 @@ MILESTONES = split(CASES, "rings", lambda waiting, dead, *_: sorted(waiting) == 
 
 @judged
 def check(blame, questions=CASES):
-    """An Outcome: whether the silent rank is found in a ring, a star and a tree. questions: other CASES."""
+    """An Outcome: whether the silent rank is found in a ring, a star and a tree.
+
+    `questions` replaces the default test cases with tuples of (waiting, the silent rank, a label, a hint).
+    """
     labels = [f"{name}: it" for _, _, name, _ in questions]
     cases = [(waiting,) for waiting, *_ in questions]
     example = _example_of("blame(waiting)", lambda waiting: questions[cases.index((waiting,))][1])

@@ -54,7 +54,10 @@ MILESTONES = split(usual(), "equal chunks", lambda n, p, rank: p > 1 and n % p =
 
 @judged
 def check(sent, questions=None):
-    """An Outcome: whether `sent(n, p, rank)` is what the ring's counters say. questions: other (n, p, rank)."""
+    """An Outcome: whether `sent(n, p, rank)` is what the ring's counters say.
+
+    `questions` replaces the default test cases with tuples of (n, p, rank).
+    """
     asked = questions or usual()
     success = f"matches the ring for every n up to {ELEMENTS[-1]} and P up to {RANKS[-1]}"
     fix = f"In each phase, a rank sends every chunk but one. The reduce-scatter begins with chunk `rank`. {MODULO}"

@@ -51,7 +51,8 @@ MILESTONES = split(CASES, "4 ranks", lambda p, *_: p == 4, "any number of ranks"
 def check(cost, questions=CASES):
     """An Outcome: whether `cost(p, nbytes, alpha, beta)` is what rings on the virtual wire take, for P = 1 to 9.
 
-    questions: other CASES.
+    `questions` replaces the default test cases with tuples of (p, nbytes, alpha in microseconds, beta in nanoseconds
+    per byte).
     """
     cases = {(*case[:2], case[2] / 1e6, case[3] / 1e9): case for case in questions}
 

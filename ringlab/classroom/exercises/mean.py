@@ -94,7 +94,8 @@ MILESTONES = {
 def check(weighted_mean, questions=None):
     """An Outcome: whether `weighted_mean(comm, grad, count)` is the mean over all ranks' samples, on every rank.
 
-    questions: other CASES, or a dict from a number of ranks to lists of their counts.
+    `questions` replaces the default test cases with a dict from a number of ranks to lists of their sample counts, such
+    as `{2: [(3, 1)]}`.
     """
     refused = takes(weighted_mean, "comm", "grad", "count")
     if refused is not None:

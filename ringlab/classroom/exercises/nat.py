@@ -31,7 +31,10 @@ MILESTONES = split(CASES, "one behind a NAT", lambda ranks, nat: len(nat) == 1, 
 
 @judged
 def check(links, questions=CASES):
-    """An Outcome: whether gossip runs on these links, whoever is behind a NAT. questions: other CASES."""
+    """An Outcome: whether gossip runs on these links, whoever is behind a NAT.
+
+    `questions` replaces the default test cases with pairs of (number of ranks, list of those behind a NAT).
+    """
     answers = ask(listed(links), [(ranks, list(nat)) for ranks, nat in questions])
     if isinstance(answers, Outcome):
         return answers

@@ -56,7 +56,11 @@ MILESTONES = split(SMALL, "small lists", lambda sizes, *_: len(sizes) < 10, "lon
 
 @judged
 def check(plan, questions=SMALL):
-    """An Outcome: whether `plan(sizes, cap, first)` makes DDP's buckets. questions: other lists than SMALL."""
+    """An Outcome: whether `plan(sizes, cap, first)` makes DDP's buckets.
+
+    `questions` replaces the default test cases with tuples of (sizes, cap, first). The real models are always checked
+    too.
+    """
     refused = takes(plan, "sizes", "cap", "first")
     if refused is not None:
         return refused

@@ -73,7 +73,8 @@ MILESTONES = split(QUESTIONS, "16 ranks", lambda ranks, *_: ranks == 16, "any nu
 def check(safe_mean, questions=QUESTIONS):
     """An Outcome: whether `safe_mean(grads)` gives the mean, over a wire of float16.
 
-    questions: other (ranks, VALUES).
+    `questions` replaces the default test cases with pairs of (number of ranks, gradient values). The values' magnitudes
+    must be among 2000, 1, 3e-5, 1e-6 and 0.
     """
     refused = takes(safe_mean, "grads")
     if refused is not None:
@@ -89,7 +90,7 @@ def check(safe_mean, questions=QUESTIONS):
             functools.partial(_problem, safe_mean),
             example=_example,
             labels=[f"{plural(ranks, 'rank')}:" for ranks, *_ in cases],
-            fix=f"Every partial sum is sent, so it must fit: {_LARGEST}, and its smallest positive one is 6e-08.",
+            fix=f"Check the range: {_LARGEST}, and its smallest positive one is 6e-08.",
         )
         if not outcome:
             break
@@ -244,8 +245,7 @@ def _cause(original, mean, at, seen):
         if narrow and not np.isfinite(sent := passed.astype(np.float16)).all():
             return f"The all-reduce was given {passed[np.isfinite(sent).argmin()]:g}, which is not finite in fp16."
         if np.isinf(total) and np.isfinite(passed).all() and abs(passed.sum()) > 65_504:
-            which = "A partial sum" if narrow else "The sum"
-            return f"{which} overflowed: the inputs of the all-reduce add up to {passed.sum():g}, and {_LARGEST}."
+            return f"The sum overflowed: the inputs of the all-reduce add up to {passed.sum():g}, and {_LARGEST}."
     if said == 0 and original[:, at].all():
         if total != 0:
             return f"The all-reduce returned {total:.3g}, so the element became 0 in your arithmetic after it."

@@ -48,7 +48,10 @@ def fresh(rng):
 
 @judged
 def check(push_sum_step, questions=None):
-    """An Outcome: whether nothing is lost in any round, and all ranks come to the mean. questions: other VALUES."""
+    """An Outcome: whether nothing is lost in any round, and all ranks come to the mean.
+
+    `questions` replaces the default test cases with one starting value for each of the five ranks.
+    """
     names = ("value", "weight", "send", "recv", "to", "sources")
     refused = takes(push_sum_step, *names)
     if refused is not None:

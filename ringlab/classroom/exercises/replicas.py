@@ -82,7 +82,7 @@ MILESTONES = {"other numbers": _BY_HAND[:4], "one last bit": _BY_HAND[4:5], "zer
 def check(drifted, questions=None):
     """An Outcome: whether `drifted(outputs)` finds the ranks whose replica is not that of rank 0.
 
-    questions: others than those of `cases`.
+    `questions` replaces the default test cases with tuples of (outputs, the ranks that differ, a label, a hint).
     """
     every = questions or cases()
     about = {id(outputs): (right, hint) for outputs, right, _, hint in every}

@@ -95,7 +95,7 @@ MILESTONES = split(CASES, "equal parts", lambda ranks, length: length % ranks ==
 def check(sharded_step, questions=None):
     """An Outcome: the right weights on every rank, a P-th of the state, the bytes of one all-reduce.
 
-    questions: other CASES, or a dict from ranks to weights.
+    `questions` replaces the default test cases with pairs of (number of ranks, number of weights), or a dict of them.
     """
     refused = takes(sharded_step, "comm", "params", "grad", "state")
     if refused is not None:

@@ -57,7 +57,10 @@ MILESTONES = split(usual(), "one server", lambda p, k: k == 1 < p, "many servers
 
 @judged
 def check(door, questions=None):
-    """An Outcome: whether `door(p, k)` is what the server's counters say, for P = 1 to 9. questions: other (p, k)."""
+    """An Outcome: whether `door(p, k)` is what the server's counters say, for P = 1 to 9.
+
+    `questions` replaces the default test cases with pairs of (p, k).
+    """
     if _takes_nbytes(door):
         return _check_star_bytes(door)
     asked = questions or usual()

@@ -38,7 +38,10 @@ MILESTONES = {
 
 @judged
 def check(order, questions=None):
-    """An Outcome: whether `order(chunk, p)` is what the traces say. questions: other pairs (chunk, p)."""
+    """An Outcome: whether `order(chunk, p)` is what the traces say.
+
+    `questions` replaces the default test cases with pairs of (chunk, p).
+    """
     every = [(chunk, p) for p in RANKS for chunk in range(p)]
     asked = questions or [FIRST, *(question for question in every if question != FIRST)]
     answers = ask(listed(order), asked)

@@ -43,7 +43,7 @@ MILESTONES = split(QUESTIONS, "slow backward", lambda n, *setting: setting == FA
 def check(exposed, questions=QUESTIONS):
     """An Outcome: whether `exposed(...)` is what is left after backward, for the lesson's numbers and others.
 
-    questions: other QUESTIONS.
+    `questions` replaces the default test cases with tuples of (n, nbytes, backward, ranks, alpha, beta).
     """
     example = _example_of("exposed(n, nbytes, backward, ranks, alpha, beta)", account)
     answers = results_of("exposed(10, 1e9, 0.1, 8, 1e-6, 2e-11)", exposed, questions, example=example)

@@ -29,7 +29,7 @@ def fresh(rng):
 def check(step, questions=GRADIENTS):
     """An Outcome: whether `step(grad, memory, compress)` gives (sent, memory) and loses nothing.
 
-    questions: other GRADIENTS.
+    `questions` replaces the default test cases with an array with one gradient per row.
     """
     refused = takes(step, "grad", "memory", "compress")
     if refused is not None:

@@ -31,7 +31,10 @@ MILESTONES = split(QUESTIONS, "one node", lambda cost, life, nodes: nodes == 1, 
 
 @judged
 def check(interval, questions=QUESTIONS):
-    """An Outcome: whether the interval loses least, for one node and for thousands. questions: other QUESTIONS."""
+    """An Outcome: whether the interval loses least, for one node and for thousands.
+
+    `questions` replaces the default test cases with tuples of (cost, life, nodes).
+    """
     example = _example_of("interval(cost, life, nodes)", lambda cost, life, nodes: young(cost, life / nodes))
     answers = results_of("interval(60, 86400, 1)", interval, questions, example=example)
     for question, said in zip(questions, answers):

@@ -36,7 +36,7 @@ MILESTONES = split(QUESTIONS, "16-bit numbers", lambda flops, bandwidth, itemsiz
 def check(threshold, questions=QUESTIONS):
     """An Outcome: whether backward and all-reduce take equally long at `threshold(...)` tokens per device.
 
-    questions: other QUESTIONS.
+    `questions` replaces the default test cases with tuples of (flops, bandwidth, itemsize).
     """
     example = _example_of("threshold(flops, bandwidth, itemsize)", right)
     answers = results_of("threshold(4.59e14, 1.8e11, 2)", threshold, questions, example=example)

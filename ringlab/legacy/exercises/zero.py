@@ -29,7 +29,7 @@ MILESTONES = {NAMES[stage]: [(*case, stage) for case in CASES] for stage in STAG
 def check(kept, questions=QUESTIONS):
     """An Outcome: whether `kept(params, ranks, stage)` gives 120, 31.41, 16.64 and 1.875 GB, and the rest.
 
-    questions: other QUESTIONS.
+    `questions` replaces the default test cases with tuples of (params, ranks, stage).
     """
     example = _example_of("kept(params, ranks, stage)", memory)
     answers = results_of("kept(7500000000, 64, 0)", kept, questions, example=example)
