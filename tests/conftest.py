@@ -14,6 +14,8 @@ from hypothesis import settings
 from ringlab.ranks import pool
 from ringlab.verdicts import BadInput
 
+pytest_plugins = ["hidden_errors"]
+
 settings.register_profile("ringlab", deadline=None, derandomize=bool(os.environ.get("CI")), print_blob=True)
 settings.load_profile("ringlab")
 

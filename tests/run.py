@@ -41,6 +41,7 @@ class Part(NamedTuple):
 
 
 NBVAL = [*PYTEST, *TWO, "--nbval", "--nbval-cell-timeout=60", "-p", "tests.lessons.derived_answers"]
+NBVAL += ["-p", "tests.house.hidden_errors"]
 CORE = sorted(f"notebooks/{path.name}" for path in ROOT.glob("notebooks/*.ipynb") if is_core(path.name))
 ENGINE = [f"tests/{name}" for name in ("algorithms", "verdicts", "trace", "wires", "ranks", "runs", "faults")]
 QUICK = [Part("quick", [*PYTEST, *TWO, *ENGINE]), Part("core-lessons", [*NBVAL, *CORE, "notebooks/explorer.ipynb"])]

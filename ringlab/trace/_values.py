@@ -14,6 +14,7 @@ from typing import Any
 import numpy as np
 
 from ..algorithms.chunks import Chunks
+from ..verdicts._best_effort import log_error
 from ..verdicts.wording import harmless, plural, with_article
 
 MAX_ITEMS = 16  # kept of a list, so that an index into it can be evaluated later
@@ -37,7 +38,10 @@ def snapshot(value: Any, depth: int = 2) -> Any:
         if kind is np.ndarray and value.size <= MAX_REMEMBERED and value.dtype.kind in "biuf":
             return _small_array(value.tobytes(), value.dtype, value.shape)
         return _snapshot(value, depth)
-    except Exception:
+    except (RecursionError, MemoryError, OverflowError):  # too deep or too large
+        return _other(value)
+    except Exception as error:
+        log_error(error)
         return _other(value)
 
 
@@ -68,7 +72,11 @@ def _snapshot(value: Any, depth: int) -> Any:
     if kind in (bool, float) or (kind is int and value.bit_length() < 63):
         return value
     if kind.__module__ == "torch" and kind.__name__ == "Tensor":
-        return _array(value.detach().numpy())
+        try:
+            array = value.detach().numpy()
+        except (TypeError, RuntimeError):  # NumPy lacks its dtype, layout or device
+            return _other(value)
+        return _array(array)
     if issubclass(kind, np.ndarray):
         return _array(np.ndarray.view(value, np.ndarray))
     if kind in (list, tuple, set, frozenset, deque) or issubclass(kind, Chunks):
@@ -89,7 +97,10 @@ def _snapshot(value: Any, depth: int) -> Any:
         return FUNCTION
     if issubclass(kind, types.ModuleType):
         return {"kind": "module", "text": "a module", "is_numpy": value is np}
-    fields = object.__getattribute__(value, "__dict__")
+    try:
+        fields = object.__getattribute__(value, "__dict__")
+    except AttributeError:
+        return _other(value)
     if kind.__name__ in ("Connection", "PipeConnection") and fields["_readable"] != fields["_writable"]:
         return {"kind": "pipe", "text": f"the {'receiving' if fields['_readable'] else 'sending'} end of a pipe"}
     public = ((name, one) for name, one in fields.items() if type(name) is str and not name.startswith("_"))

@@ -5,7 +5,7 @@ import random
 import re
 
 import pytest
-from bank.mistakes import CHECKS, MEAN, RING, define, edited, sentences
+from bank.mistakes import CHECKS, MEAN, RING, TRAIN, define, edited, sentences
 
 import ringlab as rl
 from ringlab.classroom.judge import verdict as verdicts
@@ -110,6 +110,80 @@ def test_a_result_is_called_a_multiple_of_the_sum_only_if_its_numbers_are(change
 def test_a_slip_before_or_after_a_built_in_algorithm_is_not_blamed_on_it(count, monkeypatch):
     for call, slip, (what, order) in ANSWERS[:count]:
         assert_no_blame(call, slip, what, order, monkeypatch)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "data"),
+    [("parameter_server", "chunks[0]"), ("two_way_ring", "chunks[0]"), ("tree", "rank"), ("ring", "None")],
+)
+def test_a_stray_message_that_makes_a_built_in_algorithm_raise_is_named(name, data):
+    source, numbers = assembled(f"rl.{name}_allreduce({ARGS})", f"send({data}, (rank + 1) % len(chunks))", "slip call")
+    verdict = rl.check(define(source), ranks=4)
+    said = "\n".join([sentences(verdict), *verdict.to_dict()["hints"]])
+    assert verdict.verdict == "EXCEPTION" and named(said) | marked(verdict) == numbers["slip"], verdict
+
+
+@pytest.mark.slow
+def test_wrong_arguments_of_a_built_in_algorithm_are_still_blamed_on_its_call():
+    exchange = "send(rank, (rank + 1) % len(chunks))\nrecv((rank - 1) % len(chunks))"
+    source, numbers = assembled("rl.ring_allreduce(chunks, rank, recv, send)", exchange, "slip call")
+    assert named(sentences(rl.check(define(source), ranks=4))) == numbers["call"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "loop",
+    [
+        "total = 0\nfor i in shard:\n    total = GRADIENT",
+        "total = 0\nfor i in shard:\n    total, last = GRADIENT, i",
+        "total = 0\nfor i in shard:\n    one = GRADIENT\n    total = one",
+        "for i in shard:\n    total = 0\n    total += GRADIENT",
+        "for i in shard:\n    total = 0\n    total = total + GRADIENT",
+    ],
+)
+def test_a_total_that_loses_its_terms_is_not_blamed_on_the_allreduce_after_its_loop(loop):
+    edits = {5: loop.replace("GRADIENT", "gradient(w, np.array([i]))")}
+    edits[6] = "w = w - learning_rate * comm.allreduce(total) / len(batch)"
+    outcome = CHECKS[TRAIN](define(TRAIN, edits))
+    assert not outcome and 6 + loop.count("\n") not in named(sentences(outcome)) | marked(outcome), outcome
+
+
+LABELLED = """\
+def my_ring(chunks, rank, send, recv):
+    p, i = len(chunks), rank
+    for k in range(2 * p - 2):
+        send({pack}, (rank + 1) % p)
+        {unpack}
+        if k < p - 1:
+            chunks[i] += got
+        else:
+            {store}
+    return chunks
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("store", ["pass", "chunks[i] += got", "chunks[i] = got / 2", "chunks[i] -= got"])
+@pytest.mark.parametrize(
+    ("pack", "unpack"),
+    [
+        ("(i, chunks[i])", "i, got = recv((rank - 1) % p)"),
+        ("[chunks[i], i]", "got, i = recv((rank - 1) % p)"),
+        ("dict(i=i, data=chunks[i])", "i, got = recv((rank - 1) % p).values()"),
+    ],
+)
+def test_a_label_on_a_message_gets_no_correct_line_blamed(pack, unpack, store):
+    verdict = CHECKS[RING](define(LABELLED.format(pack=pack, unpack=unpack, store=store)))
+    assert not verdict and (named(verdict._report.lines[0]) | marked(verdict)).isdisjoint({4, 7}), verdict
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "header", ["for k in range(P - 1):", "for k, _ in enumerate(P):", "while P:", "for k in range(k):"]
+)
+def test_an_undefined_name_in_the_header_of_a_loop_is_located(header):
+    assert "line 4 uses `" in sentences(CHECKS[RING](define(RING, {4: header})))
 
 
 @pytest.mark.slow

@@ -120,11 +120,12 @@ def _stale(run: Evidence) -> Iterator[Account]:
             still = f"{code(name)} is still {value(step.before[name])}, from the loop on {line_of(loop.start)}"
             why = "A loop variable keeps its last value after its loop."
             yield _cause(step, f"on {line_of(step)}, {still}. {text}", why, "Use each loop's own variable in its body.")
-        elif len(loop.passes) > 1 and _belongs_inside(step, origin, loop, run):
+        elif len(loop.passes) > 1 and _belongs_inside(name, step, origin, loop, run):
             text = f"{line_of(step)} is outside the loop on {line_of(loop.start)}, so it runs only after all"
             text += f" {len(loop.passes)} passes, with the last value of {code(name)}"
             why = "Only the indented lines under a loop's header are repeated."
-            yield _cause(step, text, why, "Check which lines belong in the loop.", step.communicates)
+            receives = any(note["kind"] == "recv" for note in step.notes)
+            yield _cause(step, text, why, "Check which lines belong in the loop.", receives)
 
 
 def _overwrites(name: str, origin: Step, reader: Step) -> Iterator[Step]:
@@ -159,7 +160,7 @@ def _other_counter(name: str, own: Loop, ended: Loop, run: Evidence) -> str:
     return f"The loop on {line_of(own.start)} counts {code(counters[0])}" * (unused or not beside)
 
 
-def _belongs_inside(step: Step, origin: Step, loop: Loop, run: Evidence) -> bool:
+def _belongs_inside(name: str, step: Step, origin: Step, loop: Loop, run: Evidence) -> bool:
     """Whether a step after a loop has the message that each pass lacks, or is the only use of what each pass makes."""
     if isinstance(step.node, (ast.Return, *LOOPS, ast.If)) or step.node not in [
         *loop.node.orelse,
@@ -169,8 +170,18 @@ def _belongs_inside(step: Step, origin: Step, loop: Loop, run: Evidence) -> bool
     kinds = [note["kind"] for one in loop.steps for note in one.notes]
     if kinds.count("send") and not kinds.count("recv") and any(note["kind"] == "recv" for note in step.notes):
         return run.rank.finished and len(run.rank.events("send")) > len(run.rank.events("recv"))
+    if _may_accumulate(name, origin, loop):
+        return False
     earlier = [one for one in loop.steps if one.node is origin.node and one is not origin]
     return origin.communicates and bool(earlier) and all(map(run.flow.dead_end, earlier))
+
+
+def _may_accumulate(name: str, origin: Step, loop: Loop) -> bool:
+    """Whether a variable is given an initial value, as a total is that rightly gets used only after its loop."""
+    if name in loop.start.before:
+        return True
+    initial = origin.origin(name)
+    return name in origin.reads and initial is not None and not initial.communicates
 
 
 def _cut_short(run: Evidence) -> Iterator[Account]:

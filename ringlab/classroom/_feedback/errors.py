@@ -2,7 +2,10 @@
 
 import ast
 import difflib
+import itertools
 import re
+from collections.abc import Iterator
+from dataclasses import dataclass
 from typing import Any
 
 from ...trace._expressions import UNKNOWN, code_of, evaluate, is_modulo, is_number, out_of_range, resolved
@@ -11,7 +14,7 @@ from ...verdicts._reasons import NO_SUCH_RANK, NOT_A_RANK
 from ...verdicts.wording import harmless
 from . import phrases
 from .account import Account, Focus
-from .execution import Rank, Step, contains, header_of, is_array, names_in, statements_of
+from .execution import Data, Execution, Rank, Step, contains, header_of, is_array, names_in, statements_of
 from .phrases import code, line_of, sentence, value
 from .plain_words import in_plain_words, numpy_arguments, value_of
 
@@ -19,85 +22,243 @@ MAX_QUOTED = 50  # characters of a failing expression that is repeated in the se
 MAX_MESSAGE = 240  # characters of an exception's text
 
 
-def explain_exception(rank: Rank, many_ranks: bool = True) -> Account | None:
-    """Say what the failing expression of a rank's exception was given."""
+@dataclass(frozen=True)
+class _Failure:
+    """A rank's exception. `node` is the expression that raised it, if known, and `operands` are what that was given."""
+
+    execution: Execution
+    step: Step
+    error: Data
+    message: str
+    node: ast.expr | None
+    operands: list[ast.expr]
+
+    @property
+    def on_rank(self) -> str:
+        if self.execution.size == 1:
+            return ""
+        return f" on rank {self.step.rank}"
+
+    @property
+    def exception(self) -> str:
+        if not self.message:
+            return code(self.error["type"])
+        return code(f"{self.error['type']}: {self.message}")
+
+    @property
+    def raised(self) -> str:
+        """The sentence that says what was raised, and where."""
+        where = line_of(self.step)
+        if self.node and len(code_of(self.node)) < MAX_QUOTED:
+            where = f"on {where}, {code(self.node)}"
+        return sentence(f"{where} raised {self.exception}{self.on_rank}")
+
+
+def explain_exception(execution: Execution, rank: Rank) -> Account | None:
+    """Describe a rank's exception as the first kind of error that fits it."""
     step, error = rank.failing, rank.error
     if step is None:
         return None
-    who = f" on rank {rank.number}" * many_ranks
-    if error["instead"]:
-        did, *advice = error["instead"]
-        text = sentence(f"{line_of(step)} {did}: {'; '.join(advice)}")
-        return Account(Focus(step), [text], "", sentence(advice[0]) if advice else "", step.line)
     message = harmless(error["text"].partition("\n")[0], MAX_MESSAGE)
     node = step.node_at(step.raised)
-    where = f"on {line_of(step)}, {code(node)}" if node and len(code_of(node)) < MAX_QUOTED else line_of(step)
-    raised = sentence(f"{where} raised {code(error['type'] + f': {message}' * bool(message))}{who}")
-    if isinstance(step.node, ast.Raise):
-        return Account(Focus(step), [raised])
-    if error["type"] in ("NameError", "UnboundLocalError") and (quoted := re.search(r"'(\w+)'", message)):
-        return _undefined(step, quoted[1])
-    operands = _operands(node, step) if node else [part for part in header_of(step.node) if isinstance(part, ast.expr)]
-    if isinstance(step.node, ast.For) and node is None and "unpack" not in message:
-        operands = [step.node.iter]
-    if isinstance(node, ast.Subscript) and (missing := out_of_range(node, step.before)):
-        whole = node.value
-        facts = phrases.working(step, [node.slice, *([whole] if _was_built_here(whole, step) else [])])
-        wraps = any(is_modulo(one) for _, one in phrases.expressions_behind(step, [node.slice]))
-        fix = "" if wraps else f"Compare the index with the length of {code(whole)}."
-        fix += " In a ring, indices wrap around, which `%` does." * (not wraps and "recv" in step.frame.root.parameters)
-        tested = step.loops[-1][0].start.reads if step.loops else []
-        if any(name.id in tested and phrases.updated_first(name.id, step) for name in names_in(node.slice)):
-            fix = "Check the order of those two lines."
-        if isinstance(held := evaluate(whole, step.before), dict) and held.get("len") == 0:
-            fix = f"An index reaches only items that exist. Create {code(whole)} with its items, as in `[None] * p`."
-        text = sentence(f"{line_of(step)} asks for {missing} (IndexError{who})")
-        return Account(Focus(step, [node.slice]), [text, *facts], "", fix)
-    if error["type"] == "AttributeError" and isinstance(node, ast.Attribute) and error["near"]:
-        text = f"{code(node.value)} has no {code(node.attr)}. The closest name that it has is {code(error['near'][0])}."
-        return Account(
-            Focus(step),
-            [raised, text],
-            "",
-            f"Did you mean {code(error['near'][0])}?",
-            step.line * (shown(value_of(node.value, step)) in ("a Comm", "a module")),
-        )
-    if error["reason"] == NO_SUCH_RANK and isinstance(node, ast.Call) and len(node.args) == 2:  # the data is fine
-        operands = [operands[0], operands[-1]]
-    if step.frame.caller and (passed := _passed_in(step, operands)):
-        outer, suspects = step.frame.caller, [one for one, _ in passed]
-        given = phrases.in_a_list(f"{_described(one, outer)}, for the parameter {code(name)}" for one, name in passed)
-        text = sentence(f"{line_of(outer)} passes {given} of {code(step.frame.node.name)}")
-        facts = [*_unfilled(outer, suspects), *phrases.working(outer, _indices_or_names(suspects))]
-        return Account(Focus(outer, _indices_or_names(suspects)), [text, *facts, raised])
-    suspects = _indices_or_names(
-        [one for one in operands if not (isinstance(one, ast.Subscript) and is_array(value_of(one, step)))]
+    operands = _failing_operands(step, node, message, error["reason"])
+    failure = _Failure(execution, step, error, message, node, operands)
+    return (
+        _disturbed_algorithm(failure)
+        or _error_with_advice(failure)
+        or _raise_statement(failure)
+        or _name_error(failure)
+        or _index_error(failure)
+        or _attribute_error(failure)
+        or _bad_argument(failure)
+        or _bad_operands(failure)
     )
-    swapped = error["reason"] == NOT_A_RANK and is_array(value_of(operands[-1], step))
-    misuse = swapped or re.search(r"argument(s|\b.*missing)|missing.*argument", message)
-    origins = [] if misuse else phrases.working(step, suspects)[-2:]
-    untold = [one for one in operands if not any(f"{code(one)} is" in text for text in origins)]
-    unfilled = _unfilled(step, operands)
+
+
+def _failing_operands(step: Step, node: ast.expr | None, message: str, reason: str | None) -> list[ast.expr]:
+    if node is None:
+        if isinstance(step.node, ast.For) and "unpack" not in message:
+            return [step.node.iter]
+        return [part for part in header_of(step.node) if isinstance(part, ast.expr)]
+    operands = _operands(node, step)
+    if reason == NO_SUCH_RANK and isinstance(node, ast.Call) and len(node.args) == 2:  # the data is fine
+        return [operands[0], operands[-1]]
+    return operands
+
+
+def _disturbed_algorithm(failure: _Failure) -> Account | None:
+    """A built-in algorithm raised after its messages got mixed up with the student's, so its call is not at fault."""
+    if not failure.error["in_algorithm"]:
+        return None
+    for step, kind in _crossed_messages(failure.execution):
+        raised = f"a built-in algorithm raised {failure.exception}{failure.on_rank}"
+        crossed = f"the `{kind}` on {line_of(step)} exchanges a message with a built-in algorithm on another rank"
+        why = "Messages between two ranks arrive in order, whether your code or the algorithm sent them."
+        fix = "Match each of your own sends with a receive of your own."
+        return Account(Focus(step), [sentence(raised), sentence(crossed)], why, fix)
+    return None
+
+
+def _crossed_messages(execution: Execution) -> Iterator[tuple[Step, str]]:
+    """Yield the student's own sends and receives that have a built-in algorithm at their other end."""
+    for sender, receiver in itertools.permutations(execution.ranks.values(), 2):
+        sends = [(step, note) for step, note in sender.events("send") if note.get("peer") == receiver.number]
+        receives = [(step, note) for step, note in receiver.events("recv") if note.get("peer") == sender.number]
+        for ends in zip(sends, receives):
+            own = [(step, note["kind"]) for step, note in ends if "delegated" not in note]
+            if len(own) == 1:
+                yield own[0]
+
+
+def _error_with_advice(failure: _Failure) -> Account | None:
+    """The exception itself says what to do instead."""
+    if not failure.error["instead"]:
+        return None
+    step = failure.step
+    did, *advice = failure.error["instead"]
+    text = sentence(f"{line_of(step)} {did}: {'; '.join(advice)}")
+    fix = sentence(advice[0]) if advice else ""
+    return Account(Focus(step), [text], fix=fix, guilty=step.line)
+
+
+def _raise_statement(failure: _Failure) -> Account | None:
+    if not isinstance(failure.step.node, ast.Raise):
+        return None
+    return Account(Focus(failure.step), [failure.raised])
+
+
+def _name_error(failure: _Failure) -> Account | None:
+    quoted = re.search(r"'(\w+)'", failure.message)
+    if failure.error["type"] not in ("NameError", "UnboundLocalError") or not quoted:
+        return None
+    step, name = failure.step, quoted[1]
+    uses = [one for node in statements_of(step.frame.node) for one in names_in(node) if one.id == name]
+    assignments = sorted({one.lineno for one in uses if isinstance(one.ctx, ast.Store)})
+    if not assignments:
+        return _undefined(step, name)
+    return _shadowed(step, name, assignments) or _unassigned(step, name, assignments)
+
+
+def _index_error(failure: _Failure) -> Account | None:
+    step, node = failure.step, failure.node
+    if not isinstance(node, ast.Subscript):
+        return None
+    missing = out_of_range(node, step.before)
+    if not missing:
+        return None
+    to_explain = [node.slice]
+    if _was_built_here(node.value, step):
+        to_explain.append(node.value)
+    text = sentence(f"{line_of(step)} asks for {missing} (IndexError{failure.on_rank})")
+    facts = phrases.working(step, to_explain)
+    return Account(Focus(step, [node.slice]), [text, *facts], fix=_index_advice(step, node))
+
+
+def _index_advice(step: Step, node: ast.Subscript) -> str:
+    held = evaluate(node.value, step.before)
+    if isinstance(held, dict) and held.get("len") == 0:
+        return f"An index reaches only items that exist. Create {code(node.value)} with its items, as in `[None] * p`."
+    if step.loops:
+        loop, _ = step.loops[-1]
+        tested = [name.id for name in names_in(node.slice) if name.id in loop.start.reads]
+        if any(phrases.updated_first(name, step) for name in tested):
+            return "Check the order of those two lines."
+    if any(is_modulo(one) for _, one in phrases.expressions_behind(step, [node.slice])):
+        return ""
+    advice = f"Compare the index with the length of {code(node.value)}."
+    if "recv" in step.frame.root.parameters:
+        advice += " In a ring, indices wrap around, which `%` does."
+    return advice
+
+
+def _attribute_error(failure: _Failure) -> Account | None:
+    """The object has an attribute with a similar name."""
+    step, node = failure.step, failure.node
+    if not isinstance(node, ast.Attribute) or not failure.error["near"]:
+        return None
+    closest = code(failure.error["near"][0])
+    text = f"{code(node.value)} has no {code(node.attr)}. The closest name that it has is {closest}."
+    guilty = 0
+    if shown(value_of(node.value, step)) in ("a Comm", "a module"):  # any other object may itself be the mistake
+        guilty = step.line
+    return Account(Focus(step), [failure.raised, text], fix=f"Did you mean {closest}?", guilty=guilty)
+
+
+def _bad_argument(failure: _Failure) -> Account | None:
+    """A helper fails on nothing but what its caller passed."""
+    step, caller = failure.step, failure.step.frame.caller
+    if caller is None:
+        return None
+    passed = _passed_in(step, failure.operands)
+    if not passed:
+        return None
+    arguments = [argument for argument, _ in passed]
+    suspects = _indices_or_names(arguments)
+    given = phrases.in_a_list(f"{_described(one, caller)}, for the parameter {code(name)}" for one, name in passed)
+    text = sentence(f"{line_of(caller)} passes {given} of {code(step.frame.node.name)}")
+    facts = [*_unfilled(caller, arguments), *phrases.working(caller, suspects)]
+    return Account(Focus(caller, suspects), [text, *facts, failure.raised])
+
+
+def _bad_operands(failure: _Failure) -> Account:
+    """Any other error: give the values of the operands, and where they come from."""
+    step = failure.step
+    suspects = _indices_or_names([one for one in failure.operands if not _selects_array(one, step)])
+    problem, fix = _problem_and_advice(failure)
+    facts = _operand_facts(failure, suspects, problem)
+    lead = _unfilled(step, failure.operands)
+    if problem:
+        lead.insert(0, sentence(f"on {line_of(step)}, {problem}"))
+        why = sentence(problem)
+    elif failure.node:
+        why = f"Python cannot complete {code(failure.node)} with those values."
+    else:
+        why = "Python cannot complete that line with those values."
+    if lead:
+        return Account(Focus(step, suspects), [*lead, *facts, failure.raised], why, fix)
+    return Account(Focus(step, suspects), [failure.raised, *facts], why, fix)
+
+
+def _selects_array(node: ast.expr, step: Step) -> bool:
+    return isinstance(node, ast.Subscript) and is_array(value_of(node, step))
+
+
+def _problem_and_advice(failure: _Failure) -> tuple[str, str]:
+    """Return what the operands show to be wrong, and advice. Either may be empty."""
+    step, node = failure.step, failure.node
+    problem, advice = in_plain_words(node, failure.operands, step, failure.message, failure.error["reason"])
+    if problem or failure.error["type"] != "TypeError" or not isinstance(node, ast.Call):
+        return problem, advice
+    arguments = numpy_arguments(node, step)
+    if not arguments:
+        return "", advice
+    problem = f"{code(node.func)} takes {arguments}"
+    function = code_of(node.func)
+    if function == "np.sum":
+        return problem, "To add two arrays element by element, write `+`."
+    return problem, f"Compare that with {code(f'help({function})')}."
+
+
+def _operand_facts(failure: _Failure, suspects: list[ast.expr], problem: str) -> list[str]:
+    """Give the origins of the suspects, and the values of the operands that no other sentence has."""
+    step = failure.step
+    malformed = _is_malformed_call(failure)
+    origins = []
+    if not malformed:
+        origins = phrases.working(step, suspects)[-2:]
+    said = "\n".join([problem, *origins])
+    untold = [one for one in failure.operands if f"{code(one)} is" not in said]
     facts = [*_operand_values(step, untold), *origins]
-    facts = facts or _operand_values(step, [ast.Name(name) for name in step.reads if not misuse])
-    plain, fix = in_plain_words(node, operands, step, message, error["reason"])
-    if (
-        not plain
-        and error["type"] == "TypeError"
-        and isinstance(node, ast.Call)
-        and (bound := numpy_arguments(node, step))
-    ):
-        plain, fix = f"{code(node.func)} takes {bound}", f"Compare that with {code(f'help({code_of(node.func)})')}."
-        fix = "To add two arrays element by element, write `+`." if code_of(node.func) == "np.sum" else fix
-    lead = [sentence(f"on {line_of(step)}, {plain}")] if plain else []
-    if plain:  # it has the values that matter
-        told = [one for one in untold if f"{code(one)} is" in plain or f"{code(one)} has no" in plain]
-        facts = [*_operand_values(step, [one for one in untold if one not in told]), *origins]
-    lead += unfilled
-    why = (
-        sentence(plain) if plain else f"Python cannot complete {code(node) if node else 'that line'} with those values."
-    )
-    return Account(Focus(step, suspects), [*lead, *facts, raised] if lead else [raised, *facts], why, fix)
+    if facts or problem or malformed:
+        return facts
+    return _operand_values(step, [ast.Name(name) for name in step.reads])
+
+
+def _is_malformed_call(failure: _Failure) -> bool:
+    """Whether the number or the order of the arguments is wrong, so that their origins do not matter."""
+    if failure.error["reason"] == NOT_A_RANK and is_array(value_of(failure.operands[-1], failure.step)):
+        return True
+    return bool(re.search(r"argument(s|\b.*missing)|missing.*argument", failure.message))
 
 
 def _shadowed(step: Step, name: str, lines: list[int]) -> Account | None:
@@ -129,38 +290,34 @@ def _shadowed(step: Step, name: str, lines: list[int]) -> Account | None:
     return Account(Focus(step), [sentence(text), symptom], why, fix)
 
 
+def _unassigned(step: Step, name: str, lines: list[int]) -> Account:
+    """None of the `lines` that assign to a local variable has run yet."""
+    text = f"{line_of(step)} uses {code(name)} before it has a value: it is set only on line {phrases.in_a_list(lines)}"
+    sentences = [sentence(f"{text} (UnboundLocalError)")]
+    tests = [one for one in step.frame.steps if isinstance(one.node, ast.If) and one.entered is not None]
+    skipped = [one for one in tests if one.line < lines[0] <= (one.node.end_lineno or 0)]
+    if skipped:
+        sentences.append(sentence(f"on rank {step.rank}, that line was skipped: {phrases.condition(skipped[-1])}"))
+    sentences += _unused_counter(step, name)
+    return Account(Focus(step), sentences, fix=f"Set {code(name)} before {line_of(step)} runs.")
+
+
+def _unused_counter(step: Step, name: str) -> list[str]:
+    """For a name as short as a counter's, mention the innermost loop that does not use its own counter."""
+    if len(name) > 2:
+        return []
+    for loop, _ in reversed(step.loops):
+        if not isinstance(loop.node, ast.For) or not loop.passes:  # the header itself may have raised
+            continue
+        counters = loop.passes[0].binds
+        used = {one.id for part in loop.node.body for one in names_in(part)}
+        if counters and counters[0] not in used:
+            return [f"The loop on {line_of(loop.start)} counts {code(counters[0])}."]
+    return []
+
+
 def _undefined(step: Step, name: str) -> Account:
-    stores = [
-        one for node in statements_of(step.frame.node) for one in names_in(node) if isinstance(one.ctx, ast.Store)
-    ]
-    lines = sorted({one.lineno for one in stores if one.id == name})
-    if lines and (shadowed := _shadowed(step, name, lines)):
-        return shadowed
-    counters = [(loop, loop.passes[0].binds) for loop, _ in step.loops if isinstance(loop.node, ast.For)]
-    unused = [
-        (loop, names[0])
-        for loop, names in counters
-        if names and not any(names[0] == one.id for part in loop.node.body for one in names_in(part))
-    ]
-    counts = [
-        f"The loop on {line_of(loop.start)} counts {code(counter)}." for loop, counter in unused[-1:] if len(name) < 3
-    ]
-    if lines:
-        text = (
-            f"{line_of(step)} uses {code(name)} before it has a value: it"
-            f" is set only on line {phrases.in_a_list(lines)}"
-        )
-        tests = [one for one in step.frame.steps if isinstance(one.node, ast.If) and one.entered is not None]
-        skipped = [one for one in tests if one.line < lines[0] <= (one.node.end_lineno or 0)]
-        facts = [
-            sentence(f"on rank {step.rank}, that line was skipped: {phrases.condition(one)}") for one in skipped[-1:]
-        ]
-        return Account(
-            Focus(step),
-            [sentence(f"{text} (UnboundLocalError)"), *facts, *counts],
-            "",
-            f"Set {code(name)} before {line_of(step)} runs.",
-        )
+    counts = _unused_counter(step, name)
     known = [one for one in step.before if one not in step.frame.outer]
     near = difflib.get_close_matches(name, known, 1) or [one for one in known if one.lower() == name.lower()]
     text = (

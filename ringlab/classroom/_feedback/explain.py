@@ -10,6 +10,7 @@ from typing import Any
 
 from ...trace._source_text import has_changed
 from ...verdicts import RinglabError
+from ...verdicts._best_effort import best_effort
 from ...verdicts.locations import file_name
 from . import errors, symptoms, waits
 from .account import Account, Focus
@@ -17,7 +18,7 @@ from .causes import Evidence, find_cause
 from .example import Example
 from .execution import Execution, Rank
 from .phrases import code, sentence
-from .repeat import Job, Repeat, best_effort, repeat
+from .repeat import Job, Repeat, repeat
 from .report import Report
 from .table import Style, build_table
 
@@ -171,7 +172,7 @@ def _symptom(attempt: Attempt, execution: Execution, rank: Rank) -> Account | No
     found = waits.explain_wait(execution, rank, attempt.verdict)
     found = found or (attempt.locate(execution, rank) if attempt.locate else None)
     if rank.failing and attempt.verdict != "MISMATCH":
-        found = found or errors.explain_exception(rank, execution.size > 1)
+        found = found or errors.explain_exception(execution, rank)
     if found or not rank.finished:
         return found and replace(found, has_symptom=found.has_symptom or not execution.is_complete)
     return (attempt.event and symptoms.at_event(rank, *attempt.event)) or symptoms.at_return(execution, rank)

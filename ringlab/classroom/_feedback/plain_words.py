@@ -7,7 +7,7 @@ import re
 
 import numpy as np
 
-from ...trace._expressions import code_of, evaluate, is_modulo, is_number
+from ...trace._expressions import code_of, evaluate, is_modulo
 from ...trace._values import kind_of
 from ...verdicts._reasons import NO_SUCH_RANK, NOT_PLAIN
 from . import phrases
@@ -41,8 +41,7 @@ def in_plain_words(
             plain = f"{code(node)} has the rank first and the data second" * swapped
             return plain, "The calls are `send(data, to)` and `recv(source)`, where `to` and `source` are rank numbers."
         wraps = any(is_modulo(one) for _, one in phrases.expressions_behind(step, operands[-1:]))
-        plain = f"{code(operands[-1])} is {value(values[-1])}, which is not one of the ranks" * is_number(values[-1])
-        return plain, "Rank numbers wrap around in a ring: after the last comes 0, and before 0 the last." * (not wraps)
+        return "", "Rank numbers wrap around in a ring: after the last comes 0, and before 0 the last." * (not wraps)
     floats = [one for one, held in zip(operands, values) if isinstance(held, float)]
     if floats and re.search("integer|indices", message):
         behind = (part for _, one in phrases.expressions_behind(step, floats) for part in ast.walk(one))

@@ -23,6 +23,7 @@ from ...ranks.worker.failures import describe_exception
 from ...ranks.worker.traces_left import is_learners
 from ...trace._values import snapshot
 from ...trace.source import is_algorithm
+from ...verdicts._best_effort import best_effort, logs_errors
 from .statement_starts import layout_of
 
 MAX_STEPS = 600  # per rank
@@ -93,6 +94,7 @@ class Recorder:
             threading.settrace(None)
             Recorder.active = None
 
+    @logs_errors
     def _on_call(self, frame: FrameType, event: str, _: object) -> Any:
         code = frame.f_code
         own, caller = _is_students(code.co_filename), self.open.get(frame.f_back)  # type: ignore[arg-type]
@@ -132,6 +134,7 @@ class Recorder:
         return call and call.on_event
 
 
+@logs_errors
 def note(kind: str, **facts: Any) -> Data:
     """Attach an event, such as a message, to the line that is running. Does nothing if no recorder is."""
     event: Data = {"kind": kind}
@@ -177,6 +180,7 @@ class _Call:
         if len(step["calls"]) < MAX_CALLS:
             step["calls"].append(self.data)
 
+    @logs_errors
     def on_event(self, frame: FrameType, event: str, value: Any) -> Any:
         if event == "return" and _returns(frame):
             self.data |= {"result": snapshot(value), "new": not any(value is one for one in self._given)}
@@ -200,6 +204,7 @@ class _OpenFrame:
         log.frames.append(self.data)
         log.stack.append(self)
 
+    @logs_errors
     def on_event(self, frame: FrameType, event: str, value: Any) -> Any:
         log = self.log
         if log.end:
@@ -280,7 +285,10 @@ def _describe(error: Any) -> Data:
     told = describe_exception(error)
     near = []
     if type(error) is AttributeError and type(error.name) is str:
-        with contextlib.suppress(Exception):
+        with best_effort():
             names = [name for name in object.__dir__(error.obj) if not name.startswith("_")]
             near = difflib.get_close_matches(error.name.lower(), names, 1, 0.75)
-    return {key: told[key] for key in ("type", "text", "instead", "reason")} | {"near": near}
+    frames = traceback.walk_tb(vars(BaseException)["__traceback__"].__get__(error))
+    in_algorithm = any(is_algorithm(frame.f_code.co_filename) for frame, _ in frames)
+    facts = {key: told[key] for key in ("type", "text", "instead", "reason")}
+    return facts | {"near": near, "in_algorithm": in_algorithm}

@@ -3,7 +3,6 @@
 import contextlib
 import io
 import json
-import logging
 import sys
 import threading
 import warnings
@@ -18,7 +17,8 @@ from ...ranks.supervision.reports import Story
 from ...ranks.supervision.supervisor import Supervisor
 from ...ranks.worker.alone import alone, noting
 from ...runs.warm import single_world
-from ...verdicts import Deadlock, RinglabError, given
+from ...verdicts import Deadlock, RankException, RinglabError, given
+from ...verdicts._best_effort import best_effort, log_error
 from ...wires.record import CURRENT, Block
 from ...wires.virtual.failure import RankFailed
 from .execution import Execution
@@ -47,15 +47,6 @@ def capturing_prints() -> Iterator[io.StringIO]:
         yield printed
 
 
-@contextlib.contextmanager
-def best_effort() -> Iterator[None]:
-    """Code that the analysis cannot follow must not cost the student their verdict."""
-    try:
-        yield
-    except Exception:
-        logging.getLogger(__name__).debug("could not explain a recorded run", exc_info=True)
-
-
 def run_job(job: Job, args: Sequence[Any], ranks: int, limits: Any, record: Collection[int] = (), **how: Any) -> Any:
     """Return the reply of a worker that has run the job. Raises `RinglabError` if it dies or times out."""
     shipped = ship((job, tuple(args)), ("the function", "argument"), ranks)
@@ -80,7 +71,9 @@ def repeat(
     with capturing_prints() as printed, warnings.catch_warnings(action="ignore"):
         try:
             reply = run_job(job, args, ranks, limits, recorded, endless=endless, only_call=call)
-        except RinglabError:
+        except RinglabError as error:
+            if isinstance(error, RankException):  # the job itself failed: an answer's exceptions are in the logs
+                log_error(error)
             return Repeat(None, printed.getvalue())
     with best_effort():
         return Repeat(

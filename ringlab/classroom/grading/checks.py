@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from ...verdicts import BadInput, NoResource, RinglabError, StartupFailed
+from ...verdicts._best_effort import log_error
 from ...verdicts._reasons import UNSENDABLE
 from ...verdicts.locations import Line
 from .. import exercises
@@ -155,6 +156,7 @@ class Run(ast.NodeTransformer):
             except RinglabError:
                 raise
             except Exception as error:
+                log_error(error)
                 raise CheckFailed(f"{type(error).__name__}: {error}") from error
         else:
             outcome = check(*args, **options)

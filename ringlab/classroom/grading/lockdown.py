@@ -16,6 +16,7 @@ import subprocess
 import sys
 
 from ...trace.source import PACKAGE
+from ...verdicts._best_effort import open_error_log
 
 # Name and number on x86_64 and on aarch64; - where there is no such call.
 REFUSED = """
@@ -69,6 +70,7 @@ def lock():
     """Refuse all that is listed above, in this process and for good. OSError when the system does not let us."""
     if _locked or not available():
         return
+    open_error_log()
     column, architecture = MACHINES[platform.machine()]
     program = b"".join(struct.pack("HBBI", *step) for step in _filter(column, architecture))
     steps = ctypes.create_string_buffer(program, len(program))

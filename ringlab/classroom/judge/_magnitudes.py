@@ -1,10 +1,13 @@
 """Tell a decoder that has the wrong scale from a format that is merely coarse or biased."""
 
 import contextlib
+import functools
 from collections.abc import Callable
 from typing import Any
 
 import numpy as np
+
+from ...verdicts._best_effort import best_effort
 
 Vector = Any
 RoundTrip = Callable[[Vector], Vector]
@@ -13,12 +16,24 @@ DRAWS = 16
 SLACK = 0.02  # relative; more than the spacing of a ramp, and than the rounding of a scale to 16 bits
 
 
+class _Refused(Exception):
+    """The student's format fails on an input. It has to take only the check's gradients."""
+
+
+def _try_format(round_trip: RoundTrip, x: Vector) -> Vector:
+    try:
+        return round_trip(x)
+    except Exception as error:
+        raise _Refused from error
+
+
 def wrong_factor(round_trip: RoundTrip, size: int, x: Vector, decoded: Vector) -> float | None:
     """Return the size of the nonzero `decoded` values relative to `x`, if rounding cannot explain it."""
     if not decoded.any():
         return None
     factor, wrong = float(abs(decoded).sum() / abs(x[decoded != 0]).sum()), is_misscaled(x, decoded)
-    with contextlib.suppress(Exception):  # a format has to take only the check's gradients
+    round_trip = functools.partial(_try_format, round_trip)
+    with best_effort(), contextlib.suppress(_Refused):
         if wrong:
             equal = round_trip(np.resize(np.array([2, -2], np.float32), size))
             is_exact = equal.any() and np.allclose(abs(equal[equal != 0]), 2, rtol=SLACK)

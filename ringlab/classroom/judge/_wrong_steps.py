@@ -149,7 +149,7 @@ def _stale_data(rank: Rank, seen: Seen) -> Account | None:
     for before, move in itertools.pairwise(moves):
         if before.letter == "A" and move.send is not None and move.sent == before.slot:
             (step, sent), (adding, change) = event_at(rank, move.send.place), storing_step(rank, before.recv.place)
-            if change and _fill(sent["value"]) != _fill(change["now"]) and (data := _data_in(step)):
+            if change and _fill(sent["value"]) not in (None, _fill(change["now"])) and (data := _data_in(step)):
                 text = (
                     f"in round {move.send.round}, {line_of(step)} sends"
                     f" {code(data[0])}, which holds {_number(sent['value'])},"
@@ -368,6 +368,8 @@ def _wrong_arithmetic(rank: Rank, seen: Seen, finding: Finding, what: str) -> Ac
     for step, note in rank.events("recv", "change"):
         if note["kind"] == "recv":
             received = _fill(note["value"])
+            if received is None and not odd:  # as with a label: a correct addition would look odd too
+                return only_the_result(rank, finding)
         elif (
             received is None
             or None in (was := _fill(note["was"]), now := _fill(note["now"]))
