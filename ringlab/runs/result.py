@@ -4,6 +4,7 @@ from typing import TYPE_CHECKING
 
 from ..ranks.backend import backend_of
 from ..trace.trace import Trace
+from ..verdicts._spellings import RUN_NAMES, suggests
 from ..verdicts.compat import accepts_old_call, run_arguments
 from ..verdicts.wording import plural
 from . import recording
@@ -14,6 +15,7 @@ else:
     from functools import cached_property
 
 
+@suggests(RUN_NAMES)
 @accepts_old_call(run_arguments)
 class Run:
     """The result of `rl.run`.

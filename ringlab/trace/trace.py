@@ -4,12 +4,15 @@ import functools
 from typing import Any
 
 from ..verdicts import BadInput, given
+from ..verdicts._spellings import TRACE_NAMES, suggests
+from ..verdicts.door import door
 from ..verdicts.wording import plural
 from . import order
 from .events import chunk_name, slots
 from .phases import phase_names
 
 
+@suggests(TRACE_NAMES)
 class Trace:
     """The record of one run, from `run.trace` or `rl.load`. A chunk's terms are the ranks whose data it holds.
 
@@ -270,6 +273,7 @@ class Trace:
         """The standard names of this run's phases, such as {"adding": "reduce-scatter", "copying": "all-gather"}."""
         return phase_names(self)
 
+    @door
     def table(self, round=None, values=False):
         """Return the messages of the run as text, round by round.
 

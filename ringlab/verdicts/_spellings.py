@@ -1,0 +1,215 @@
+"""What PyTorch, NumPy, mpi4py and plotting libraries call things, so that an error can name ringlab's spelling.
+
+None of these spellings is accepted. A key lists several, which match whatever their case and underscores.
+"""
+
+from collections.abc import Callable, Collection, Mapping
+from typing import TypeVar
+
+Class = TypeVar("Class", bound=type)
+
+# For each group of keywords, ours in order of preference. The first that the function has is suggested.
+_KEYWORDS = {
+    "p np ranks world_size nprocs nproc nproc_per_node num_procs procs processes num_processes n_processes nranks "
+    "num_ranks workers n_workers num_workers max_workers maxprocs nodes gpus n_gpus num_gpus devices": "ranks p",
+    "size sizes": "size nbytes",
+    "s bytes num_bytes size_bytes message_size msg_size buffer_size": "nbytes",
+    "numel count length shape elements n_elements num_elements": "size",
+    "backend transport": "wire",
+    "x a data values array arrays tensor tensors input inputs input_tensor input_list input_tensor_list scatter_list "
+    "gradients grads obj sendobj sendbuf": "inputs data x part parts",
+    "tensor buf buffer buffers": "inputs x out",
+    "recvbuf output output_tensor": "out",
+    "dest destination": "dst root",
+    "src dst source root_rank": "root",
+    "reduce_op reduction operation reduce average": "op",
+    "f fn func function target algorithm algorithms algo alg method": "algorithm algorithms program f names",
+    "collective": "what algorithm",
+    "latency": "alpha",
+    "dtype dtypes datatype precision format formats": "dtype dtypes",
+    "fault faults compress compression compressor hook comm_hook": "wraps",
+    "step": "round frame",
+    "hostfile": "hosts",
+    "random_state rng generator": "seed",
+}
+# Keywords that need more than a new name. The advice applies to a function that has the argument in the inner key.
+_KEYWORD_ADVICE = {
+    "dtype datatype precision format fp16 half acc_dtype reduce_dtype comm_dtype": {
+        "accumulate": 'accumulate="fp16" sends and adds in that format; wire_dtype="fp16" only sends in it',
+        "wire_dtype": "wire_dtype= sets the format of the messages",
+        "program": 'choose the format in the program, as in comm.allreduce(x, accumulate="fp16")',
+        "same_bits": 'to try one format, use rl.run(f, accumulate="fp16")',
+        "nbytes": "nbytes= is the number of elements times their size: 2 bytes for fp16, 4 for fp32",
+    },
+    "n": {
+        "inputs": "ranks= is the number of ranks, and size= the number of elements per rank",
+        "ranks": "ranks= is the number of ranks",
+        "p": "p= is the number of ranks",
+    },
+    "size": {"program": "ranks= is the number of ranks", "same_bits": "ranks= lists the numbers of ranks to try"},
+    "numel count": {"nbytes": "nbytes= is the number of elements times their size in bytes"},
+    "nbytes bytes": {"size": "size= is the number of elements per rank, of 8 bytes each"},
+    "bandwidth bw": {"beta": "use beta=1 / bandwidth, with the bandwidth in bytes per second"},
+    "alpha beta latency bandwidth bw": {"network": "use network=rl.Network(alpha=latency, beta=1 / bandwidth)"},
+    "inputs data tensor tensors": {
+        "program": "pass data as args=(data,), and take data[comm.rank] in the program",
+        "same_bits": "rl.check makes its own inputs; rl.run(f, inputs) takes yours",
+    },
+    "tensor buf recvbuf": {"src": "the message is returned, as in x = recv(src)"},
+    "sendtag recvtag": {"src": "tag= applies to both messages"},
+    "ranks p world_size data": {"drift": "measure first: rl.drift_curves(rl.numerics.measure_drift(ranks=[2, 4, 8]))"},
+    "kwargs": {"program": "pass the arguments by position, as args=(...)"},
+    "axis dim": {"inputs": "the sum is over the ranks, which are the first axis of inputs="},
+    "trace verbose": {"wraps": "every run is traced: print(run.trace.table(values=True))"},
+    "servers columns": {"wraps": "give an algorithm its options with functools.partial"},
+}
+COMM_KEYWORDS = {
+    "async_op": "comm.iallreduce, comm.isend and comm.irecv return a request with wait()",
+    "group comm": "call it on the group's own communicator, from comm.split(color)",
+    "tensor_list gather_list output_tensor_list": "the result is returned",
+}
+
+_OPERATIONS = {
+    "sum add +": "sum",
+    "mean avg average": "mean",
+    "max maximum amax": "max",
+    "min minimum amin": "min",
+    "prod product multiply mul *": "prod",
+    "band bitwise_and": "band",
+    "bor bitwise_or": "bor",
+    "bxor bitwise_xor": "bxor",
+}
+
+COMM_NAMES = {
+    "rank get_rank local_rank": "comm.rank",
+    "size get_size world_size get_world_size nprocs ranks": "comm.size",
+    "allreduce": "comm.allreduce(x), which returns the result; out=x reduces in place",
+    "iallreduce allreduce_async": "comm.iallreduce(x)",
+    "reduce": "comm.reduce(x, op, root)",
+    "reduce_scatter reduce_scatter_block reduce_scatter_tensor reduce_scatter_single": (
+        'comm.reduce_scatter(x, order="rank")'
+    ),
+    "all_gather allgatherv all_gather_into_tensor all_gather_single": 'comm.all_gather(part, order="rank")',
+    "all_gather_object": "comm.broadcast(comm.gather(x))",
+    "broadcast bcast broadcast_object_list": "comm.broadcast(x, root)",
+    "gather gatherv gather_object": "comm.gather(x, root)",
+    "scatter scatterv scatter_object_list": "comm.scatter(parts, root)",
+    "all_to_all alltoallv all_to_all_single": "comm.all_to_all(parts)",
+    "send ssend bsend send_object_list": "comm.send(x, dst)",
+    "recv receive recv_object_list": "comm.recv(src), which returns the message",
+    "isend issend": "comm.isend(x, dst)",
+    "irecv": "comm.irecv(src)",
+    "sendrecv sendrecv_replace batch_isend_irecv": "comm.sendrecv(x, dst, src)",
+    "barrier monitored_barrier": "comm.barrier()",
+    "split new_group create_group dup": "comm.split(color)",
+}
+PACKAGE_NAMES = {
+    "allreduce": 'rl.run("ring", inputs), or comm.allreduce(x) in a program for rl.launch',
+    "allgather": 'rl.all_gather with rl.run, or comm.all_gather(part, order="rank") in a program for rl.launch',
+    "init init_process_group spawn comm_world mpi distributed dist": "rl.launch(program, ranks=4)",
+    "destroy_process_group finalize": "rl.close()",
+    "reduce_op sum avg mean max min": 'op="sum", "mean", "max" or "min"',
+    "float16 fp16 half bfloat16 bf16 float32 fp32 float64 fp64": 'a name or a NumPy dtype, as in accumulate="fp16"',
+    "simulate": 'rl.run("ring", wire="virtual", network="400G")',
+    "animate visualize": "rl.show(run)",
+    "drift plot_drift": "rl.show_drift() or rl.drift_curves()",
+    "cost_curves cost_curve plot_cost": "rl.curves()",
+} | {names: f"rl.launch(program), and in it {ours}" for names, ours in COMM_NAMES.items() if names != "allreduce"}
+COST_NAMES = {
+    "time predict estimate allreduce allreduce_time ring ring_time ring_allreduce tree star": (
+        "rl.cost.seconds(algorithm, p, nbytes, alpha, beta)"
+    ),
+    "steps latency": "rl.cost.rounds(algorithm, p)",
+    "bytes nbytes traffic volume": "rl.cost.bytes_per_rank(algorithm, p, nbytes)",
+    "bandwidth bus_bandwidth": "rl.cost.algbw or rl.cost.busbw",
+    "plot curve curves": "rl.curves()",
+}
+RUN_NAMES = {
+    "result results output value values data sum total numpy": "run.outputs, which has an array for each rank",
+    "steps num_steps n_steps num_rounds": "run.rounds, or run.trace.table(values=True) to see them",
+    "time elapsed duration": "run.seconds",
+    "bytes nbytes bytes_sent": "run.sent",
+    "world_size": "run.ranks",
+    "dtype": "run.accumulate for the sums, or run.wire_dtype for the messages",
+    "ok correct": "run.verdict, which is None if the outputs are correct",
+    "error drift": "rl.show_drift(inputs) for the rounding error, or run.verdict for a wrong result",
+    "table history log": "run.trace.table(values=True)",
+    "show plot animate": "rl.show(run)",
+    "save": 'run.trace.save("run.json"), or rl.show(run).save("run.html") for the animation',
+}
+TRACE_NAMES = {
+    "steps step messages": "trace.table(values=True), trace.events or trace.buffers(round)",
+    "to_dataframe to_pandas to_frame to_csv": "pandas.DataFrame(trace.events)",
+    "show plot animate": "rl.show(trace)",
+}
+TABLE_NAMES = {"plot show save savefig": "figure() for its chart, and figure().save(path) for a file"}
+FIGURE_NAMES = {
+    "savefig write_html write_image to_html to_image": 'save("name.svg"), which also writes .png and .html',
+    "show": 'display(figure) in a notebook, or figure.save("name.html") in a script',
+}
+CHART_NAMES = FIGURE_NAMES | {
+    "to_plotly plotly fig figure to_dict update_layout update_traces update_xaxes update_yaxes add_trace add_scatter": (
+        "plotly.graph_objects.Figure(chart.data, chart.layout) for a Plotly figure"
+    ),
+}
+
+
+def is_among(name: str, spellings: str) -> bool:
+    """Whether `name` is one of some space-separated spellings, ignoring case and inner underscores."""
+    if name.startswith("_"):
+        return False
+    return name.lower().replace("_", "") in spellings.lower().replace("_", "").split()
+
+
+def look_up(name: str, table: Mapping[str, str]) -> str:
+    """The first entry of `table` whose key lists `name`, or an empty string."""
+    return next((ours for spellings, ours in table.items() if is_among(name, spellings)), "")
+
+
+def keyword_advice(keyword: str, arguments: Collection[str]) -> str:
+    """What to write instead of `keyword` in a call of a function with these arguments, or an empty string."""
+    for spellings, candidates in _KEYWORDS.items():
+        for ours in candidates.split():
+            if ours in arguments and is_among(keyword, spellings):
+                return f"do you mean {ours}=?"
+    for spellings, cases in _KEYWORD_ADVICE.items():
+        for argument, advice in cases.items():
+            if argument in arguments and is_among(keyword, spellings):
+                return advice
+    return ""
+
+
+def operation_advice(op: object, known: Collection[str]) -> str:
+    """What to write instead of an operation such as "avg", `np.add`, `ReduceOp.SUM` or `MPI.SUM`."""
+    name = getattr(op, "__name__", None) or getattr(op, "name", op)
+    if isinstance(name, str):
+        ours = look_up(name.rpartition(".")[2], _OPERATIONS)
+        if ours in known:
+            return f'use op="{ours}"; the operations are {", ".join(known)}'
+    return f"use one of {', '.join(known)}"
+
+
+def no_attribute(owner: str, name: str, table: Mapping[str, str]) -> AttributeError:
+    """Python's error for a missing attribute of `owner`, with our spelling if `table` has one."""
+    text = f"{owner} has no attribute {name!r}"
+    if ours := look_up(name, table):
+        return AttributeError(f"{text}; use {ours}", name=name)  # without `obj`, Python adds no guess of its own
+    return AttributeError(text)
+
+
+def suggests(table: Mapping[str, str]) -> Callable[[Class], Class]:
+    """Decorate a class so that the error for a missing attribute names ours.
+
+    An editor would accept any attribute if it saw `__getattr__` in the class itself.
+    """
+
+    def missing(self: object, name: str) -> object:
+        if look_up(name, table):
+            raise no_attribute(f"{type(self).__name__!r} object", name, table)
+        return object.__getattribute__(self, name)  # raises the original error, which may be a property's
+
+    def decorate(cls: Class) -> Class:
+        cls.__getattr__ = missing  # type: ignore[attr-defined]
+        return cls
+
+    return decorate
