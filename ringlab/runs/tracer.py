@@ -27,7 +27,7 @@ from ..trace.source import calling_line, is_algorithm, is_builtin
 from ..verdicts import Deadlock
 from ..verdicts.locations import decode
 from ..wires._keywords import with_keywords
-from ..wires._payload import payload
+from ..wires._payload import has_envelope, payload
 from ..wires.network import ROUNDS
 from ..wires.record import EVENTS, LINE, MOVED
 from ..wires.virtual.failure import RankFailed
@@ -251,7 +251,7 @@ class _RankTracer:
 
     def _after_call(self, line: int, message: Any, sent: bool) -> None:
         parts = leaves(message)
-        if len(parts) > 1 and getattr(parts[-1], "ndim", 0) > 2 and not parts[-1].size:  # an adapter's envelope
+        if has_envelope(parts):
             parts = parts[:-1]
         if self.diagnose:
             arrays = [part for part in parts if isinstance(part, np.ndarray)] if sent else []

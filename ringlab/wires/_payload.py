@@ -27,7 +27,7 @@ def payload(message: Any, dtype: np.dtype[Any]) -> list[NDArray[Any]]:
     arrays, scalars = [], []
     parts: list[Any] = []
     map_leaves(parts.append, message, is_leaf=_is_list_of_numbers)
-    if len(parts) > 1 and getattr(parts[-1], "ndim", 0) > 2 and 0 in parts[-1].shape:  # an adapter's envelope
+    if has_envelope(parts):
         parts.pop()
     for leaf in parts:
         with contextlib.suppress(Exception):  # `send` reports a tensor that cannot be converted
@@ -46,6 +46,18 @@ def payload(message: Any, dtype: np.dtype[Any]) -> list[NDArray[Any]]:
         with contextlib.suppress(TypeError, ValueError, OverflowError):
             arrays.append(np.array(scalars))
     return [array for array in arrays if array.dtype.kind in "iuc" or is_float(array.dtype)]
+
+
+def has_envelope(parts: list[Any]) -> bool:
+    """Whether the last part of a message is the empty array whose shape holds a homework adapter's tag."""
+    return len(parts) > 1 and getattr(parts[-1], "ndim", 0) > 2 and 0 in parts[-1].shape
+
+
+def without_envelope(message: object) -> object:
+    """Return what homework passed to its library's send. Any other message is returned as it is."""
+    if type(message) is list and len(message) == 2 and has_envelope(message):
+        return message[0]
+    return message
 
 
 def _is_list_of_numbers(value: Any) -> bool:

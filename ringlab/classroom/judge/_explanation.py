@@ -15,6 +15,7 @@ from ...runs.tracer import most_events
 from ...trace._values import kind_of, shown, snapshot
 from ...verdicts.wording import plural
 from ...wires._keywords import with_keywords
+from ...wires._payload import without_envelope
 from ...wires.network import ROUNDS
 from .._feedback import recorder, waits
 from .._feedback.account import Account
@@ -251,14 +252,14 @@ def _observed(function: Any, chunks: Chunks, rank: int, send: Any, recv: Any) ->
 
     def noted_send(x: Any, dst: int) -> None:
         send(x, dst)
-        recorder.note("send", number=next(numbers), event=(event := next(events)), peer=dst, value=x)
+        recorder.note("send", number=next(numbers), event=(event := next(events)), peer=dst, value=without_envelope(x))
         if event > most_events(len(chunks)):  # the judged run ended, but on these numbers a loop does not
             raise recorder.Stopped
 
     def noted_recv(src: int) -> Any:
         note = recorder.note("recv", number=next(numbers), peer=src)
         x = recv(src)
-        note |= {"event": next(events), "value": snapshot(x)}
+        note |= {"event": next(events), "value": snapshot(without_envelope(x))}
         return x
 
     recorder.observe(changes)
