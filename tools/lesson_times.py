@@ -10,7 +10,8 @@ from pathlib import Path
 import nbformat
 from nbformat import NotebookNode
 
-LESSONS = sorted((Path(__file__).resolve().parents[1] / "notebooks").glob("[0-9]*.ipynb"))
+NOTEBOOKS = Path(__file__).resolve().parents[1] / "notebooks"
+LESSONS = sorted(path for path in NOTEBOOKS.glob("*.ipynb") if path.stem != "explorer")
 MINUTES = {
     "word": 1 / 130,
     "line of code": 1 / 10,

@@ -26,4 +26,4 @@ def with_check(source, lesson):
 def pytest_collection_modifyitems(items):
     for item in items:
         if hasattr(item, "cell") and item.path.resolve().parent == NOTEBOOKS:
-            item.cell.source = with_check(item.cell.source, item.path.name.partition("_")[0])
+            item.cell.source = with_check(item.cell.source, item.path.stem.partition("_")[0])

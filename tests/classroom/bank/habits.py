@@ -172,7 +172,7 @@ HABITS: list[Habit] = [calls_with_other_arguments, calls_again, *FLOAT32, uses_u
 FORBIDDEN: dict[str, list[Habit]] = {
     "precision": [uses_up_arguments],
     **dict.fromkeys(["mutants", "tolerance"], FLOAT32),
-    **dict.fromkeys(["my_ring", "own_ring", "my_allreduce", "ring_sum"], FLOAT32),
+    **dict.fromkeys(["my_ring", "own_ring", "tour_ring", "my_allreduce", "ring_sum"], FLOAT32),
 }
 
 

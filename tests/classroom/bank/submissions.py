@@ -48,6 +48,8 @@ def looks_correct(allreduce):
     "star": "def door(p, k): return 2 * (p + k - 2) / k",
     "my_ring": RING,
     "own_ring": RING,
+    "tour_ring": RING.replace("my_ring", "tour_ring"),
+    "tour_cost": "def tour_cost(p, nbytes, alpha, beta):\n    return 2 * (p - 1) * (alpha + beta * nbytes / p)",
     "fsdp": """
 def fsdp_bytes(shapes, p, reshard):
     padded = sum(math.ceil(shape[0] / p) * p * math.prod(shape[1:]) for shape in shapes)
@@ -299,7 +301,7 @@ def find_slow_link(samples):
 
 def notebook(lesson, *cells):
     """A learner's copy of a lesson ("03") as a dict; each of `cells` takes the place of the stub that it defines."""
-    (master,) = (ROOT / "notebooks").glob(f"{lesson}_*.ipynb")
+    (master,) = (ROOT / "notebooks").glob(f"{lesson}[_.]*ipynb")
     made = without_outputs(json.loads(master.read_text(encoding="utf-8")))
     for text in cells:
         heads = re.findall(r"^def \w+\(.*?\)", text, re.M)  # two lessons' answers are both called links
