@@ -64,12 +64,13 @@ class Asked(NamedTuple):
     @property
     def number(self):
         """What the lesson is called for short: "03"."""
-        return self.lesson.split("_")[0]
+        return copies._short_name(self.lesson)
 
 
 def register(folder):
-    """The Asked of every lesson in `folder` (files that begin with a number), in their order."""
-    return [asked_in(path) for path in sorted(Path(folder).glob("[0-9]*_*.ipynb"))]
+    """The Asked of every lesson in `folder`, in their order. One without a number is left out if it asks nothing."""
+    found = map(asked_in, copies._lessons(Path(folder)))
+    return [asked for asked in found if asked.lesson[0].isdigit() or asked.questions or asked.exercises]
 
 
 def asked_in(path):
@@ -154,16 +155,17 @@ def lessons(retired=False):
 
 
 def _with_retired(current):
-    by_number = {asked.number: asked for asked in current}
+    by_name = {asked.lesson: asked for asked in current}
+    names = {asked.number: asked.lesson for asked in current}  # a teacher's lessons may share a number
     known = {key for asked in current for key in asked.keys}
     for old in released().values():
-        asked = by_number.get(old.id.partition("-")[0])
+        asked = by_name.get(names.get(old.id.partition("-")[0]))
         if asked and old.id not in known:
             known.add(old.id)
-            by_number[asked.number] = asked._replace(
+            by_name[asked.lesson] = asked._replace(
                 questions=(*asked.questions, old.text), choices=(*asked.choices, old.choices), ids=(*asked.keys, old.id)
             )
-    return list(by_number.values())
+    return list(by_name.values())
 
 
 class Progress:
@@ -235,11 +237,12 @@ class Progress:
 
     def _sections(self):
         """(heading, the lines to list) of the core path and of the electives."""
-        for name in (_CORE, _ELECTIVES):
+        has_core = any(is_core(row[0].lesson) for row in self.rows)  # a teacher may have dropped or renamed all of it
+        for name in (_CORE, _ELECTIVES) if has_core else ("Lessons",):
             lines = [line for row, line in zip(self.rows, self.lines()) if is_core(row[0].lesson) == (name == _CORE)]
             if lines:
                 heading = f"{name}: {sum(line[-1] == _DONE for line in lines)} of {len(lines)} lessons done"
-                if name == _CORE or self._electives:
+                if name != _ELECTIVES or self._electives:
                     yield heading, lines
                 else:
                     yield f"{heading}; rl.progress() lists them", []

@@ -53,7 +53,9 @@ def _meant(what):
     """(the learner's notebook, its master, the Exercise or None)."""
     masters, here = copies.masters_folder(), os.environ.get("JPY_SESSION_NAME", "")  # so JupyterLab tells a kernel
     if here.endswith(".ipynb") and Path(here).exists():
-        master = masters / f"{Path(here).stem.partition('-')[0]}.ipynb"
+        master = masters / Path(here).name
+        while "-" in master.stem and not master.exists():  # week-1-2 is the second copy of week-1
+            master = masters / f"{master.stem.rpartition('-')[0]}.ipynb"
         if master.exists():
             found = next((one for one in asked.lesson(master).exercises if what in (one.name, *one.answers)), None)
             if what is None or found:

@@ -1,6 +1,7 @@
 """Render the list of misconceptions as `notebooks/claims.md`: `python3 lab.py refresh claims`."""
 
 from pathlib import Path
+from urllib.parse import quote
 
 from ...verdicts.atomic_write import atomic_write
 from ..lab import copies
@@ -24,10 +25,13 @@ def page() -> str:
 
 
 def _section(entry: Entry) -> str:
-    lesson = copies.find_lesson(entry.lesson)
+    try:
+        lesson = f" · [Lesson {entry.lesson}]({quote(copies.find_lesson(entry.lesson))}.ipynb)"
+    except ValueError:  # a teacher has dropped or renamed it
+        lesson = ""
     return (
         f'## "{entry.says}"\n\n{entry.finds}\n\n'
-        f'Evidence: **{entry.evidence}** · [Lesson {entry.lesson}]({lesson}.ipynb) · `rl.audit("{entry.at}")`\n\n'
+        f'Evidence: **{entry.evidence}**{lesson} · `rl.audit("{entry.at}")`\n\n'
         f"<details><summary>Experiment</summary>\n\n```python\n{entry.code}\n```\n\n"
         f"The belief predicts `{entry.printed!r}`. The result is `{entry.right!r}`.\n</details>\n"
     )

@@ -4,6 +4,7 @@ A copy in which a learner has saved anything is theirs, and never written again,
 that is still as we wrote it follows its master.
 """
 
+import glob
 import hashlib
 import json
 import os
@@ -15,9 +16,12 @@ from ...verdicts.atomic_write import atomic_write
 from ...verdicts.wording import listed
 from ..jsonfiles import change_json, read_json
 from ._kernel import LAST_RUN
+from ._links import without_dead_links
+from ._tour import TOUR
 
 FOLDER, AT_HOME = "my-lessons", "ringlab-lessons"
-FIRST = "00_start_here.ipynb"
+FIRST = "00_start_here.ipynb"  # of the course as it is shipped; a teacher may drop or rename any notebook
+_EXPLORER = "explorer.ipynb"
 WRITTEN = ".ringlab-copies.json"  # in the learner's folder: file -> what its copy was when we wrote it
 ROOT = Path(__file__).resolve().parents[3]
 PACKED = Path(__file__).resolve().with_name("lessons")  # where a wheel has them, see `packing.py`
@@ -25,10 +29,30 @@ PACKED = Path(__file__).resolve().with_name("lessons")  # where a wheel has them
 
 def masters_folder():
     """The folder of the lessons as they are published: notebooks/ in a clone, a part of the package when installed."""
-    for folder in (ROOT / "notebooks", PACKED):
-        if (folder / FIRST).exists():
+    for folder in (PACKED, ROOT / "notebooks"):  # beside an installed package, notebooks/ is somebody else's
+        if _notebooks(folder):
             return folder
     raise FileNotFoundError("this installation has no lessons: install ringlab again, or use a clone of it")
+
+
+def _notebooks(folder: Path) -> list[Path]:
+    """The notebooks in a folder, in the order of the course: by name, with the explorer last."""
+    return sorted(folder.glob("[!.]*.ipynb"), key=lambda path: (path.name == _EXPLORER, path.name))
+
+
+def _short_name(name: str) -> str:
+    """A lesson's number, such as "03b", or its whole name if it has none."""
+    return name.partition("_")[0] if name[:1].isdigit() else name
+
+
+def _has_number(name: str, number: str) -> bool:
+    """Whether the first number in a name is this one: 3 is that of 03_ring and of "week 3", but not of 03b."""
+    return re.match(rf"\D*0*{number}(?![^\W_])", name) is not None
+
+
+def _lessons(folder: Path) -> list[Path]:
+    """The notebooks in a folder, without the explorer and the tour, which stand beside the course."""
+    return [path for path in _notebooks(folder) if path.name != _EXPLORER and path.stem != TOUR]
 
 
 def copies_folder():
@@ -66,13 +90,16 @@ def language_info():
 def make(masters=None, folder=None):
     """Give `folder` a copy of each master, and of each picture beside them, that it does not have yet.
 
-    Copies that nobody has saved anything in are renewed when their master is. Gives the new paths. Raises OSError when
-    the disk is full, leaving no half-written copy.
+    Copies that nobody has saved anything in are renewed or removed when their master is. Gives the new paths. Raises
+    OSError when the disk is full, leaving no half-written copy.
     """
     masters = Path(masters) if masters else masters_folder()
     folder = Path(folder) if folder else copies_folder()
     folder.mkdir(parents=True, exist_ok=True)
     new, marks, written = [], {}, read_written(folder)
+    for copy in _notebooks(folder):
+        if copy.name in written and not (masters / copy.name).exists() and _is_untouched(copy, written[copy.name]):
+            copy.unlink(missing_ok=True)
     for master in sorted(masters.rglob("*")):
         place = master.relative_to(masters)
         if master.is_dir() or any(part.startswith(".") for part in place.parts):
@@ -82,14 +109,30 @@ def make(masters=None, folder=None):
         known = written.get(name, {})
         if not copy.exists():  # renamed or deleted: no cell has run in the blank copy that takes its name
             (folder / LAST_RUN / copy.stem).unlink(missing_ok=True)
-        if known.get("copy") == _mark(copy) is not None and known.get("master") != _mark(master):
-            copy.unlink()  # it is as we wrote it, and its master has changed
+        if _is_untouched(copy, known) and (known.get("master") != _mark(master) or _links_changed(master, copy)):
+            copy.unlink(missing_ok=True)
         if write_new(master, copy):
             new.append(copy)
             marks[name] = _marks(master, copy)
     if new:
         _note(folder, marks)
     return new
+
+
+def _is_untouched(copy: Path, known: dict[str, str]) -> bool:
+    """Whether a copy is byte for byte as we wrote it. `known` is its entry in the index."""
+    return known.get("copy") == _mark(copy) is not None
+
+
+def _links_changed(master: Path, copy: Path) -> bool:
+    """Whether a lesson that `master` links to was dropped or restored since the untouched `copy` was made."""
+    if master.suffix == ".md":
+        return bool(copy.read_bytes() != _content(master))
+    return master.suffix == ".ipynb" and _prose(copy) != _linked_prose(master, master.parent)
+
+
+def _linked_prose(path: Path, masters: Path) -> set[str]:
+    return {without_dead_links(text, masters) for text in _prose(path)}
 
 
 def put_back(master, copy):
@@ -106,14 +149,17 @@ def outdated(masters=None, folder=None):
 
     def is_current(copy, master):
         recorded = known.get(copy.name, {}).get("master")
-        return recorded == _mark(master) if recorded else _prose(master) <= _prose(copy)
+        if recorded:
+            return recorded == _mark(master)
+        return _linked_prose(master, masters) <= _linked_prose(copy, masters)
 
     return [
         master.stem
         for master in sorted(masters.glob("*.ipynb"))
         if (folder / master.name).exists()
         and not any(
-            is_current(copy, master) for copy in (folder / master.name, *folder.glob(f"{master.stem}-[0-9]*.ipynb"))
+            is_current(copy, master)
+            for copy in (folder / master.name, *folder.glob(f"{glob.escape(master.stem)}-[0-9]*.ipynb"))
         )
     ]
 
@@ -124,12 +170,15 @@ def _has_work(copy, written):
     if known := written.get(copy.name, {}).get("copy"):
         return known != _mark(copy)
     renamed = not (masters_folder() / re.sub(r"-\d+(?=\.ipynb$)", "", copy.name)).exists()
+    renamed = renamed and not (masters_folder() / copy.name).exists()  # a master may be called week-1
     return renamed or re.search(rb'"execution_count": *\d', copy.read_bytes()) is not None
 
 
 def _is_lesson(path):
     """Whether a notebook is a lesson: by its name, by its metadata or, in older copies, by its numbered title."""
     try:
+        if path.name != _EXPLORER and (masters_folder() / path.name).exists():
+            return True
         return path.match("[0-9]*_*") or "lesson" in json.loads(path.read_bytes())["metadata"]["ringlab"]
     except (OSError, ValueError, LookupError, TypeError, RecursionError):
         return any(re.match(r"# \d\d[a-z]? · ", text) for text in _prose(path))
@@ -152,11 +201,19 @@ def update_notice(folder):
         return ""
     if not names:
         return ""
-    numbers = " ".join(name.split("_")[0] for name in names)
+    numbers = " ".join(map(_as_argument, names))
     return (
         f"There is a newer version of {listed(names)}. Your work is unchanged; "
         f"to get the new version beside it: ringlab new-copy {numbers}"
     )
+
+
+def _as_argument(name: str) -> str:
+    """What to type for a lesson in any shell: its number, unless another lesson shares it."""
+    word = _short_name(name)
+    if sum(_short_name(path.stem) == word for path in _notebooks(masters_folder())) > 1:
+        word = name
+    return word if re.fullmatch(r"[\w.-]+", word) else f'"{word}"'
 
 
 def read_written(folder):
@@ -199,22 +256,32 @@ def write_new(master, copy):
 
 
 def _content(master):
+    if master.suffix == ".md":
+        text = master.read_bytes().decode(errors="surrogateescape")
+        return without_dead_links(text, master.parent).encode(errors="surrogateescape")
     if master.suffix != ".ipynb":
         return master.read_bytes()
     bare = without_outputs(json.loads(master.read_bytes()))
     bare["metadata"]["language_info"] = language_info()
+    for cell in bare["cells"]:
+        text = "".join(cell["source"])
+        if cell["cell_type"] == "markdown" and (linked := without_dead_links(text, master.parent)) != text:
+            cell["source"] = linked.splitlines(keepends=True)
     return json.dumps(bare, indent=1, ensure_ascii=False) + "\n"
 
 
 def find_lesson(lesson, masters=None):
     """The name of the one master called so: "03", "the_ring" or a file name. ValueError when none or several are."""
     masters = Path(masters) if masters else masters_folder()
-    word = Path(lesson).stem
-    names = sorted(path.stem for path in masters.glob("*.ipynb"))
+    names = sorted(path.stem for path in _notebooks(masters))
+    word = lesson if lesson in names else Path(lesson).stem  # a name may have a dot in it
     found = [name for name in names if name == word]
     if word and not found and Path(lesson).name == lesson:  # of a path the name counts as it is
         found = [name for name in names if name.split("_")[0] == word.zfill(2)]  # 3 is 03, and 11 is not 11b
-        found = found or [name for name in names if name.startswith(word)] or [name for name in names if word in name]
+        if not found and word.isdigit():  # a dropped 03 is not 03b, and not the 3 of another lesson's title
+            found = [name for name in names if _has_number(name, word)]
+        elif not found:
+            found = [name for name in names if name.startswith(word)] or [name for name in names if word in name]
     if len(found) != 1:
         said = "more than one lesson is" if found else "no lesson is"
         raise ValueError(f"{said} called {lesson!r}: there are {', '.join(found or names)}")

@@ -32,6 +32,7 @@ OUTSIDE = re.compile(r"(?:https?|wss?|ftp)://(?!localhost\b|127\.0\.0\.1\b|www\.
 PICTURE = re.compile(r"!\[[^\]]*\]\(\s*https?://|<(?:img|script|iframe|link)[^>]*https?://", re.IGNORECASE)
 # By tag, the first line of a folded cell, which JupyterLab still shows.
 FOLDED = {"question": "# Run this cell to make a prediction", "answer": "# Run this cell to see the answer"}
+_EXPECTED_ERROR = "If this cell is meant to fail, as the test of a stub does, tag it raises-exception."
 STILL = re.compile(r' class="ringlab-still ringlab-still-[0-9a-f]+"')  # ties a static copy to a widget of that kernel
 
 
@@ -41,9 +42,26 @@ def problems(notebook, size=0):
     nbval compares nothing in a cell without an execution count, so a notebook with cleared outputs would pass
     whatever it prints: that above all is refused here.
     """
+    return _project_problems(notebook, size) + _nbval_problems(notebook)
+
+
+def _project_problems(notebook: dict, size: int) -> list[str]:
+    """The rules on size and addresses. ringlab's tests hold its own lessons to them; `refresh` holds nobody to them."""
     found = []
     if size > LARGEST:
         found.append(f"it has {size:,} bytes, more than {LARGEST:,}")
+    for number, cell in enumerate(notebook["cells"]):
+        source, where = "".join(cell["source"]), f"cell {number}"
+        if cell["cell_type"] != "code":
+            found += [f"{where} shows something from an outside address"] * bool(PICTURE.search(source))
+            continue
+        for part, text in (("code", source), ("output", json.dumps(cell["outputs"]))):
+            found += [f"{where} names an outside address in its {part}: {address}" for address in OUTSIDE.findall(text)]
+    return found
+
+
+def _nbval_problems(notebook: dict) -> list[str]:
+    found = []
     if "widgets" in notebook.get("metadata", {}):
         found.append("it holds saved widget state")
     kernel = notebook.get("metadata", {}).get("kernelspec", {}).get("name")
@@ -53,7 +71,6 @@ def problems(notebook, size=0):
     for number, cell in enumerate(notebook["cells"]):
         source, where = "".join(cell["source"]), f"cell {number}"
         if cell["cell_type"] != "code":
-            found += [f"{where} shows something from an outside address"] * bool(PICTURE.search(source))
             continue
         tags = cell["metadata"].get("tags", [])
         if source.strip():
@@ -62,13 +79,9 @@ def problems(notebook, size=0):
             found.append(f"{where} has no execution count: it was not run, and nbval would compare nothing")
         if any(key in cell["metadata"] for key in ("execution", "ExecuteTime")):
             found.append(f"{where} holds the times of a run")
-        for address in OUTSIDE.findall(source):
-            found.append(f"{where} names an outside address in its code: {address}")
         for output in cell["outputs"]:
             if output["output_type"] == "error" and "raises-exception" not in tags:
                 found.append(f"{where} ends in {output['ename']} and is not tagged raises-exception")
-            for address in OUTSIDE.findall(json.dumps(output)):
-                found.append(f"{where} names an outside address in its output: {address}")
     if None not in counts and counts != list(range(1, len(counts) + 1)):
         found.append(f"its cells were not run once each from top to bottom: the counts are {counts}")
     return found
@@ -147,7 +160,11 @@ def refresh(path):
         resources={"metadata": {"path": str(path.parent)}},
     )
     client.execute(env={**os.environ, "RINGLAB_PROGRESS": "off"})  # no bars among the outputs
-    after = nbformat.writes(stamped(cleaned(notebook), path.stem)) + "\n"
+    was_lesson = "ringlab" in notebook.metadata
+    stamped(cleaned(notebook), path.stem)
+    if was_lesson:  # it stays one under a name without a number
+        notebook.metadata.setdefault("ringlab", {"lesson": path.stem})
+    after = nbformat.writes(notebook) + "\n"
     if after == before:
         return False
     atomic_write(path, after)
@@ -156,8 +173,8 @@ def refresh(path):
 
 def _names(word: str, path: Path) -> bool:
     """Whether `word` is this lesson's number, or part of its name. "03" names neither 03b nor a title with 03 in it."""
-    word = Path(word).stem
-    return word.zfill(2) == path.stem.partition("_")[0] if word.isdigit() else word in path.stem
+    word = Path(word).name.removesuffix(".ipynb")
+    return copies._has_number(path.stem, word) if word.isdigit() else word in path.stem
 
 
 def main(argv=None):
@@ -166,12 +183,17 @@ def main(argv=None):
     from nbclient.exceptions import CellExecutionError
 
     words = sys.argv[1:] if argv is None else list(argv)
-    if "claims" in words or (not words and (copies.masters_folder() / page.PAGE).exists()):
+    try:
+        folder = copies.masters_folder()
+    except FileNotFoundError as error:
+        print(f"ringlab: {error}", file=sys.stderr)
+        return 2
+    if "claims" in words or (not words and (folder / page.PAGE).exists()):
         for path in page.write():
             print(f"{path.name:<45} saved")
     if words == ["claims"]:
         return 0
-    everything = sorted(copies.masters_folder().glob("*.ipynb"))
+    everything = copies._notebooks(folder)
     chosen = [path for path in everything if not words or any(_names(word, path) for word in words)]
     if not chosen:
         print(
@@ -184,9 +206,9 @@ def main(argv=None):
         started = time.monotonic()
         try:
             state = "saved" if refresh(path) else "unchanged"
-            wrong = problems_in(path)
+            wrong = _nbval_problems(json.loads(path.read_bytes()))
         except CellExecutionError as error:
-            state, wrong = "FAILED", [str(error).strip()]
+            state, wrong = "FAILED", [str(error).strip(), _EXPECTED_ERROR]
         print(f"{path.name:<45} {state:<10} {time.monotonic() - started:5.1f} s", flush=True)
         for sentence in wrong:
             print(f"    {sentence}")

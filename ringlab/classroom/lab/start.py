@@ -23,6 +23,20 @@ from ringlab.verdicts import machine
 from ringlab.verdicts.atomic_write import atomic_write
 
 PORT = 8888
+_HELP = f"""usage: ringlab lab [OPTION ...]
+
+Start JupyterLab with your copies of ringlab's lessons, at the one you last worked on.
+Missing copies are made first, and your work is never overwritten. Stop it with Ctrl-C.
+
+The copies are in {copies.FOLDER}/ in a clone, and otherwise in ~/{copies.AT_HOME}.
+Set RINGLAB_LESSONS to use another folder.
+
+All options are passed on to JupyterLab, for example:
+  --port N       listen on this port of 127.0.0.1 (default: {PORT})
+  --no-browser   print the address without opening it
+  --help-all     list JupyterLab's options"""
+# What `lab.py explore` and `lab.py tour` pass.
+_SHORTCUT = re.compile(r"--LabApp\.default_url=/lab/tree/((?:explorer|tour)\.ipynb)")
 
 
 def add_arguments(parser):
@@ -33,7 +47,10 @@ def add_arguments(parser):
 def command(options):
     """Make the missing copies and run JupyterLab until Ctrl-C. Gives the exit code."""
     argv = options.jupyterlab
-    if {"-h", "--help", "--help-all", "--version"}.intersection(argv):
+    if {"-h", "--help"}.intersection(argv):
+        print(_HELP)
+        return 0
+    if {"--help-all", "--version"}.intersection(argv):
         return subprocess.call([sys.executable, "-m", "jupyterlab", *argv])
     try:
         folder = copies.copies_folder()
@@ -57,7 +74,19 @@ def command(options):
             f"Port {port} is taken, perhaps by a lab that runs already.",
             f"go to that one, or start this one on another port: {typed()} --port {free_port()}",
         )
-    return serve(argv, folder)
+    return serve(_without_dropped(argv, folder), folder)
+
+
+def _without_dropped(argv: list[str], folder: Path) -> list[str]:
+    """Leave out a request to open a notebook that this course does not have, and say so."""
+    kept = []
+    for word in argv:
+        shortcut = _SHORTCUT.fullmatch(word)
+        if shortcut and not (folder / shortcut[1]).exists():
+            print(f"This course has no {shortcut[1]}, so the lab opens {_lesson_to_open(folder)}.")
+        else:
+            kept.append(word)
+    return kept
 
 
 def serve(argv, folder):
@@ -125,7 +154,8 @@ def settings(folder):
 
 def _lesson_to_open(folder):
     """The name of the lesson in which a cell last ran or a change was last saved; the first lesson if there is none."""
-    written, dates = copies.read_written(folder), [(0, copies.FIRST)]
+    first = copies._notebooks(copies.masters_folder())[0]
+    written, dates = copies.read_written(folder), [(0, first.name)]
     for path in filter(copies._is_lesson, folder.glob("[!.]*.ipynb")):
         with contextlib.suppress(OSError):
             dates.append(((folder / _kernel.LAST_RUN / path.stem).stat().st_mtime_ns, path.name))

@@ -70,9 +70,10 @@ def read_code(code, lessons):
         raise BadInput(f"{code!r} is not a prediction code", "such as 03-2B: lesson 03, question 2, choice B")
     number = number_of(found[1])
     asked = next((asked for asked in lessons if asked.number == number), None)
-    if asked is None:
+    called = question_called(number, found[2], lessons)  # a renamed lesson keeps its questions' codes
+    if called is None and asked is None:
         raise BadInput(f"{code}: there is no lesson {number}")
-    if (called := question_called(number, found[2], lessons)) is None:
+    if called is None:
         raise BadInput(f"{code}: lesson {number} asks {listed(asked.codes) if asked.codes else 'nothing'}")
     question, labels = called
     if found[4]:

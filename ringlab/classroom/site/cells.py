@@ -10,6 +10,7 @@ import json
 import re
 from pathlib import Path
 from typing import ClassVar
+from urllib.parse import unquote
 
 import jinja2
 from nbconvert.exporters import HTMLExporter
@@ -65,7 +66,7 @@ class Renderer(IPythonRenderer):
 
     def link(self, text, url, title=None):
         name, mark, anchor = url.partition("#")
-        if (page := self.pages.get(name.removeprefix("notebooks/"))) is not None:
+        if (page := self.pages.get(unquote(name).removeprefix("notebooks/"))) is not None:
             return super().link(text, page + mark + anchor, title)
         return super().link(text, url, title) if ":" in name or not name else text
 

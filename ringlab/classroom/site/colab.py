@@ -5,11 +5,13 @@ import re
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
+from urllib.parse import unquote
 
 import jinja2
 
 from ...verdicts import BadInput
 from ..lab import copies, masters
+from ..lab._links import CODE_OR_LINK, SIBLING
 from ..lab._tour import TOUR
 from ..lab.core_path import is_core
 from . import pages, writing
@@ -18,7 +20,6 @@ from .addresses import GitHubFolder, Source
 SETUP = Path(__file__).with_name("colab_setup.py.j2")
 EDITION = "colab"  # in a notebook's metadata
 INDEX, MARK = "README.md", "<!-- Written by ringlab export --colab -->"
-CODE_OR_LINK = re.compile(r"```.*?```|`[^`\n]*`|\$\$.*?\$\$|\$[^$\n]*\$|(?<!!)\[([^\[\]]*)\]\(([^\s()]+)\)", re.DOTALL)
 SAVING = (
     "**Run the set-up cell below first**: it installs ringlab, which every new runtime needs.\n\n"
     "Keep your work with *File > Save a copy in Drive*. To hand it in, use *File > Download > Download .ipynb*."
@@ -35,9 +36,11 @@ def export(paths: Sequence[Path], folder: Path, source: Source, published: GitHu
     lessons = {path.name for path in (*copies.masters_folder().glob("*.ipynb"), *paths)}
 
     def link(target: str) -> str | None:
-        name = target.partition("#")[0].removeprefix("./")  # Colab has no anchors for headings
+        name = unquote(target.partition("#")[0]).removeprefix("./")  # Colab has no anchors for headings
         if name in lessons:
             return published.link(name) if published else None
+        if SIBLING.fullmatch(target) and not (copies.masters_folder() / name).exists():  # a dropped lesson
+            return None
         if source.project and name.startswith("../"):
             return source.project.link(name.removeprefix("../"))
         return source.project.child("notebooks").link(name) if source.project else None
@@ -115,7 +118,10 @@ def _index(books: dict[str, dict[str, Any]], published: GitHubFolder) -> str:
     tour = f"{TOUR}.ipynb"
     if tour in books:
         lines += ["", f"[The tour]({published.link(tour)}) covers the ring's steps, cost and drift in one lab."]
-    for heading, core in (("Core path", True), ("Electives", False)):
+    headings = {True: "Core path", False: "Electives"} if any(map(is_core, books)) else {False: "Lessons"}
+    for core, heading in headings.items():
+        if not any(is_core(name) == core for name in books.keys() - {tour}):
+            continue
         lines += ["", f"## {heading}", ""]
         for name, book in books.items():
             prose = (line for cell in book["cells"] if cell["cell_type"] == "markdown" for line in cell["source"])

@@ -71,7 +71,7 @@ def _colab(options):
         published = addresses.github_folder(options.published)
     if options.book is not None and not published:
         raise BadInput("--book links to notebooks on GitHub", "name the folder that will hold them with --published")
-    lessons = sorted(copies.masters_folder().glob("*.ipynb")) if options.lesson is None else [chosen(options.lesson)[0]]
+    lessons = copies._notebooks(copies.masters_folder()) if options.lesson is None else [chosen(options.lesson)[0]]
     count = sum(path.suffix == ".ipynb" for path in colab.export(lessons, folder, source, published))
     print(f"{folder}: {plural(count, 'notebook')} for Colab. The set-up cell installs {source.requirement}")
     if source.is_local:

@@ -12,6 +12,7 @@ import sys
 from importlib.resources import files
 from pathlib import Path
 from typing import NamedTuple
+from urllib.parse import quote
 
 import jinja2
 import nbformat
@@ -103,7 +104,7 @@ def page_of(path, pages=(), stranger=False, published=None):
     for warning in warnings:
         print(f"Warning: {path.name}: {warning}".encode(errors="replace").decode())
     return Page(
-        f"{path.stem}.html",
+        _page_name(path),
         headings[0][2] if headings else path.stem,
         _plain(question[1]) if question else "",
         int(minutes[1]) if minutes else None,
@@ -111,6 +112,11 @@ def page_of(path, pages=(), stranger=False, published=None):
         headings,
         colab,
     )
+
+
+def _page_name(path: Path) -> str:
+    """The name of a notebook's page, which must not replace the book's own index."""
+    return f"{path.name}.html" if path.stem.lower() == "index" else f"{path.stem}.html"
 
 
 def _plain(markdown):
@@ -180,9 +186,9 @@ def site(folder, published=None, repository=""):
     if index.exists() and MARK not in index.read_text(encoding="utf-8", errors="replace"):
         raise BadInput(f"{folder} has another index.html already", "name a new folder: ringlab export -o site")
     guides = [*masters.glob("*.md"), *masters.parent.glob("docs/teaching*.md")]
-    numbered = sorted(masters.glob("[0-9]*_*.ipynb"))
-    sources = [*numbered, *masters.glob(f"{TOUR}.ipynb"), *masters.glob("explorer.ipynb"), *sorted(guides)]
-    pages = {source.name: f"{source.stem}.html" for source in sources}
+    chapters = copies._lessons(masters)
+    sources = [*chapters, *masters.glob(f"{TOUR}.ipynb"), *masters.glob("explorer.ipynb"), *sorted(guides)]
+    pages = {source.name: quote(_page_name(source)) for source in sources}
     deck = {f"{DECK}.{suffix}": name for suffix, name in DECK_FORMS.items() if (folder / f"{DECK}.{suffix}").is_file()}
     pages |= {f"../{address}": address for address in deck}
     made = []
@@ -190,7 +196,7 @@ def site(folder, published=None, repository=""):
         made.append(page_of(source, pages, published=published))
         if sys.stderr.isatty():
             print(f"page {len(made)} of {len(sources)}", end="\r", file=sys.stderr)
-    lessons = made[: len(numbered)]
+    lessons = made[: len(chapters)]
     tour = [page for page in made if page.address == f"{TOUR}.html"]  # empty if the course has dropped it
     guides = made[len(lessons) + len(tour) :]
     player = markup(instructions.output(show(run("ring", wire="virtual"))._repr_html_()))
@@ -198,6 +204,8 @@ def site(folder, published=None, repository=""):
         "Core path": [page for page in lessons if page.is_core],
         "Electives": [page for page in lessons if not page.is_core],
     }
+    if not tracks["Core path"]:  # a teacher has dropped or renamed all of it
+        tracks = {"Lessons": lessons}
     book = {"tracks": tracks, "guides": guides, "manual": (folder / "manual" / "index.html").is_file()}
     book |= {"repository": repository, "deck": deck, "colab": lessons[0].colab if lessons else "", "tour": tour}
     texts = {"index.html": framed("index.html.j2", player=player, **book)}
@@ -222,7 +230,7 @@ def parts_of(page):
         if node.name in HEADINGS or not found:
             title = plain_text(node) if node.name in HEADINGS else page.title
             whole = title if title == page.title else f"{page.title}: {title}"
-            found.append({"page": page.address, "anchor": node.get("id", ""), "title": whole, "text": ""})
+            found.append({"page": quote(page.address), "anchor": node.get("id", ""), "title": whole, "text": ""})
         if node.name not in HEADINGS:
             found[-1]["text"] += plain_text(node) + " "
     return found
