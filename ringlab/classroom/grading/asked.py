@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ...verdicts import BadInput
 from ..lab._tour import exercise_id
-from . import statements, submission
+from . import _shipped, statements, submission
 from .statements import Aliases, Statement
 
 ALLREDUCE_CHECK = "ringlab.check"
@@ -81,6 +81,7 @@ class Lesson:
     release: str = ""  # empty for the current edition
     errors: tuple[str, ...] = ()  # cells with a stub or a test that are not valid Python
     unused: tuple[str, ...] = ()  # code that its author may take for part of an exercise, and why it is not
+    shipped_as: str = ""  # the name of the shipped lesson with exactly this code; empty for a teacher's own
 
 
 def masters(place: str | Path) -> list[Path]:
@@ -106,7 +107,10 @@ def lesson(path: Path) -> Lesson:
         exercises.setdefault(exercise.name, exercise)
     found = tuple(exercises.values())
     errors, unused = tuple(master.errors()), tuple(master.unused(found))
-    return Lesson(path.stem, notebook.fingerprints, found, notebook.lesson_id, errors=errors, unused=unused)
+    shipped_as = _shipped.recorded().get(_shipped.digest(notebook), "")
+    return Lesson(
+        path.stem, notebook.fingerprints, found, notebook.lesson_id, errors=errors, unused=unused, shipped_as=shipped_as
+    )
 
 
 def checker(node: ast.AST, known: Aliases) -> str:

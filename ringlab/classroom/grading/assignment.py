@@ -38,6 +38,12 @@ class Assignment:
             if lesson.name in (self.lessons or handed_in) and self.counts(exercise)
         }
 
+    def _without_stray_checks(self, judged: Mapping[str, Sequence[Mark]]) -> Mapping[str, Sequence[Mark]]:
+        """Drop the marks of checks that were pasted in from a lesson that was neither assigned nor handed in."""
+        counted = {mark.lesson for marks in judged.values() for mark in marks if not mark.pasted}.union(self.lessons)
+        not_set = [Mark.of_file("NOT_SET", "it only has exercises of another lesson; name that with --lesson")]
+        return {path: [mark for mark in marks if mark.lesson in counted] or not_set for path, marks in judged.items()}
+
     def _without_unassigned_tour(self, judged: Mapping[str, Sequence[Mark]]) -> Mapping[str, Sequence[Mark]]:
         """Drop the tour's marks if it only came along with other lessons, as it does in a student's whole folder."""
         handed_in = {mark.lesson for marks in judged.values() for mark in marks if mark.exercise}

@@ -102,7 +102,8 @@ class _Job:
         seed = seed if options.seed is None else given.whole("--seed", options.seed, 0)
         self.seed = secrets.randbelow(10**6) if seed is None else seed  # short, or spreadsheets write 4.2E+08
         self.decisions = Decisions(options.decisions)
-        owners = identity.identify(found, [one.name for one in self.known], self.roster, bool(options.canvas))
+        file_names = {one.name for one in (*self.known, *editions.released())}  # a dropped lesson is not a student
+        owners = identity.identify(found, sorted(file_names), self.roster, bool(options.canvas))
         self.owners = self.decisions.reassign(owners, self.roster)
         self.handed_in: dict[Student, dict[files.File, Lateness]] = {}
         self.undated: set[Student] = set()
@@ -145,6 +146,7 @@ class _Job:
             )
 
     def _grades(self, judged: Mapping[str, Sequence[Mark]]) -> tuple[list[Grade], dict[tuple[str, str], float]]:
+        judged = self.assignment._without_stray_checks(judged)
         judged = self.assignment._without_unassigned_tour(judged)
         stopped = [Mark.of_file("NOT_JUDGED", "grading was interrupted")]
         marks = {file: [file.skipped] if file.skipped else judged.get(file.path, stopped) for file in self.owners}

@@ -1,11 +1,10 @@
 """Recognize which lesson a notebook is a copy of, and of which release.
 
-`released.json` has the statement fingerprints and the exercises of each earlier release. Before changing lessons that
-students already have, record them: ``python -m ringlab.classroom.grading.editions RELEASE notebooks``.
+`released.json` has the statement fingerprints and the exercises of each earlier release. ringlab's maintainers add a
+release with ``python -m ringlab.classroom.grading.editions RELEASE notebooks``. They apply to unedited lessons only.
 """
 
 import argparse
-import ast
 import dataclasses
 import functools
 import json
@@ -14,12 +13,12 @@ from pathlib import Path
 
 from ...verdicts import BadInput
 from ...verdicts.atomic_write import atomic_write
-from . import asked, statements
+from . import _recognition, asked
 from .asked import Exercise, Lesson
 from .submission import Notebook
 
 RELEASED = Path(__file__).with_name("released.json")
-MIN_MATCHES = 3  # statements in common that make a notebook a copy, as opposed to a coincidence
+MIN_MATCHES = _recognition.MIN_MATCHES
 
 
 @functools.cache
@@ -41,31 +40,8 @@ def released() -> tuple[Lesson, ...]:
 
 
 def recognize(notebook: Notebook, current: Sequence[Lesson], likely: Collection[str] = ()) -> Lesson | None:
-    """Return the edition that a notebook has most in common with, or None. The `likely` names win a tie."""
-    every = notebook.parsed[0]
-    own = {one.fingerprint for one in every if not isinstance(one.node, statements.IMPORTS)}
-    known = statements.aliases(every)
-    called = {name for one in every for name in asked.checkers_in(one, known)}
-    defined = {one.node.name for one in every if isinstance(one.node, ast.FunctionDef)}
-
-    def evidence(lesson: Lesson) -> tuple[int, ...]:
-        matches = len(own & lesson.fingerprints)
-        return (
-            matches if matches >= MIN_MATCHES else 0,
-            bool(lesson.id) and lesson.id == notebook.lesson_id,
-            sum(set(one.answers) <= defined for one in lesson.exercises),
-            lesson.name in notebook.name,
-            any(one.checkers & called for one in lesson.exercises),
-        )
-
-    names = {lesson.name for lesson in current}
-    earlier = [one for one in released() if one.name in names and notebook.lesson_id in ("", one.id)]
-    named = [one for one in earlier if notebook.excerpt and one.name == notebook.name.partition("-")[0]]
-    if named:
-        return max(named, key=evidence)
-    candidates = [*current, *(lesson for lesson in earlier if evidence(lesson)[0])]
-    best = max(candidates, key=lambda lesson: (*evidence(lesson), lesson.name in likely), default=None)
-    return best if best is not None and any(evidence(best)) else None
+    """Return the edition that a notebook is a copy of, or None. The `likely` names win a tie, and then the first."""
+    return next(iter(_recognition.Evidence(notebook, current, likely).candidates(released())), None)
 
 
 def exercises_in(notebook: Notebook, edition: Lesson, current: Sequence[Lesson]) -> list[Exercise]:
@@ -74,10 +50,12 @@ def exercises_in(notebook: Notebook, edition: Lesson, current: Sequence[Lesson])
     These are the exercises of its edition, and any whose check was pasted in from another lesson.
     """
     today = [exercise for lesson in current for exercise in lesson.exercises]
+    unedited = {lesson.name for lesson in _recognition.unedited(current).values()}
     found = []
     for exercise in edition.exercises:
-        homes = [one.lesson for one in today if one.name == exercise.name]
-        found.append(exercise if edition.name in homes or not homes else dataclasses.replace(exercise, lesson=homes[0]))
+        homes = [one.lesson for one in today if one.name == exercise.name and one.lesson in unedited]
+        moved = edition.release and homes and edition.name not in homes
+        found.append(dataclasses.replace(exercise, lesson=homes[0]) if moved else exercise)
     added = notebook.fingerprints - edition.fingerprints
     names = {exercise.name for exercise in found}
     return found + [exercise for exercise in today if exercise.tests & added and exercise.name not in names]

@@ -16,6 +16,7 @@ from typing import Any
 from ...runs.warm import shared_world, single_world
 from ...verdicts import NoResource, StartupFailed
 from . import asked, checks, editions, honest, joint_run, statements, submission
+from ._recognition import Evidence
 from .answer import Version
 from .asked import Exercise, Lesson
 from .assignment import Assignment
@@ -41,16 +42,23 @@ def judge(
     graded: set[str] = set()
     recognized = []
     for notebook in notebooks:
-        if edition := editions.recognize(notebook, known, assignment.lessons):
+        evidence = Evidence(notebook, known, assignment.lessons)
+        candidates = evidence.candidates(editions.released())
+        if len(candidates) > 1 and any(assignment.counts(one) for lesson in candidates for one in lesson.exercises):
+            names = " or ".join(lesson.name for lesson in candidates)
+            graded.add("")
+            yield Mark.of_file("LOOK", f"it could be a copy of {names}; choose one with --lesson or --masters")
+        elif candidates:
+            edition = candidates[0]
             recognized.append(edition.name)
             for mark in _judge_copy(notebook, edition, known, seed, assignment):
                 graded.add(mark.exercise)
-                yield mark
+                yield mark._replace(pasted=mark.pasted and evidence.is_copy_of(edition))
     yield from _unsaved(notebooks, known, assignment, graded)
     if not graded and recognized:
         yield Mark.of_file("NOT_SET", f"it is {', '.join(recognized)}, in which no exercise was assigned")
     elif not graded:
-        yield Mark.of_file("NO_LESSON", "it is not a copy of a lesson, and neither defines nor checks an answer")
+        yield Mark.of_file("NO_LESSON", "it is not a copy of any lesson that is being graded")
 
 
 def _unsaved(
@@ -72,13 +80,18 @@ def _judge_copy(
     due = {
         key: one for key, one in present.items() if assignment.counts(one) and assignment.counts(today.get(key, one))
     }
-    if not any(lesson == edition.name for lesson, _ in due):  # all that this copy required has since become optional
-        due |= {key: one for key, one in present.items() if one.lesson == edition.name and assignment.counts(one)}
-    for exercise in due.values():
-        mark, passed = _best_mark(notebook, edition, exercise, seed, assignment.allow)
-        yield _compare_with_saved_check(mark, notebook, edition, exercise, passed)
     original = {one.name for one in edition.exercises}
     covered = {edition.name, *(lesson for lesson, name in present if name in original)}
+    if not any(lesson == edition.name and name in original for lesson, name in due):
+        # All that this copy required has since become optional.
+        due |= {key: one for key, one in present.items() if one.lesson == edition.name and assignment.counts(one)}
+    for key, exercise in list(due.items()):
+        mark, passed = _best_mark(notebook, edition, exercise, seed, assignment.allow)
+        pasted = exercise.name not in original
+        if pasted and exercise.lesson in covered and mark.verdict != "PASSED":
+            del due[key], present[key]  # trying out a newer exercise in an older copy costs nothing
+        else:
+            yield _compare_with_saved_check(mark, notebook, edition, exercise, passed)._replace(pasted=pasted)
     for key, exercise in today.items():
         if exercise.lesson in covered and key not in due and assignment.counts(exercise):
             state = "is optional in" if key in present else "is not in"

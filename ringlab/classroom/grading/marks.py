@@ -26,6 +26,7 @@ class Mark(NamedTuple):
     hidden: bool = False  # `text` may reveal a test that the student does not have, so it is for the teacher only
     flagged: bool = False  # it passed, but `note` has another input on which it fails
     wrong_signature: bool = False  # the function does not take the exercise's arguments
+    pasted: bool = False  # its check was pasted into a copy of another lesson, which does not make it count
 
     @classmethod
     def of_file(cls, verdict: str, text: str) -> "Mark":

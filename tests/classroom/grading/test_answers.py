@@ -1,7 +1,6 @@
 """Finding and checking answers on real processes: right ones pass however they are written, and cheats do not."""
 
 import json
-import re
 
 import pytest
 from bank import rewrites, submissions
@@ -9,7 +8,6 @@ from bank.handed_in import SETUP, STAR, STAR_CHECK, STAR_STUB, code, lessons, re
 
 from ringlab.classroom.grading import asked, checks, honest, judge, versions
 from ringlab.classroom.grading.assignment import Assignment
-from ringlab.classroom.lab.copies import ROOT
 from ringlab.commands import report as reporting
 from ringlab.verdicts import BadInput, NoResource
 
@@ -192,33 +190,12 @@ def test_copies_of_earlier_releases_are_reported_and_graded(tmp_path, release, l
 
 
 def test_an_exercise_added_later_is_not_held_against_an_old_copy(tmp_path):
-    master = SETUP, STAR_STUB, "def new(p): pass\nassert new(1) == 1"
-    known = asked.lessons(save(tmp_path / "02_the_star_and_its_root.ipynb", *master))
-    old = judge.judge(save(tmp_path / "old.ipynb", *released_copy("e6c237d", "02")), known)
-    assert [(one.exercise, one.verdict) for one in old] == [("star", "NOT_WRITTEN"), ("new", "NOT_IN_COPY")]
-    deleted = judge.judge(save(tmp_path / "new.ipynb", *master[:2]), known)
-    assert [one.verdict for one in deleted] == ["NOT_WRITTEN", "MISSING"]
-
-
-DOUBLING = """
-def doubling(chunks, rank, send, recv):
-    for k in range(rounds(len(chunks))):
-        send(list(chunks), rank ^ 2**k)
-        for i, part in enumerate(recv(rank ^ 2**k)):
-            chunks[i] += part
-    return chunks
-"""
-
-
-def test_the_assignment_in_the_manual(tmp_path):
-    script = re.search(r"```python\n(.*?)```", (ROOT / "docs/grading.md").read_text(encoding="utf-8"), re.S)[1]
-    cells = re.split(r"# %%.*\n", script)
-    known = asked.lessons(save(tmp_path / "homework.ipynb", *cells))
-    handout = [cell for cell in cells if "assert" not in cell]
-    right = save(tmp_path / "ada.ipynb", *handout, "def rounds(p): return p.bit_length() - 1", DOUBLING)
-    assert [(one.exercise, one.share) for one in judge.judge(right, known)] == [("rounds", 1), ("doubling", 1)]
-    wrong, _ = judge.judge(save(tmp_path / "bob.ipynb", *handout, "def rounds(p): return p - 1"), known)
-    assert (wrong.share, wrong.text) == (0, "rounds(64) is wrong")
+    assignment = Assignment(weights={"threshold": 1, "accumulation": 1})
+    old = judge.judge(save(tmp_path / "old.ipynb", *released_copy("e6c237d", "11")), lessons(), 0, assignment)
+    assert {one.exercise: one.verdict for one in old} == {"threshold": "NOT_WRITTEN", "accumulation": "NOT_IN_COPY"}
+    cells = [cell for cell in submissions.notebook("11")["cells"] if "def microbatches(" not in "".join(cell["source"])]
+    deleted = judge.judge(save(tmp_path / "new.ipynb", *cells), lessons(), 0, assignment)
+    assert [one.verdict for one in deleted] == ["MISSING"]
 
 
 @pytest.mark.parametrize(

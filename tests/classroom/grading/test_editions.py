@@ -2,7 +2,13 @@
 
 from bank.handed_in import lessons
 
-from ringlab.classroom.grading import editions
+from ringlab.classroom.grading import _shipped, editions
+
+
+def test_the_record_of_the_shipped_lessons_is_current():
+    """Otherwise a lesson counts as a teacher's own, and older copies of it are held to today's exercises."""
+    advice = "run python -m ringlab.classroom.grading._shipped, unless you are adapting the course for your class"
+    assert _shipped.recorded() == _shipped.present(), advice
 
 
 def test_an_old_copy_is_not_held_to_exercises_that_were_added_later():

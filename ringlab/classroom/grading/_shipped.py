@@ -1,0 +1,39 @@
+"""Tell the lessons as ringlab ships them from those that a teacher has edited or written.
+
+`shipped.json` has a digest of each lesson's code. After changing a lesson's code, ringlab's maintainers run
+``python -m ringlab.classroom.grading._shipped``. A teacher never does: earlier releases would then apply to the edits.
+"""
+
+import functools
+import hashlib
+import json
+from pathlib import Path
+
+from ...verdicts.atomic_write import atomic_write
+from ..lab import copies
+from . import submission
+
+RECORD = Path(__file__).with_name("shipped.json")
+GRADING_TAGS = frozenset({"demo", "exercise", "optional"})
+
+
+def digest(notebook: submission.Notebook) -> str:
+    """Hash the code cells and the tags that affect grading. Prose, outputs and metadata do not count."""
+    cells = [cell for cell in notebook.cells if cell.source.strip() and not cell.disabled]
+    content = [(cell.source.strip(), sorted(GRADING_TAGS.intersection(cell.tags))) for cell in cells]
+    return hashlib.sha256(json.dumps(content).encode()).hexdigest()[:16]
+
+
+@functools.cache
+def recorded() -> dict[str, str]:
+    """Return the name of each shipped lesson, by its digest."""
+    return dict(json.loads(RECORD.read_text(encoding="utf-8")))
+
+
+def present() -> dict[str, str]:
+    """Return the same for the notebooks that this installation has now."""
+    return {digest(submission.read(path)[0]): path.stem for path in copies._notebooks(copies.masters_folder())}
+
+
+if __name__ == "__main__":
+    atomic_write(RECORD, json.dumps(present(), indent=1) + "\n")
