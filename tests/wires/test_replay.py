@@ -16,7 +16,7 @@ from processes import in_a_small_container
 import ringlab as rl
 from ringlab import verdicts
 from ringlab.backends.shm.arena import Arena
-from ringlab.backends.shm.lane import ABOUT
+from ringlab.backends.shm.lane import ABOUT, LARGEST, STREAMED
 from ringlab.backends.shm.schedule import steps_of
 from ringlab.backends.shm.wire import ShmWire
 from ringlab.programs.communicator.comm import Comm
@@ -167,12 +167,15 @@ class Shaken(OneProcess):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(60))
+@pytest.mark.parametrize("seed", range(90))
 def test_it_does_not_matter_who_goes_on_when(seed):
     """Arrays of all sizes, some shared, some private, some new each time, replayed by some ranks and not by others."""
     plan = random.Random(seed)
     ranks, name = plan.randint(2, 6), plan.choice(REPLAYED)
     sizes = [plan.choice([3, 1000, 20_000, 45_000]) for _ in range(2)]
+    if seed >= 60:  # two ranks reply in each other's memory; of the first size, only one chunk fits a slot
+        ranks, name = 2, plan.choice(["ring", "halving", "direct"])
+        sizes = [LARGEST // 2 + 1, plan.randrange(20_000, 50_000)]
     calls = [(plan.randrange(2), plan.choice(["sum", "max"])) for _ in range(4)] * 3
     homes = [[plan.choice(["shared", "private", "new"]) for _ in sizes] for _ in range(ranks)]
     ordinary = [{number for number in range(len(calls)) if plan.random() < 0.2} for _ in range(ranks)]
@@ -198,6 +201,30 @@ def test_it_does_not_matter_who_goes_on_when(seed):
         assert world.run(program) == [[]] * ranks, (name, ranks)
     finally:
         world.close()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("elements", [45_001, STREAMED // 2 + 3])
+@pytest.mark.parametrize("resident_ranks", [(), (1,)])
+def test_two_ranks_reply_in_place_only_to_a_replayed_copy(elements, resident_ranks):
+    replaying = [(0, 1), (), (0, 1), (0,), (0, 1), (1,), (0, 1)]
+
+    def program(comm):
+        x = (comm.empty if comm.rank in resident_ranks else np.empty)(elements, np.float32)
+        comm.allreduce(np.zeros_like(x), algorithm="ring")
+        right = []
+        for call, ranks in enumerate(replaying):
+            inputs = np.random.default_rng(call).random((2, elements), np.float32)
+            x[:] = inputs[comm.rank]
+            comm._endpoint._possible = LEND | BORROW | REPLAY * (comm.rank in ranks)
+            comm.allreduce(x, algorithm="ring", out=x)
+            right.append(np.array_equal(x, inputs[0] + inputs[1]))
+        wire = comm._endpoint._wire
+        own = wire.arena.start(comm.rank)
+        places = [int.from_bytes(about[:8], "little") for about in wire.arrays]
+        return all(right), any(own <= place < own + wire.arena.region for place in places)
+
+    assert rl.launch(program, 2, wire="shm") == [(True, not resident_ranks)] * 2
 
 
 def test_complete_chunks_are_read_where_they_were_completed():

@@ -5,7 +5,7 @@ import struct
 from ...wires import codec
 from ...wires.incoming import Incoming
 from . import rows
-from .lane import ABOUT, KNOWN, LENT, LENT_ROW, LISTED, OTHER, ROWS, SIZES, STAYS, STREAM
+from .lane import ABOUT, FLAGS, KNOWN, LENT, LENT_ROW, LISTED, OTHER, ROWS, SIZES, STREAM
 from .streams import Inlet
 
 
@@ -19,14 +19,14 @@ class Finder:
 
     def array_of(self, about):
         """What `arrays` has of a message that came for the first time; None when it is no array in one place."""
-        if ABOUT.unpack(about)[1] & ~STAYS < STREAM:
+        if ABOUT.unpack(about)[1] & ~FLAGS < STREAM:
             self.find(about, None, True)
         return self.arrays.get(about)
 
     def find(self, about, lane, viewing):
         """(value, kind) of a message that came by `lane`. viewing: whether all may be views, which are read-only."""
         place, kind, what = ABOUT.unpack(about)
-        kind &= ~STAYS
+        kind &= ~FLAGS
         if kind < LISTED:
             what = what.rstrip(b"\0")
             if kind == STREAM:

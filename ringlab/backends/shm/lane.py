@@ -24,6 +24,8 @@ LONGEST = 39  # bytes of a header in a descriptor
 COPIED, LENT, ROW, LENT_ROW, STREAM, LISTED, OTHER = range(7)
 AS_ROW, ROWS = ROW - COPIED, (ROW, LENT_ROW)
 STAYS, KIND = 8, 8  # added to a kind: others may be told of its place, too, see `letters`; where the kind stands
+REPLY_HERE = 16  # added to a kind: the receiver may overwrite the message with its reply, see `letters`
+FLAGS = STAYS | REPLY_HERE
 SIZES = struct.Struct("<QI")  # in place of the header of an array: bytes of a payload, and of the header behind it
 KNOWN = 1000  # headers that are remembered
 

@@ -4,12 +4,15 @@
 message that this rank has received.  base: where the whole array lies, when that is in shared memory.
 """
 
+import numpy as np
+
 from ...algorithms.chunks import Row, bounds
 from ...verdicts import machine
 from ...wires import codec
 from . import rows
-from .lane import ABOUT, COPIED, KIND, LENT, LONGEST, ROW, SLOTS, STAYS, STREAMED
-from .schedule import ADD, COPY, SEND, is_needed, sent_before
+from .arena import Arena
+from .lane import ABOUT, COPIED, KIND, LENT, LONGEST, REPLY_HERE, ROW, SLOTS, STAYS, STREAMED, Lane
+from .schedule import ADD, COPY, SEND, is_exchange, is_needed, sent_before
 
 SHARE = 0.25  # of the free shared memory, at most, for the copies that all ranks keep for one all-reduce
 
@@ -135,6 +138,30 @@ class Passed(Copied):
         return self._came or super().again(lane)
 
 
+class _Reply(Copied):
+    """The sum of two ranks, written over the chunk that the peer has just sent, if the peer allows it.
+
+    That memory is in this core's cache, whereas this rank's own places were last read by the peer. On cores that share
+    no cache, writing to those takes three times as long. The peer reads the reply before it uses its place again.
+    """
+
+    def __init__(self, places: Places, arena: Arena) -> None:
+        super().__init__(places)
+        self._arena = arena
+        self._offered = b""
+        self._target = np.empty(0)
+
+    def about(self, lane: Lane, came: bytes, part: np.ndarray, base: int | None) -> bytes:
+        """Write the sum `part`, and return its descriptor."""
+        if not came[KIND] & REPLY_HERE:
+            return super().about(lane, came, part, base)
+        if came != self._offered:
+            self._offered = came
+            self._target = self._arena.array(ABOUT.unpack(came)[0], part.shape, part.dtype)
+        self._target[...] = part
+        return came
+
+
 class Again:
     """What another letter has sent already."""
 
@@ -203,6 +230,10 @@ class Preparation:
         array, kind, header = like
         if self._resident:
             return Lent(self._bounds[steps[at].first] * array.itemsize, kind, header)
+        if len(self._chunks) == 2 and is_exchange(steps):
+            if at == 0:
+                return Copied(Places(array, kind + REPLY_HERE, header, self._wire))
+            return _Reply(Places(array, kind, header, self._wire), self._wire.arena)
         if array.nbytes > STREAMED:
             raise Unfit
         same = sent_before(steps, at)

@@ -147,3 +147,11 @@ def sent_before(steps, at):
         if kind != SEND and start < last and first < end:
             return None
     return None
+
+
+def is_exchange(steps: tuple[Step, ...]) -> bool:
+    """Whether the rank swaps a chunk with one peer, and then swaps the sums back, as in a ring of two."""
+    if [step.kind for step in steps] != [SEND, ADD, SEND, COPY]:
+        return False
+    request, addend, reply, result = steps
+    return request.peer == reply.peer and request[1:] == result[1:] and addend[1:] == reply[1:]
