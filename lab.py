@@ -1,7 +1,7 @@
-#!/usr/bin/env python3
 """Open the lab: python3 lab.py
 
     python3 lab.py                    make .venv (once), make your copies of the lessons, start JupyterLab
+    python3 lab.py tour               the same, but open the tour: the ring's steps, cost and drift in one notebook
     python3 lab.py explore            the same, but open the explorer: an all-reduce with interactive controls
     python3 lab.py --wheels DIR       the same without network, from a folder of wheels
     python3 lab.py wheels DIR         make such a folder, on a machine with network, same system, same Python
@@ -16,6 +16,8 @@ Anything else goes to JupyterLab: python3 lab.py --port 9000 --no-browser
 This file needs a Python and nothing else; it makes .venv and hands over to the package inside it. A Python
 too old for the lab must still be able to read it, in order to say so: no syntax newer than Python 2.7 here.
 """
+
+# This file has no #! line: the py launcher on Windows would follow it to whatever python3 is on PATH.
 
 from __future__ import print_function
 
@@ -36,9 +38,11 @@ NEEDS = (3, 11)
 DISK = 600 * 10**6  # bytes: .venv takes 430 MB with the test extras, pip unpacks the wheels beside it
 HERE = os.path.dirname(os.path.abspath(__file__))
 VENV = os.path.join(HERE, ".venv")
+VISIBLE = "venv"  # the folder beside .venv that it links to; see link_venv
 ASIDE = VENV + ".tmp"  # an older .venv, until the new one is complete; git ignores it
 BEGUN = "made-by-lab.py.txt"  # the first file in a .venv of ours
 CONSTRAINTS = os.path.join(HERE, "constraints.txt")
+NOTEBOOKS = {"tour": "tour.ipynb", "explore": "explorer.ipynb"}  # the commands that open one
 
 # What pip says when it reached no package index, as a pattern over its whole output.
 NO_NETWORK = re.compile(
@@ -82,9 +86,9 @@ def main(argv):
         if command == "refresh":
             ensure("", wheels)
             return run_module("ringlab.classroom.lab.masters", *argv[1:])
-        if command == "explore":
+        if command in NOTEBOOKS:
             ensure("", wheels)
-            return run_module("ringlab", "lab", "--LabApp.default_url=/lab/tree/explorer.ipynb", *argv[1:])
+            return run_module("ringlab", "lab", "--LabApp.default_url=/lab/tree/" + NOTEBOOKS[command], *argv[1:])
         if command == "doctor":
             ensure("", wheels)
             return run_module("ringlab", "doctor", *argv[1:])
@@ -126,7 +130,7 @@ def check_python(version):
     """Stop when `version` is too old, naming a newer Python if this machine has one."""
     if tuple(version[:2]) >= NEEDS:
         return
-    newer = next((name for name in ("python3.14", "python3.13", "python3.12", "python3.11") if answers(name)), None)
+    newer = newer_python()
     raise Stop(
         "This is Python %d.%d, and the lab needs %d.%d or newer." % (tuple(version[:2]) + NEEDS),
         "this machine has a newer one, so type: %s lab.py" % newer
@@ -135,14 +139,37 @@ def check_python(version):
     )
 
 
-def answers(python, code=""):
+def newer_python():
+    """What to type for a Python on PATH that is new enough, or None. The highest version in a name comes first."""
+    new_enough = "import sys; sys.exit(sys.version_info[:2] < %r)" % (NEEDS,)
+    if os.name == "nt" and answers("py", new_enough, ["-3"]):
+        return "py -3"
+    found, seen = [], set()
+    for folder in os.environ.get("PATH", "").split(os.pathsep):
+        try:
+            names = sorted(os.listdir(folder), reverse=True)
+        except EnvironmentError:
+            continue
+        for name in names:
+            match = re.match(r"python(?:3(?:\.(\d+))?)?(?:\.exe)?$", name)
+            if match:
+                command = os.path.join(folder, name) if name in seen else name  # an earlier folder hides this one
+                found.append((int(match.group(1) or 0), command))
+                seen.add(name)
+    for _, command in sorted(found, key=lambda one: -one[0]):
+        if answers(command, new_enough):
+            return '"%s"' % command if " " in command else command
+    return None
+
+
+def answers(python, code="", options=()):
     """Whether `python` is there and runs `code` (version managers leave names that do not run).
 
     -I: files in the folder where lab.py was started do not count as modules.
     """
     try:
         with open(os.devnull, "w") as nowhere:
-            return subprocess.call([python, "-I", "-c", code], stdout=nowhere, stderr=nowhere) == 0
+            return subprocess.call([python] + list(options) + ["-I", "-c", code], stdout=nowhere, stderr=nowhere) == 0
     except EnvironmentError:
         return False
 
@@ -274,6 +301,7 @@ def set_up(extra, wheels, stamp):
         print("Adding optional packages to .venv: %s." % extra)
     else:
         print("Bringing .venv up to date.")
+    link_venv()
     install(["setuptools"], wheels, "Preparing")
     earlier = set(stamp.get("extras", ())).intersection(extras())  # these are kept up to date too
     names = sorted(earlier.union(extra.split(",")) - {""})
@@ -304,9 +332,39 @@ def not_ours(extra):
 def put_back():
     """Take the older .venv again when the new one was never completed: its Python may be there again."""
     if os.path.exists(stamp_path(ASIDE)) and not os.path.exists(stamp_path(VENV)) and os.access(HERE, os.W_OK):
+        unlink_venv()
         if is_ours(VENV):
             shutil.rmtree(VENV, ignore_errors=True)
             os.rename(ASIDE, VENV)
+            link_venv()
+
+
+def link_venv():
+    """Move .venv to a name without a dot and leave a link, unless that name is taken or links are unavailable.
+
+    In an iCloud folder, macOS marks everything below a dot folder as hidden. Python skips hidden .pth files, and it
+    finds ringlab through one. pip writes that file again in every set-up, so an earlier mark does not stay.
+    """
+    visible = os.path.join(os.path.dirname(VENV), VISIBLE)
+    if os.name == "nt" or os.path.islink(VENV) or not is_ours(visible):
+        return
+    shutil.rmtree(visible, ignore_errors=True)  # left behind when somebody deleted the link
+    try:
+        os.rename(VENV, visible)
+        os.symlink(VISIBLE, VENV)
+    except EnvironmentError:
+        if not os.path.exists(VENV):
+            os.rename(visible, VENV)
+
+
+def unlink_venv():
+    """Undo link_venv, so that .venv can be replaced like any folder."""
+    if os.path.islink(VENV) and os.readlink(VENV) == VISIBLE:
+        visible = os.path.join(os.path.dirname(VENV), VISIBLE)
+        if is_ours(visible):
+            os.remove(VENV)
+            if os.path.isdir(visible):
+                os.rename(visible, VENV)
 
 
 def is_ours(venv):
@@ -327,6 +385,7 @@ def make_venv():
         import venv  # noqa: F401
     except ImportError:
         raise no_venv  # noqa: B904
+    unlink_venv()
     for folder in (VENV, ASIDE):
         if not is_ours(folder):
             raise Stop(
@@ -409,6 +468,12 @@ def pip_failed(said, wheels):
     missing = re.search(r"No matching distribution found for ([^\s;]+)|\(constraint\) (\S+)", said)
     if NO_SPACE.search(said):
         return full_disk()
+    long_paths = re.search(r"HINT: (.*Long Path[^\r\n]*)", said)
+    if long_paths:
+        return Stop(
+            "pip could not install the packages, and says: %s" % long_paths.group(1),
+            "move this folder to a short path, such as C:\\ringlab, delete .venv, and run lab.py again.",
+        )
     if wheels and missing:
         return Stop(
             "The folder of wheels has no %s for this system and Python." % (missing.group(1) or missing.group(2)),
@@ -421,8 +486,7 @@ def pip_failed(said, wheels):
         )
     return Stop(
         "pip could not install the packages: %s" % last_line(said),
-        "look into %s for the whole story; to start afresh, delete the folder .venv."
-        % os.path.join(".venv", "pip.log"),
+        "look into %s for the whole story; to start afresh, delete .venv." % os.path.join(".venv", "pip.log"),
     )
 
 

@@ -100,13 +100,33 @@ def test_too_old_a_python_is_told_so(lab, spoken, monkeypatch, version):
     assert "install a newer Python" in todo
 
 
-def test_a_newer_python_on_the_machine_is_named(lab, spoken, monkeypatch):
+@pytest.mark.posix
+@pytest.mark.parametrize(
+    ("old", "new", "command"),
+    [
+        (["python3"], ["python3.11", "python3.12"], "python3.12"),
+        (["python3.9", "python3.16"], ["python3.15", "python3.17-config"], "python3.15"),
+        ([], ["python3.99", "python3.100"], "python3.100"),
+        (["python3"], ["python"], "python"),
+        (["python3"], ["python3"], '"{}/python3"'),
+    ],
+)
+def test_a_newer_python_on_the_machine_is_named(lab, spoken, monkeypatch, tmp_path, old, new, command):
+    first, second = tmp_path / "system", tmp_path / "my programs"
+    for folder, names, program in ((first, old, shutil.which("false")), (second, new, sys.executable)):
+        folder.mkdir()
+        for name in names:
+            (folder / name).symlink_to(os.path.realpath(program))
+    monkeypatch.setenv("PATH", f"{first}:{tmp_path / 'missing'}:{second}")
     monkeypatch.setattr(
         lab, "sys", types.SimpleNamespace(platform=sys.platform, version_info=(3, 9, 2), stderr=sys.stderr)
     )
-    monkeypatch.setattr(lab, "answers", lambda python, code="": python in ("python3.12", "python3.11"))
     assert lab.main(["test"]) == 1
-    assert "type: python3.12 lab.py" in spoken()[1]
+    assert f"type: {command.format(second)} lab.py" in spoken()[1]
+
+
+def test_the_py_launcher_finds_no_shebang_to_follow():
+    assert not (ROOT / "lab.py").read_bytes().startswith(b"#!")
 
 
 def test_a_name_that_does_not_run_is_no_python(lab, tmp_path, monkeypatch):
@@ -206,6 +226,18 @@ def test_what_pip_says_becomes_one_sentence(lab, said, what, todo):
     stop = lab.pip_failed(PIP_SAYS[said], None)
     assert what in stop.what
     assert todo in stop.todo
+
+
+def test_pips_hint_about_long_paths_is_passed_on(lab):
+    code = """
+        import pip._internal.commands.install as install
+        install.WINDOWS = True
+        error = FileNotFoundError(2, "No such file or directory", "folder/" * 40)
+        print("ERROR:", install.create_os_error_message(error, False, False))
+    """
+    stop = lab.pip_failed(subprocess.check_output([sys.executable, "-c", textwrap.dedent(code)], text=True), None)
+    assert stop.what.endswith("enable-long-paths")
+    assert "short path" in stop.todo
 
 
 def test_a_wheel_that_is_missing_from_the_folder_is_named(lab):
@@ -342,6 +374,50 @@ def test_an_older_venv_comes_back_when_no_new_one_can_be_made(made, monkeypatch)
     assert not Path(made.ASIDE).exists()
 
 
+@pytest.mark.posix
+def test_no_pth_file_lies_below_a_dot_folder(made, tmp_path):
+    """There, iCloud would hide it, and Python would skip it."""
+    (packages(made) / "editable.pth").write_text("import sys; sys.seen = True\n")
+    made.ensure("test", None)
+    assert packages(made).resolve().relative_to(tmp_path.resolve()).parts[0] == "venv"
+    assert made.answers(str(tmp_path / ".venv/bin/python"), "import sys; sys.seen")
+
+
+@pytest.mark.posix
+@pytest.mark.slow
+@pytest.mark.parametrize("gone", [".venv", "venv", "venv/bin/python"])
+def test_a_linked_venv_is_made_anew_whichever_part_is_gone(made, tmp_path, gone):
+    made.ensure("test", None)
+    (tmp_path / gone).rename(tmp_path / "trash")
+    made.ensure("", None)
+    assert made.read_stamp() and not (packages(made) / "pip.py").exists()
+    assert Path(made.VENV).is_symlink() and not os.path.lexists(made.ASIDE)
+
+
+@pytest.mark.posix
+def test_a_linked_venv_comes_back_when_pip_fails_in_its_successor(made, tmp_path):
+    shutil.copytree(made.VENV, made.ASIDE, symlinks=True)
+    Path(made.stamp_path(made.VENV)).rename(Path(made.VENV, made.BEGUN))
+    made.link_venv()
+    made.ensure("", None)
+    assert made.done == [] and (tmp_path / "venv" / "ringlab.json").exists()
+
+
+def test_a_users_own_venv_folder_is_left_alone(made, tmp_path):
+    (tmp_path / "venv" / "mine").mkdir(parents=True)
+    made.ensure("test", None)
+    assert os.listdir(tmp_path / "venv") == ["mine"] and made.read_stamp()
+
+
+def test_a_drive_without_links_keeps_the_plain_folder(made, tmp_path, monkeypatch):
+    def refuse(*_):
+        raise PermissionError
+
+    monkeypatch.setattr(made.os, "symlink", refuse)
+    made.ensure("test", None)
+    assert made.read_stamp() and not (tmp_path / "venv").exists()
+
+
 # ---- a lab that somebody keeps for all -------------------------------------------------------------------------------
 
 
@@ -392,6 +468,7 @@ def test_wheels_are_for_the_python_that_asks(made, monkeypatch, spoken, tmp_path
         (["test", "-k", "ring"], "test", ["-u", os.path.join("HERE", "tests", "run.py"), "-k", "ring"]),
         (["test", "--full"], "test,torch", ["-u", os.path.join("HERE", "tests", "run.py"), "--full"]),
         (["explore"], "", ["-P", "-m", "ringlab", "lab", "--LabApp.default_url=/lab/tree/explorer.ipynb"]),
+        (["tour"], "", ["-P", "-m", "ringlab", "lab", "--LabApp.default_url=/lab/tree/tour.ipynb"]),
         (["screenshots"], "test", [os.path.join("HERE", "tests", "views", "browser", "screenshots.py")]),
     ],
 )
@@ -430,7 +507,7 @@ def test_a_slip_is_no_address_of_jupyterlab(lab, spoken, monkeypatch):
 def test_the_help_names_every_command(lab, capsys):
     assert lab.main(["--help"]) == 0
     said = capsys.readouterr().out
-    words = ("test", "explore", "doctor", "refresh", "wheels", "screenshots", "--wheels")
+    words = ("test", "tour", "explore", "doctor", "refresh", "wheels", "screenshots", "--wheels")
     assert all(f"lab.py {word}" in said for word in words)
 
 
