@@ -1,13 +1,14 @@
 """Run this checkout on Linux with the limits of macOS: spawn, no /proc, 256 open files, refused memory limits.
 
 .venv/bin/python tests/platforms/macos.py smoke            doctor, grade and lesson 00
-.venv/bin/python tests/platforms/macos.py lessons [NN...]  lessons under nbval; all by default
+.venv/bin/python tests/platforms/macos.py lessons [NN...]  lessons under nbval; all by default; with older processor features
 .venv/bin/python tests/platforms/macos.py tests [ARGS...]  `lab.py test`: the quick tier by default
 .venv/bin/python tests/platforms/macos.py commands         doctor, run, check, export, grade and the lab server
 .venv/bin/python tests/platforms/macos.py python ARGS...   Python with any arguments
 """
 
 import os
+import platform
 import resource
 import shutil
 import site
@@ -22,6 +23,12 @@ from common import COMMANDS, ROOT, lessons
 IS_SIMULATED = """
 import os, ringlab.ranks.pool
 assert ringlab.ranks.pool.START == "spawn" and not os.path.exists("/proc"), "the simulation is not active"
+"""
+# Other BLAS kernels and no AVX change the last bits of `@` and `exp`. No saved output may depend on those.
+OLDER_PROCESSOR = {"OPENBLAS_CORETYPE": "Nehalem", "NPY_DISABLE_CPU_FEATURES": "X86_V3 X86_V4 AVX512_ICL AVX512_SPR"}
+HAS_NO_AVX = """
+from numpy.lib.introspect import opt_func_info
+assert opt_func_info("^exp$")["exp"]["ff"]["current"].startswith("baseline"), "NumPy still uses AVX"
 """
 
 
@@ -42,6 +49,9 @@ def main(action="--help", *arguments):
             runs = [[COMMANDS, "doctor", "grade"], lessons("00", *arguments)]
         case "lessons":
             runs = [lessons(*arguments)]
+            if platform.machine() == "x86_64":
+                os.environ.update(OLDER_PROCESSOR)
+                runs.insert(0, ["-c", HAS_NO_AVX])
         case "tests":
             runs = [["tests/run.py", *arguments]]
         case "commands":

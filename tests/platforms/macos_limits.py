@@ -81,3 +81,5 @@ os.stat, os.statvfs = with_absent_folders(os.stat), with_absent_folders(os.statv
 socket.socketpair = small_socketpair
 for name in ABSENT_FROM_OS:
     vars(os).pop(name, None)
+if hasattr(os, "process_cpu_count"):  # on Linux, it calls sched_getaffinity
+    os.process_cpu_count = os.cpu_count
