@@ -5,7 +5,6 @@ import os
 import subprocess
 import sys
 from fractions import Fraction
-from pathlib import Path
 
 import nbformat
 import numpy as np
@@ -16,7 +15,6 @@ from ringlab.classroom import ledger, predicting
 from ringlab.classroom.answering import how_far, number_in
 from ringlab.classroom.claims import CLAIMS, claims
 from ringlab.classroom.jsonfiles import LOCK
-from ringlab.classroom.lab import masters
 from ringlab.classroom.predicting import predict
 from ringlab.verdicts import BadInput
 from ringlab.views.figures.figures import Figure, layout
@@ -454,6 +452,12 @@ def test_no_draft_stays_behind(folder):
     assert sorted(path.name for path in folder.iterdir()) == [survey.FILE, LOCK]
 
 
+def test_the_comparison_has_a_column_for_earlier_answers_only_if_some_were_saved(folder):
+    assert "hidden>before" in claims("compare")._repr_html_()
+    claims("before").answer(1, "true")
+    assert "hidden>" not in claims("compare")._repr_html_()
+
+
 def test_two_surveys_that_are_open_at_once_keep_each_other_s_answers(folder):
     first, second = claims("before"), claims("before")
     first.answer(1, "true")
@@ -533,9 +537,8 @@ def test_saved_outputs_are_the_same_in_every_run_and_for_everybody(tmp_path):
         assert "0x" not in json.dumps(output)
 
     # with our settings nbval compares all of it, and nobody guesses there
-    settings = Path(masters.__file__).with_name("nbval_sanitize.cfg")
     strict = [sys.executable, "-m", "pytest", "-p", "no:cacheprovider", "--nbval", "--nbval-current-env"]
-    strict += ["-p", "no:ringlab", "--nbval-sanitize-with", str(settings)]
+    strict += ["-p", "ringlab.classroom.lab.outputs"]
     subprocess.run([*strict, "-c", os.devnull, str(tmp_path / "lesson.ipynb")], check=True, cwd=tmp_path)
 
     # a learner who guessed and answered saves the same outputs

@@ -8,8 +8,12 @@ from types import SimpleNamespace
 
 import nbformat
 import pytest
+from _pytest.assertion.rewrite import AssertionRewriter
+from nbval.plugin import get_sanitize_patterns
 
 import _ringlab_pytest
+import ringlab
+from ringlab.classroom.lab import _nbval
 
 
 def notebook_of(*sources):
@@ -64,6 +68,50 @@ def test_a_notebook_that_only_mentions_ringlab_is_not(tmp_path, source):
     assert not uses_ringlab(tmp_path, source)
 
 
+def sanitized(text):
+    for pattern, replacement in get_sanitize_patterns(_nbval.SANITIZER.read_text(encoding="utf-8")):
+        text = re.sub(pattern, replacement, text)
+    return text
+
+
+@pytest.mark.parametrize("text", ["lost process 3", "pid 3", "bits 0x3f800000", "inf at 0x7f800000", "<p>1111</p>"])
+def test_the_sanitizer_hides_no_result(text):
+    assert sanitized(text) == text
+
+
+def test_the_sanitizer_hides_addresses():
+    first, second = ([object(), lambda: 0] for _ in range(2))
+    assert repr(first) != repr(second) and sanitized(repr(first)) == sanitized(repr(second))
+
+
+@pytest.mark.parametrize(
+    ("source", "skipped"),
+    {
+        "import torch": True,
+        "%matplotlib inline\nimport os, torch.distributed as dist": True,
+        "from torch.nn import Linear": True,
+        "try:\n    import torch\nexcept ImportError:\n    pass": False,
+        "if False: import torch": False,
+        "def unused():\n    from torch import nn": False,
+        "script = '''\nimport torch\n'''": False,
+        "%%writefile train.py\nimport torch": False,
+        "# NBVAL_SKIP\nimport torch": False,
+        "import torchlike": False,
+    }.items(),
+)
+def test_only_a_notebook_that_cannot_run_without_torch_is_skipped(monkeypatch, source, skipped):
+    monkeypatch.delenv("CI", raising=False)
+    monkeypatch.setitem(sys.modules, "torch", None)
+    notebook = SimpleNamespace(nb=notebook_of(source))
+    assert _nbval._lacks_torch(notebook) == skipped
+    notebook.nb.cells[0].metadata.tags = ["raises-exception"]
+    assert not _nbval._lacks_torch(notebook)
+
+
+def test_pytest_does_not_warn_that_ringlab_was_imported_first():
+    assert AssertionRewriter.is_rewrite_disabled(ringlab.__doc__)
+
+
 def pytest_in(folder, *words):
     """Run pytest in a folder without settings. Returns {file: outcome} for each file's last test."""
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("RINGLAB_", "PYTEST_"))}
@@ -88,11 +136,16 @@ def save(path, source, text, html):
 @pytest.mark.slow
 def test_the_rules_reach_only_the_notebooks_that_use_ringlab(tmp_path):
     progress = "import os; print(os.environ.get('RINGLAB_PROGRESS'))"
-    save(tmp_path / "a_ours.ipynb", f"import ringlab\n{progress}; print('pid 1')", "off\npid 2", "old")
+    save(
+        tmp_path / "a_ours.ipynb",
+        f"import ringlab\n{progress}; print('<a at 0x7f0001>')",
+        "off\n<a at 0x7f0002>",
+        "old",
+    )
     save(tmp_path / "b_changed.ipynb", "import ringlab\nprint(1111)", "1112", "new")
     save(tmp_path / "c_other.ipynb", f"{progress}; print(len(In))", "None\n1", "new")
     save(tmp_path / "d_other_html.ipynb", "print(1)", "1", "old")
-    save(tmp_path / "e_other_text.ipynb", "print('pid 1')", "pid 2", "new")
+    save(tmp_path / "e_other_text.ipynb", "print('<a at 0x7f0001>')", "<a at 0x7f0002>", "new")
     outcomes = pytest_in(tmp_path, "--nbval", "--nbval-current-env")
     assert [name for name, outcome in outcomes.items() if outcome == "PASSED"] == ["a_ours", "c_other"]
     assert list(outcomes.values()).count("FAILED") == 3

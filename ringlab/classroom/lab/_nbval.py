@@ -6,10 +6,11 @@ whose text stands beside them, and editing the player must not break the lessons
 
 from __future__ import annotations
 
+import ast
 import functools
 import importlib.util
 import os
-import re
+import warnings
 from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -22,6 +23,7 @@ from ...verdicts import machine
 if TYPE_CHECKING:
     from jupyter_client.blocking.client import BlockingKernelClient
     from jupyter_client.manager import KernelManager
+    from nbformat import NotebookNode
     from nbval.plugin import IPyNbFile
 
 NOT_COMPARED = (
@@ -45,11 +47,38 @@ def apply_rules(notebook: IPyNbFile, items: list[pytest.Item]) -> None:
 
 
 def _lacks_torch(notebook: IPyNbFile) -> bool:
-    """Whether the notebook imports PyTorch, which is not installed. In CI it runs anyway, and fails."""
+    """Whether the notebook needs PyTorch, which is not installed. In CI it runs anyway, and fails."""
     if os.environ.get("CI") or importlib.util.find_spec("torch") is not None:
         return False
-    sources = [cell.source for cell in notebook.nb.cells if cell.cell_type == "code"]
-    return any(re.search(r"^\s*(import|from) torch\b", source, re.M) for source in sources)
+    cells = [cell for cell in notebook.nb.cells if cell.cell_type == "code"]
+    sources = [cell.source for cell in cells if not _may_fail(cell)]
+    return any("torch" in _required_packages(source) for source in sources)
+
+
+def _may_fail(cell: NotebookNode) -> bool:
+    """Whether a tag or a comment tells nbval to skip a cell, or to expect its exception."""
+    tags = set(cell.metadata.get("tags", ()))
+    if tags & {"nbval-skip", "nbval-raises-exception", "raises-exception"}:
+        return True
+    return "NBVAL_SKIP" in cell.source or "NBVAL_RAISES_EXCEPTION" in cell.source
+
+
+def _required_packages(source: str) -> set[str]:
+    """The packages that a cell always imports: not those inside a `try`, an `if`, a function or a string."""
+    from IPython.core.inputtransformer2 import TransformerManager
+
+    try:
+        with warnings.catch_warnings(action="ignore"):
+            tree = ast.parse(TransformerManager().transform_cell(source))
+    except (SyntaxError, ValueError, RuntimeError):
+        return set()
+    modules: list[str] = []
+    for statement in tree.body:
+        if isinstance(statement, ast.Import):
+            modules += [alias.name for alias in statement.names]
+        elif isinstance(statement, ast.ImportFrom) and statement.module:
+            modules.append(statement.module)
+    return {module.partition(".")[0] for module in modules}
 
 
 def _set_up(set_up: Callable[[], None], config: pytest.Config) -> None:
