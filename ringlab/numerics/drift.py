@@ -18,6 +18,7 @@ from ..algorithms.chunks import bounds
 from ..ranks.progress import Progress
 from ..runs.arguments import algorithm_name, builtin_name
 from ..verdicts import BadInput, given
+from ..verdicts._abbreviation import LONGEST
 from ..verdicts.door import door
 from ..wires.dtypes import dtype_of, format_of
 from ..wires.virtual.wire import VirtualWire
@@ -107,7 +108,14 @@ class Drift(NamedTuple):
         return "\n".join(lines + notes)
 
     def __repr__(self):
-        return str(self)
+        table = str(self)
+        if len(table) <= LONGEST:
+            return table
+        lines = [f"Drift of {len(self.rows)} rows; print() shows all, and only(algorithms, dtypes, ranks) selects from"]
+        for label, field in (("algorithms", "algorithm"), ("dtypes", "dtype"), ("ranks", "p")):
+            values = dict.fromkeys(str(getattr(row, field)) for row in self.rows)
+            lines.append(f"{label}: {', '.join(values)}")
+        return "\n".join(lines)
 
     def to_dict(self):
         """Return the plain data that `saved_drift` reads."""

@@ -19,7 +19,9 @@ from ..views.figures.slider import one_at_a_time, slider
 from ..views.palette import PHASES
 from ..wires.network import need
 from . import cost
+from ._message_curves import message_curves
 from .closed_forms import WITH_SWITCH
+from .measured import Measured, Point
 from .nccl import Log
 from .panel_model import panel_model
 
@@ -53,7 +55,8 @@ def curves(
         The same for the buffer size per rank, in bytes.
     points
         Measurements to draw over the model: a list of ``(ranks, nbytes, seconds)``, a checked `Forecast`, or a log
-        from `read_nccl`.
+        from `read_nccl`. The result of `measure`, or its `points`, times single messages and additions. These are
+        drawn against their size instead, over the network's alpha + beta * m and gamma * m, whatever the ranks.
     algorithm
         A name or a function from `rl.ALGORITHMS`.
     live
@@ -70,11 +73,18 @@ def curves(
     >>> figure.text.splitlines()[0]
     'ring, 100 MB each, 1 us per message, 50 GB/s: P* = 2,000'
     """
+    if isinstance(points, Measured):
+        network, points = network or points, points.points
     network = need("400G" if network is None else network)
     given.choice("against", against, ("ranks", "bytes"))
     algorithm = algorithm_name(algorithm, cost.ALLREDUCES)
     if view is not None:
         given.choice("view", view, tuple(VIEWS))
+    if isinstance(points, (list, tuple)) and points and all(isinstance(point, Point) for point in points):
+        if live or view not in (None, "curves") or algorithm != "ring":
+            cause = "the points of rl.measure time single messages and additions, not all-reduces"
+            raise BadInput(cause, "leave out view=, live= and algorithm=, or leave out points=")
+        return message_curves(network, points)
     points, own_ranks = _points(points, algorithm), ranks is not None
     ranks = _states("ranks", ranks, [point[0] for point in points] or RANKS)
     nbytes = _states("nbytes", nbytes, [point[1] for point in points] or SIZES)
@@ -273,17 +283,18 @@ def _points(points, algorithm):
     rows = given.several("points", getattr(points, "rows", points), "points", 0)
     found = []
     for i, row in enumerate(rows):
-        if hasattr(row, "times"):
+        if hasattr(row, "times") and hasattr(row, "ranks"):
             if row.times:
                 found.append((row.ranks, row.nbytes, row.measured, row.middle))
-        elif hasattr(row, "seconds"):
+        elif hasattr(row, "seconds") and hasattr(row, "nbytes") and not isinstance(row, Point):
             found.append((getattr(row, "ranks", getattr(points, "ranks", None)), row.nbytes, row.seconds, row.seconds))
         else:
             try:
                 p, size, took = row
             except (TypeError, ValueError):
                 raise BadInput(
-                    f"points[{i}]={given.shown(row)} is not a point", "give (ranks, nbytes, seconds)"
+                    f"points[{i}]={given.shown(row)} is not a point",
+                    "give (ranks, nbytes, seconds), as in (run.ranks, run.outputs[0].nbytes, run.seconds)",
                 ) from None
             found.append((p, size, took, took))
     for i, (p, size, took, middle) in enumerate(found):

@@ -9,7 +9,9 @@ import math
 from typing import NamedTuple
 
 from ..verdicts import BadInput, given
-from ..verdicts.units import MIB, in_mib
+from ..verdicts._abbreviation import abbreviated
+from ..verdicts.units import MIB, in_mib, in_unit
+from ..verdicts.wording import plural
 from ..wires import rounds
 from ._ready_times import ready_fractions
 from .parameters import trainable_parameters
@@ -27,6 +29,10 @@ class Bucket(NamedTuple):
     names: tuple
     elements: int
     nbytes: int
+
+    def __repr__(self):
+        names = abbreviated(repr(self.names), "see .names")
+        return f"Bucket(names={names}, elements={self.elements!r}, nbytes={self.nbytes!r})"
 
 
 class Plan(list):
@@ -134,6 +140,9 @@ class Timeline(NamedTuple):
 
     buckets: tuple
     backward: float
+
+    def __repr__(self):
+        return f"{plural(len(self.buckets), 'bucket')}: {in_unit(self.seconds)}, {in_unit(self.exposed)} exposed"
 
     @property
     def seconds(self):

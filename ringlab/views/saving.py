@@ -1,14 +1,16 @@
-"""`save`, which the three animations share. The file formats are in `saving_formats`, loaded on the first call."""
+"""`save`, which all figures share. The file formats are in `saving_formats`, loaded on the first call."""
 
 import os
 from abc import abstractmethod
 from pathlib import Path
 
+from ..verdicts._spellings import FIGURE_NAMES, suggests
 from ..verdicts.door import door
 
 
+@suggests(FIGURE_NAMES)
 class Saveable:
-    """An animation that can draw itself at any time of its playback."""
+    """A figure that can draw itself at any time of its playback."""
 
     @abstractmethod
     def _repr_html_(self) -> str: ...
@@ -38,6 +40,9 @@ class Saveable:
         self, path: str | os.PathLike[str], frame: int | None = None, *, width: int | None = None, slide: bool = False
     ) -> list[Path] | None:
         """Save the figure without its controls, in the format that the suffix names.
+
+        A chart or diagram that is not animated is saved as the picture that it opens with, and takes neither `frame`
+        nor `slide`. For an interactive chart, use ``plotly.graph_objects.Figure(chart.data, chart.layout)``.
 
         Parameters
         ----------

@@ -11,6 +11,7 @@ from dataclasses import dataclass, fields, replace
 from typing import Any
 
 from ..verdicts import BadInput, given
+from ..verdicts._abbreviation import abbreviated
 from ..verdicts.door import door
 from ..verdicts.units import RATES, in_unit
 from .network_fields import (
@@ -142,7 +143,7 @@ class Network:
             if field.name not in apart
             and (field.name in ("alpha", "beta") or getattr(self, field.name) not in (field.default, {}))
         ]
-        return ", ".join(shown)
+        return abbreviated(", ".join(shown), "see its attributes")
 
     @classmethod
     def preset(cls, name):

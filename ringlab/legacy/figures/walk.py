@@ -14,6 +14,8 @@ from html import escape
 from ...numerics import saved_drift, uniforms
 from ...verdicts import BadInput, given
 from ...verdicts.wording import plural
+from ...views.figures._sheet import Drawing, sheet
+from ...views.figures._static import Static
 from ...views.figures.drift import LINES
 from ...views.figures.figures import INK
 from ...views.player.player import HOW, loader
@@ -53,7 +55,7 @@ def running_sum(terms=None, dtypes=("float16", "float32")):
     return RunningSum(terms, dtypes)
 
 
-class RunningSum:
+class RunningSum(Static):
     """walks: a `Walk` per format."""
 
     def __init__(self, terms, dtypes):
@@ -73,7 +75,7 @@ class RunningSum:
         self.top = math.frexp(max(sums, default=1))[1] - 1
         self.low = max(self.top - MOST_PLACES + 1, min(min(one.places[1:]) for one in self.walks) - 3)
 
-    def __repr__(self):
+    def __str__(self):
         names = " ".join(f"{one.dtype:>12}{'exact':>14}{'off':>13}" for one in self.walks)
         lines = [f"one element's sum around a ring of {self.ranks}", f"ranks  {names}"]
         last = {2**k - 1 for k in range(10)} | {self.ranks - 1}
@@ -85,10 +87,13 @@ class RunningSum:
             lines.append(f"{step + 1:>5}  {' '.join(cells)}")
         return "\n".join(lines)
 
+    def _svg_at(self, seconds):
+        return sheet("", str(self), [Drawing(self.svg())])
+
     def _repr_html_(self):
         picture = base64.b64encode(self.svg().encode()).decode()
         return (
-            f'<div class="ringlab-walk" data-lm-suppress-shortcuts="true"><img alt="{escape(repr(self), quote=True)}" '
+            f'<div class="ringlab-walk" data-lm-suppress-shortcuts="true"><img alt="{escape(str(self), quote=True)}" '
             f'src="data:image/svg+xml;base64,{picture}" style="max-width:100%"><p>{HOW}</p></div>'
             + loader("walk.mountWalk", self.data(), {})
         )
@@ -97,7 +102,7 @@ class RunningSum:
         """What the script shows: per rank the texts, the bits, and how far the curve is to be seen."""
         frames = [self._frame(step) for step in range(self.ranks)]
         start = 1 if self.ranks <= RANKS else self.ranks - 1  # a long sum opens with its whole curve in view
-        return {"frames": frames, "start": start, **self._zoom(), "table": repr(self), "phone": self.svg(PHONE_WIDTH)}
+        return {"frames": frames, "start": start, **self._zoom(), "table": str(self), "phone": self.svg(PHONE_WIDTH)}
 
     def _zoom(self):
         more = self._finer()

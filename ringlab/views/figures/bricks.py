@@ -18,6 +18,8 @@ from ...verdicts.wording import plural
 from .. import palette
 from ..player.still import COLOURS
 from . import dark_theme as dark
+from ._sheet import Drawing, sheet
+from ._static import Static
 from ._titles import title_html, titled
 
 WIDTH, COURSE, LEFT = 300, 30, 180  # of a row of bricks (at least), its height, where it begins
@@ -48,7 +50,7 @@ def wall(run, *, title=None):
     return Wall(run, title)
 
 
-class Wall:
+class Wall(Static):
     """sizes: elements of each chunk.  sent[rank][phase]: the numbers of the chunks that it sends in that half."""
 
     def __init__(self, run, title=None):
@@ -80,7 +82,7 @@ class Wall:
         """How many elements a rank sends."""
         return sum(self.sizes[chunk] for mine in self.sent[rank] for chunk in mine)
 
-    def __repr__(self):
+    def __str__(self):
         walls = "; ".join(f"rank {rank} {self._words(rank)}" for rank in range(self.ranks))
         lengths = " ".join(map(str, self.sizes))
         return f"chunks of {lengths} elements: {walls}"
@@ -89,9 +91,12 @@ class Wall:
         adding, copying = (" ".join(self.names[chunk] for chunk in mine) or "none" for mine in self.missing(rank))
         return f"skips {adding} (reduce-scatter) and {copying} (all-gather), sends {self.elements(rank)}"
 
+    def _svg_at(self, seconds):
+        return sheet(self.title, str(self), [Drawing(self.svg())])
+
     def _repr_html_(self):
         picture = base64.b64encode(self.svg().encode()).decode()
-        alt = escape(repr(self), quote=True)
+        alt = escape(str(self), quote=True)
         image = f'<img alt="{alt}" src="data:image/svg+xml;base64,{picture}" class="nostretch" style="max-width:100%">'
         return title_html(self.title) + image
 

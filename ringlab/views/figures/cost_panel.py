@@ -17,7 +17,6 @@ from ..scenes.cost_rounds import MAX_RANKS, MAX_ROWS, rounds_scene
 from ..scenes.svg import svg_of
 from .cost_model import CostModel
 from .figures import Figure, micro_sign
-from .picture import picture
 
 VIEWS = {"rounds": "Rounds", "curves": "Curves", "compare": "Comparison"}
 RINGS = (2, 4, 6, 8, 10, 12)  # evenly spaced, so that linear growth looks linear
@@ -74,28 +73,11 @@ class CostPanel(Animation, Figure):
     _ipython_display_ = None  # type: ignore[assignment]  # unlike a Plotly chart, it needs only one output
 
     def _repr_mimebundle_(self, include: Any = None, exclude: Any = None) -> dict[str, str]:
-        return {"text/plain": self.text, "text/html": self._repr_html_()}
+        return {"text/plain": repr(self), "text/html": self._repr_html_()}
 
 
-class _PlainChart(Figure, Saveable):
+class _PlainChart(Figure):
     """What `curves` returns for a time that is not the sum of two terms: one picture, which can be saved."""
-
-    def _repr_html_(self) -> str:
-        return str(self.still())
-
-    def _duration(self) -> float:
-        return 0
-
-    def _frame_time(self, frame: int | None) -> float:
-        if frame:
-            raise BadInput("this chart is not animated", "leave out frame=")
-        return 0
-
-    def _svg_at(self, seconds: float) -> str:
-        return str(picture(self.data, self.layout))
-
-    def _numbered(self, by_round: bool) -> list[int]:
-        raise BadInput("this chart is not animated", "leave {round} and {frame} out of the name")
 
     def _for_slide(self) -> Saveable:
         cause = "only a time that is a latency term plus a bandwidth term can be drawn for a slide"

@@ -3,6 +3,7 @@
 import itertools
 import math
 import re
+from typing import Any
 
 import numpy as np
 
@@ -22,7 +23,7 @@ from .slider import one_at_a_time, slider
 LINES = {name: colour_of(name) for name in SHORT_NAMES.values()}
 LOOKS = {"ring": ("solid", "circle"), "tree": ("dash", "square")}
 OTHER_LOOKS = (("dot", "diamond"), ("dashdot", "triangle-up"), ("longdash", "x"), ("longdashdot", "star"))
-MEASURED = "measured"
+MEASURED: Any = "measured"  # as a str, it would make an editor reject a list in its place
 LOSSY = FAILED
 MOST_ELEMENTS = 64  # of a map with a tree for each: more would be too much to look at, and to save
 LETTERS, RANK = 88, 7  # of the texts side by side below a tree, and of "rank 10"
@@ -215,7 +216,7 @@ def _clickable(figure, run, inputs):
 
     top.data[0].on_click(lambda trace, points, state: points.xs and show(int(points.xs[0]), int(points.ys[0])))
     show(0, 0)
-    box = PlotlyBox([top, below])
+    box = PlotlyBox([top, below], lambda: figure)
     box.pick = show
     return box
 

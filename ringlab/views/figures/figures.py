@@ -17,11 +17,14 @@ from html import escape, unescape
 
 from ...trace.trace import run_of
 from ...verdicts import given
+from ...verdicts._spellings import CHART_NAMES, suggests
 from ...verdicts.units import unit_for
 from ...verdicts.wording import plural
 from ..built import _notebook_script
 from ..palette import BLUE, FONT, GREEN, GREY, ORANGE, PHASES, TITLE_SIZE, TITLE_WEIGHT, tint
 from ..widgets.frontend import in_jupyter, show_html
+from ._sheet import described
+from ._static import Static
 from ._titles import break_titles, titled
 from ._titles import micro_sign as micro_sign
 from .axes import set_ticks, shown
@@ -43,10 +46,12 @@ def painted(colour, shape):
     return {"color": colour, "pattern": {"shape": shape, "fillmode": "overlay", "fgcolor": "#3a2a00"}}
 
 
-class Figure:
+@suggests(CHART_NAMES)
+class Figure(Static):
     """A plotly figure as plain data, the same as a still picture, and as text.
 
-    Its title, legend and axes stand below each other, however narrow the notebook is.
+    Its title, legend and axes stand below each other, however narrow the notebook is. `save(path)` writes it to a
+    file, and `plotly.graph_objects.Figure(chart.data, chart.layout)` makes a Plotly figure of it.
     """
 
     def __init__(self, text, data, layout):
@@ -59,12 +64,16 @@ class Figure:
         layout["legend"] = {**LEGEND, "y": round(1 - top / layout["height"], 4)}
         layout["margin"]["t"] = top + 10
 
-    def __repr__(self):
-        return self.text
+    def _svg_at(self, seconds):
+        return described(picture(self.data, self.layout), self.in_words())
+
+    def _repr_html_(self):
+        """The picture and its text, for a saved page. Unlike a notebook's `still`, it may be of any size."""
+        return self._image(picture(self.data, self.layout).encode())
 
     def _repr_mimebundle_(self, include=None, exclude=None):
         plotly = {"data": self.data, "layout": self.layout, "config": {"displayModeBar": False}}
-        return {"text/plain": self.text, "text/html": self.still(), MIME: plotly}
+        return {"text/plain": repr(self), "text/html": self.still(), MIME: plotly}
 
     def _ipython_display_(self):
         """Show the text as a second output, because a front end that draws the chart ignores the first one's HTML."""
@@ -94,6 +103,9 @@ class Figure:
         svg = picture(drawn, self.layout).encode() if numbers <= MOST else b""
         if not 0 < len(svg) <= LARGEST:
             return f"<pre>{text}</pre>"
+        return self._image(svg)
+
+    def _image(self, svg):
         source = f"data:image/svg+xml;base64,{base64.b64encode(svg).decode()}"
         alt = escape(f"{unescape(heading(self.layout))}. The text below says the same.")  # a title is HTML already
         return (  # a dark page inverts the picture, and Quarto leaves a nostretch image in its place

@@ -11,6 +11,8 @@ from html import escape
 
 from ..palette import FONT
 from . import dark_theme as dark
+from ._sheet import Drawing, sheet
+from ._static import Static
 from ._titles import title_html
 
 INK = f"color:var(--jp-ui-font-color1, inherit);font:13px {FONT}"
@@ -21,7 +23,7 @@ DARK = f"<style>{dark.dark_rules(f'svg{{color:{dark.INK}}}')}</style>"
 UNDER = "width:0;min-width:100%;white-space:pre-line"
 
 
-class Panels:
+class Panels(Static):
     """panels: (title, HTML of a drawing, caption) each.  text: what a notebook compares, and who cannot see is told.
 
     least: pixels to which drawings that are compared may shrink, so that more of them stand side by side.
@@ -31,8 +33,9 @@ class Panels:
     def __init__(self, text, panels, least=None, title=""):
         self.text, self.panels, self.least, self.title = text, panels, least, title
 
-    def __repr__(self):
-        return self.text
+    def _svg_at(self, seconds):
+        drawings = [Drawing(_svg_in(drawn), title, caption) for title, drawn, caption in self.panels]
+        return sheet(self.title, self.text, drawings)
 
     def _repr_html_(self):
         look = "margin:0;text-align:center"
@@ -61,6 +64,12 @@ def drawing(width, height, description, parts, colours=True):
     source = f"data:image/svg+xml;base64,{base64.b64encode(svg.encode()).decode()}"
     classes = "nostretch" if colours else f"{TURNS} nostretch"
     return f'<img alt="{escape(description, quote=True)}" src="{source}" class="{classes}" style="max-width:100%">'
+
+
+def _svg_in(image: str) -> str:
+    """The SVG text that `drawing` has put in an image."""
+    encoded = image.rpartition(";base64,")[2].partition('"')[0]
+    return base64.b64decode(encoded).decode()
 
 
 def words(x, y, text, anchor="middle", weight=400):

@@ -17,6 +17,8 @@ from ...verdicts import BadInput, Deadlock
 from ..palette import FONT
 from ..player.still import COLOURS
 from . import dark_theme as dark
+from ._sheet import Drawing, sheet
+from ._static import Static
 from ._titles import title_html, titled
 
 STYLE = (
@@ -56,7 +58,7 @@ def wait_graph(stuck, *, title=None):
     return WaitGraph(getattr(stuck, "error", None) or stuck, title)
 
 
-class WaitGraph:
+class WaitGraph(Static):
     """waits: the Wait of every stuck rank.  cycle: (rank, peer) pairs that can never move.  done: who has finished."""
 
     def __init__(self, stuck, title=None):
@@ -75,7 +77,7 @@ class WaitGraph:
             key += " Red marks the cause; dashed waits follow from it."
         self.title = titled(title, f"Deadlock, {self.summary().replace('>', '→')}\n{key}")
 
-    def __repr__(self):
+    def __str__(self):
         in_cycle = dict(self.cycle)
         rows = [
             f"{'!' if in_cycle.get(wait.rank) == wait.peer else ' '} rank {wait.rank} --> rank {wait.peer}"
@@ -146,9 +148,12 @@ class WaitGraph:
             path = "M{:.1f} {:.1f}Q{:.1f} {:.1f} {:.1f} {:.1f}".format(*ends)
         return f'<path class="{kind}" d="{path}" marker-end="url(#{head})"/>'
 
+    def _svg_at(self, seconds):
+        return sheet(self.title, str(self), [Drawing(self.svg())])
+
     def _repr_html_(self):
         picture = base64.b64encode(self.svg().encode()).decode()
-        words = escape(f"Wait-for graph. {self!r}".replace("\n", "; "), quote=True)
+        words = escape(f"Wait-for graph. {self}".replace("\n", "; "), quote=True)
         image = (
             f'<img alt="{words}" src="data:image/svg+xml;base64,{picture}" class="nostretch" style="max-width:100%">'
         )

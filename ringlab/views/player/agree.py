@@ -9,6 +9,8 @@ import html
 import math
 
 from ...verdicts import BadInput
+from ..figures._sheet import Drawing, sheet
+from ..figures._static import Static
 from ..figures._titles import title_html
 from .player import loader
 
@@ -18,7 +20,7 @@ COLD, EVEN, WARM = (91, 155, 234), (238, 238, 242), (247, 183, 51)  # as in goss
 SIDE, EDGE = 240, 30
 
 
-class GraphPlayer:
+class GraphPlayer(Static):
     """HTML for a notebook, one fixed line as text. run: what `rl.gossip.run` gave; its first number is shown."""
 
     def __init__(self, run):
@@ -27,7 +29,7 @@ class GraphPlayer:
         self.run = run
         self.places, self.wraps = places_of(run.graph)
 
-    def __repr__(self):
+    def __str__(self):
         return f"player: {self.run!r}"
 
     def data(self):
@@ -57,6 +59,12 @@ class GraphPlayer:
             f"Gossip {finding} every rank close to the mean, {run.mean[0]:.3g}, by round {run.rounds}\n"
             "Yellow is above the mean and blue is below."
         )
+
+    def _svg_at(self, seconds):
+        return sheet(self._title(), str(self), [Drawing(still(self.data()))])
+
+    def _duration(self):
+        raise BadInput("a gossip run cannot be saved as a movie", "use .html to step through it, or .svg or .png")
 
     def _repr_html_(self):
         data = self.data()

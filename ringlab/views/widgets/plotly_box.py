@@ -6,6 +6,7 @@ A `FigureWidget` gets its data in messages, which anywidget drops if the widget 
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Sequence
 from typing import Any
 
@@ -13,7 +14,9 @@ import ipywidgets
 import plotly.graph_objects as go
 import traitlets
 
+from ...verdicts import BadInput
 from ..built import script
+from ..saving import Saveable
 from .widget import Widget
 
 
@@ -33,11 +36,18 @@ class PlotlyBox(ipywidgets.VBox):  # type: ignore[misc]
     children: Any = traitlets.Tuple().tag(sync=True, to_json=_for_page)
     pick: Callable[[int, int], None]  # set by `ulp_map`
 
-    def __init__(self, children: Sequence[Any]) -> None:
+    def __init__(self, children: Sequence[Any], chart: Callable[[], Saveable] | None = None) -> None:
+        self._chart = chart
         self.connected = False
         self.reconnector = _Reconnector(others=[one.model_id for one in children if isinstance(one, go.FigureWidget)])
         self.reconnector.on_msg(lambda widget, message, buffers: self._show() if message == "reconnected" else None)
         super().__init__(tuple(children))
+
+    def save(self, path: str | os.PathLike[str], frame: int | None = None, **options: Any) -> None:
+        """Save the chart at its current settings, with the arguments of any other chart's `save`."""
+        if self._chart is None:
+            raise BadInput("this box has no chart to save")
+        self._chart().save(path, frame, **options)
 
     def _show(self) -> None:
         for figure in (one for one in self.children if isinstance(one, go.FigureWidget)):

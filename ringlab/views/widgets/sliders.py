@@ -46,4 +46,4 @@ def with_sliders(network, against, states, figure_of):
 
     for widget in (alpha, bandwidth, state):
         widget.observe(follow, "value")
-    return PlotlyBox([ipywidgets.HBox([alpha, bandwidth, state]), figure, text])
+    return PlotlyBox([ipywidgets.HBox([alpha, bandwidth, state]), figure, text], drawn)
