@@ -126,6 +126,12 @@ def crash(rank, round):
         The rank to kill.
     round
         The round, counted from 0. The rank dies just before its first send or receive in that round or a later one.
+
+    Examples
+    --------
+    Like every fault, it goes in `wraps=`:
+
+        rl.run("ring", wraps=[rl.faults.crash(rank=2, round=1)])  # raises RankKilled
     """
     return Fault("crash", rank, round, _kill, number=9)
 

@@ -2,6 +2,7 @@
 
 import functools
 import inspect
+from typing import TYPE_CHECKING
 
 from ..ranks.backend import backend_of
 from ..ranks.remarks import Heard
@@ -15,6 +16,7 @@ from ..runs.post_mortem import failure_of
 from ..runs.real import check_clocks, emulation
 from ..runs.warm import shared_world
 from ..trace.source import name_of
+from ..trace.trace import Trace
 from ..verdicts import Deadlock, Mismatch, RinglabError, given
 from ..verdicts.door import door
 from ..verdicts.wording import plural
@@ -24,6 +26,11 @@ from . import on_a_rank, program_trace
 from .program_trace import ProgramRecord
 from .quoting import quote_lines
 from .simulation import launch_virtual
+
+if TYPE_CHECKING:  # as for `Run.trace`
+    from builtins import property as cached_property
+else:
+    from functools import cached_property
 
 
 class Returned(list):
@@ -49,8 +56,8 @@ class Returned(list):
     received = property(lambda self: self._counts[1], doc="Bytes received, per rank.")
     messages = property(lambda self: self._counts[2], doc="Sends, per rank.")
 
-    @functools.cached_property
-    def trace(self):
+    @cached_property
+    def trace(self) -> Trace:
         """The Trace of this run; of a very long one its beginning."""
         return program_trace.build(self._record, **self._about)
 
@@ -68,7 +75,7 @@ def launch(
     progress=True,
     deadline=None,
     hosts=None,
-):
+) -> Returned:
     """Run `program(comm, *args)` on every rank.
 
     Parameters
@@ -102,6 +109,13 @@ def launch(
     ------
     RinglabError
         If a rank fails, the ranks disagree, or they deadlock. Its `.trace` holds the run up to that point.
+
+    Examples
+    --------
+    >>> def program(comm):
+    ...     return comm.allreduce([10**comm.rank]).tolist()
+    >>> launch(program, ranks=3)
+    [[111], [111], [111]]
     """
     check_function(program, "program", "give f(comm)")
     args = given.several("args", args, "arguments", 0)

@@ -3,6 +3,7 @@
 from ..ranks.pool import Pool
 from ..runs.run import run
 from ..verdicts.compat import WorldAliases
+from ..verdicts.door import door
 from .launch import launch
 
 
@@ -22,6 +23,10 @@ class World(Pool, WorldAliases):
     hosts
         For wire="mpi", a hostfile or a list of hosts.
     """
+
+    @door
+    def __init__(self, ranks=4, wire="pipe", start=None, hosts=None):
+        super().__init__(ranks, wire, start, hosts)
 
     def run(self, algorithm, inputs=None, **options):
         """`rl.run` on this world's ranks."""

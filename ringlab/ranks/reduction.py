@@ -7,6 +7,7 @@ import numpy as np
 
 from ..algorithms.chunks import ADDERS, has_mask
 from ..verdicts import BadInput, given
+from ..verdicts._spellings import operation_advice
 from ..wires.dtypes import dtype_of, format_of, is_float, is_short, name_of, shows_overflow
 from ..wires.tensors import to_numpy
 
@@ -16,7 +17,7 @@ OPS = tuple(ADDERS)
 def check_op(op):
     """The operation's name, or BadInput."""
     if not isinstance(op, str) or op not in OPS:
-        raise BadInput(f"op={given.shown(op)} is not a reduction operation", f"use one of {', '.join(OPS)}")
+        raise BadInput(f"op={given.shown(op)} is not a reduction operation", operation_advice(op, OPS))
     return op
 
 

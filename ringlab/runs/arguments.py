@@ -2,7 +2,7 @@
 
 import functools
 import inspect
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 
 import numpy as np
 
@@ -35,7 +35,7 @@ def resolve(algorithm, name="algorithm", plain=True):
                 f"{name} {given.shown(algorithm)} is not known", f"use one of {', '.join(ALGORITHMS)}, or a function"
             )
         return ALGORITHMS[known]
-    return check_function(algorithm, name, "give f(chunks, rank, send, recv) or a name", plain)
+    return check_function(algorithm, name, 'give f(chunks, rank, send, recv) or a name, such as "ring"', plain)
 
 
 def builtin_name(algorithm: object) -> str | None:
@@ -55,6 +55,8 @@ def algorithm_name(algorithm: object, known: Collection[str] = ALGORITHMS.keys()
     if name is not None and name in known:
         return name
     advice = f"use one of {', '.join(known)}"
+    if isinstance(algorithm, (list, tuple)):
+        advice = f"give one at a time, or use rl.compare(names) for several\n{advice}"
     if callable(algorithm):
         raise BadInput(
             f"algorithm {source.name_of(algorithm)} is not among the built-in algorithms that this call supports",
@@ -127,6 +129,7 @@ def check_inputs(inputs, ranks, size, virtual=False):
     if not arrays:
         raise BadInput("inputs is empty", "give a list with one array per rank")
     check_count(len(arrays), virtual, "len(inputs)")
+    arrays = promoted(inputs, arrays)
     for rank, array in enumerate(arrays):
         for what, mine, first in (
             ("shape", array.shape, arrays[0].shape),
@@ -141,6 +144,20 @@ def check_inputs(inputs, ranks, size, virtual=False):
                     peer=0,
                 )
     return arrays
+
+
+def promoted(inputs: Iterable[object], arrays: list[np.ndarray]) -> list[np.ndarray]:
+    """Give plain lists and numbers the floating-point dtype that NumPy would give them together. Arrays keep theirs."""
+    dtypes = {array.dtype for array in arrays}
+    if len(dtypes) == 1 or not all(np.issubdtype(dtype, np.number) for dtype in dtypes):
+        return arrays
+    common = np.result_type(*dtypes)
+    if not any(dtype.kind in "fc" for dtype in dtypes):  # int64 with uint64 would become float64, and lose digits
+        return arrays
+    for value, array in zip(inputs, arrays, strict=True):
+        if array.dtype != common and not isinstance(value, (list, tuple, range, int, float)):
+            return arrays
+    return [array.astype(common, copy=False) for array in arrays]
 
 
 def check_size(arrays, ranks, size, world=None):

@@ -53,7 +53,7 @@ def run(
     deadline=None,
     hosts=None,
     engines=None,
-):
+) -> Run:
     """Run one all-reduce and return a `Run` with its outputs and trace.
 
     A wrong sum does not raise; see `run.verdict`. A run that cannot finish raises a `RinglabError`, whose `trace` shows
@@ -65,6 +65,7 @@ def run(
         A function `f(chunks, rank, send, recv)`, a name from `rl.ALGORITHMS`, or "auto" to choose by the cost model.
     inputs
         One array or tensor per rank, all of one shape and dtype. They are not modified. By default rank r holds 10**r.
+        Plain lists may mix integers and floats.
     ranks, size
         The number of ranks (4) and of elements per rank (8), if there are no `inputs`.
     wire

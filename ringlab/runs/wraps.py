@@ -1,5 +1,6 @@
 """Faults and other wrappers of a run: are they any, and will those that have a place ever act?"""
 
+import inspect
 import itertools
 from typing import Protocol, runtime_checkable
 
@@ -23,18 +24,32 @@ def check_wraps(wraps, ranks):
 
     One fault alone will do, and None is none.
     """
+    _check_called(wraps)
     wraps = () if wraps is None else (wraps,) if hasattr(wraps, "wrap") else given.several("wraps", wraps, "faults", 0)
     for one in wraps:
+        _check_called(one)
         if getattr(one, "training_only", False):
             raise BadInput(f"{given.shown(one)} is for training runs", "pass it to rl.training.train as compress=")
         if not callable(getattr(one, "wrap", None)) or isinstance(one, type):
             raise BadInput(
-                f"wraps has {given.shown(one)}, which is not a fault",
-                "use rl.faults, as in wraps=[rl.faults.crash(1, 2)]",
+                f"wraps has {given.shown(one)}, which is not a fault or a compressor",
+                "use rl.faults, as in wraps=[rl.faults.crash(1, 2)], or rl.compression, as in [rl.compression.int8()]",
             )
         if isinstance(one, Placed) and one.rank >= ranks:
             raise BadInput(f"{one} would never strike", f"this run has ranks 0 to {ranks - 1}")
     return tuple(wraps)
+
+
+def _check_called(wrap: object) -> None:
+    """Raise BadInput for a function that makes a fault or a compressor, given in place of its result."""
+    if not inspect.isfunction(wrap) or hasattr(wrap, "wrap"):
+        return
+    for package in ("faults", "compression"):
+        if str(wrap.__module__).startswith(f"ringlab.{package}."):
+            parameters = inspect.signature(wrap).parameters.values()
+            needed = [one.name for one in parameters if one.default is one.empty or one.name == "ratio"]
+            call = f"rl.{package}.{wrap.__name__}({', '.join(needed)})"
+            raise BadInput(f"wraps has the function {wrap.__name__}, not its result", f"call it: wraps=[{call}]")
 
 
 def check_rounds(wraps, probe):

@@ -16,6 +16,7 @@ from ..runs.run import _unrecorded
 from ..runs.sandbox import run_virtual
 from ..trace import source
 from ..verdicts import BadInput, given
+from ..verdicts._spellings import TABLE_NAMES, suggests
 from ..verdicts.door import door
 from ..verdicts.units import in_bytes, in_unit
 from ..verdicts.wording import plural
@@ -45,6 +46,7 @@ class Row(NamedTuple):
     measured: float | None = None
 
 
+@suggests(TABLE_NAMES)
 class Comparison:
     """What `compare` returns: `rows`, a text table, `fastest` (a name) and `figure()`."""
 
@@ -92,13 +94,14 @@ class Comparison:
 
 
 @door
-def compare(names=None, nbytes=10**6, network=None, ranks=8, wire=None):
+def compare(names=None, nbytes: float | Fraction = 10**6, network=None, ranks=8, wire=None):
     """Simulate several all-reduces on one network, and return their costs as a `Comparison`.
 
     Parameters
     ----------
     names
         Names from `rl.ALGORITHMS`, or functions `f(chunks, rank, send, recv)`. By default, all built-in algorithms.
+        They run with their default options, so "parameter_server" has two servers; "star" is the case of one.
     nbytes
         The buffer size per rank.
     network
@@ -195,7 +198,14 @@ def port_bytes(trace, network):
 
 @door
 def winners(
-    network=None, names=cost.RIVALS, ranks=range(2, 66), smallest=1, largest=10**9, tolerance=0.01, *, title=None
+    network=None,
+    names=cost.RIVALS,
+    ranks=range(2, 66),
+    smallest: float = 1,
+    largest: float = 10**9,
+    tolerance=0.01,
+    *,
+    title=None,
 ):
     """Draw a map of the fastest algorithm, by closed form, for each number of ranks and buffer size.
 

@@ -13,10 +13,11 @@ import inspect
 import math
 from fractions import Fraction
 from numbers import Rational
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ..runs.arguments import algorithm_name
 from ..verdicts import BadInput, given
+from ..verdicts._spellings import COST_NAMES, no_attribute
 from ..verdicts.door import door, unknown_argument
 from ..verdicts.given import whole
 from ..wires.network import Network, need
@@ -52,7 +53,18 @@ BUS_FACTORS: dict = {  # nccl-tests: doc/PERFORMANCE.md, and for the last four t
 
 
 @door
-def cost(algorithm, p, nbytes, alpha=0, beta=0, gamma=0, ports=None, *, network=None, **options):
+def cost(
+    algorithm,
+    p,
+    nbytes,
+    alpha: float | Fraction = 0,
+    beta: float | Fraction = 0,
+    gamma: float | Fraction = 0,
+    ports=None,
+    *,
+    network=None,
+    **options,
+) -> Cost:
     """Evaluate an algorithm's closed form, and return its time, traffic and accuracy as a `Cost`.
 
     Parameters
@@ -72,12 +84,16 @@ def cost(algorithm, p, nbytes, alpha=0, beta=0, gamma=0, ports=None, *, network=
         A `Network` with identical links, or its name, in place of `alpha`, `beta`, `gamma` and `ports`.
     **options
         `columns` for "torus"; `group` and `across=(alpha, beta)` between nodes for "hierarchical" and "leader";
-        `servers` for "parameter_server"; `pieces` per chunk for "switch".
+        `servers` (2 by default) for "parameter_server"; `pieces` per chunk for "switch".
     """
     algorithm = _name(algorithm, cost, options)
     alpha, beta, gamma = _link(network, alpha, beta, gamma)
     if ports is None:
         ports = _ports(algorithm, network)
+    for name, value in (("p", p), ("nbytes", nbytes)):
+        if isinstance(value, (list, tuple, range)) or getattr(value, "ndim", 0):
+            advice = "call it once for each value, or draw the curve with rl.curves"
+            raise BadInput(f"{name}={given.shown(value)} is not a single number", advice)
     ranks = whole("p", p, 1, given.MOST_RANKS)
     if algorithm in POWERS_ONLY and ranks & (ranks - 1):
         raise BadInput(f"p={p}: {algorithm} needs a power of two")
@@ -100,7 +116,9 @@ def cost(algorithm, p, nbytes, alpha=0, beta=0, gamma=0, ports=None, *, network=
 
 
 @door
-def seconds(algorithm, p, nbytes, alpha=None, beta=None, gamma=0, ports=None, *, network=None, **options):
+def seconds(
+    algorithm, p, nbytes, alpha=None, beta=None, gamma: float | Fraction = 0, ports=None, *, network=None, **options
+):
     """The time of `algorithm` on `p` ranks with `nbytes` each and identical links. See `cost` for the arguments.
 
     >>> seconds("ring", 8, 640_000, Fraction(1, 10**6), Fraction(1, 10**10))
@@ -155,7 +173,7 @@ class Bounds(NamedTuple):
 
 
 @door
-def lower_bounds(p, nbytes, alpha=None, beta=None, gamma=0, *, network=None):
+def lower_bounds(p, nbytes, alpha=None, beta=None, gamma: float | Fraction = 0, *, network=None):
     """Return the `Bounds` ceil(log2 p) alpha, 2(p-1)/p S beta and (p-1)/p S gamma.
 
     The number of ranks that a value has reached can at most double in a round. Each of the S bytes must be sent p - 1
@@ -231,7 +249,7 @@ def switch_point(few, many, p, alpha=None, beta=None, *, network=None, **options
 
 
 @door
-def fastest(p, nbytes, alpha=None, beta=None, gamma=0, names=RIVALS, *, network=None):
+def fastest(p, nbytes, alpha=None, beta=None, gamma: float | Fraction = 0, names=RIVALS, *, network=None):
     """Return the name of the fastest algorithm among `names`. A tie goes to the first."""
     names = [algorithm_name(name, _FORMS) for name in given.several("names", names, "algorithms")]
     times = [seconds(name, p, nbytes, alpha, beta, gamma, network=network) for name in names]
@@ -274,6 +292,12 @@ def in_network_gain(p, nvls=False):
     """
     p = whole("p", p, least=1)
     return Fraction(2 * (p - 1), p + 1 if given.truth("nvls", nvls) else p)
+
+
+if not TYPE_CHECKING:  # or an editor would accept any name
+
+    def __getattr__(name):
+        raise no_attribute(f"module {__name__!r}", name, COST_NAMES)
 
 
 def _name(algorithm, caller, options):

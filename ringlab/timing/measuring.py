@@ -32,7 +32,7 @@ ITEM = 4  # bytes of a float32
 
 
 @door
-def measure(wire="pipe", ranks=2, seconds=1.0, largest=BUFFERS[-1], progress=True, world=None, hosts=None):
+def measure(wire="pipe", ranks=2, seconds=1.0, largest: float = BUFFERS[-1], progress=True, world=None, hosts=None):
     """Fit alpha, beta and gamma to real processes. Returns a `Measured` network, with its intervals and data points.
 
     Parameters

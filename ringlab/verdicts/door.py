@@ -6,15 +6,18 @@ from collections.abc import Callable, Sequence
 from typing import TypeVar
 
 from . import BadInput, NoResource
+from ._spellings import keyword_advice
 
 Function = TypeVar("Function", bound=Callable)
 
 
 def unknown_argument(function: str, name: str, names: Sequence[str]) -> BadInput:
-    """The error for a keyword that `function` lacks. It lists `names`, and suggests one only for a misspelling."""
+    """The error for a keyword that `function` lacks. It lists `names`, after ours for a typo or a foreign name."""
     advice = f"its arguments are {', '.join(names)}"
     meant = [known for known in names if _one_typo_apart(name.lower(), known)]
-    if meant:
+    if instead := keyword_advice(name, names):
+        advice = f"{instead}\n{advice}"
+    elif meant:
         advice = f"do you mean {meant[0]}=?\n{advice}"
     return BadInput(f"{function} has no argument {name!r}", advice)
 
@@ -46,6 +49,9 @@ def door(function: Function) -> Function:
         except TypeError as error:
             if error.__traceback__ and error.__traceback__.tb_next:  # raised inside the function, not by the call
                 raise
+            for name in options:  # `**options` took what was meant for a required argument
+                if name not in names and keyword_advice(name, names):
+                    raise unknown_argument(title, name, names) from None
             raise BadInput(str(error), f"its arguments are {', '.join(names)}") from None
         except MemoryError as error:
             ways = "use smaller arrays, or let go of some: del x"

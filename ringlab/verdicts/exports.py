@@ -15,6 +15,7 @@ from typing import Any
 import lazy_loader
 
 from . import StartupFailed, shadows
+from ._spellings import PACKAGE_NAMES, no_attribute
 from .compat import OLDER_LESSONS, legacy_names
 from .interrupts import held_back
 
@@ -43,7 +44,7 @@ def attach(package: str, file: str) -> tuple[Callable[[str], Any], Callable[[], 
 
     def get_attribute(name: str) -> Any:
         if name not in names and not _is_submodule(package, name):
-            raise AttributeError(f"module {package!r} has no attribute {name!r}")
+            raise no_attribute(f"module {package!r}", name, _spellings(package, names))
         try:
             with held_back():
                 value = load(name)
@@ -69,6 +70,14 @@ def with_legacy(package: str, names: list[str]) -> tuple[Callable[[str], Any], C
         return pkgutil.resolve_name(legacy[name])
 
     return get_attribute, lambda: _current(package, names)
+
+
+def _spellings(package: str, names: list[str]) -> dict[str, str]:
+    """Our names for those that a newcomer tries on `rl`, such as all_reduce, ring_all_reduce and ring."""
+    if package != "ringlab":
+        return {}
+    own = {f"{name} {name.removesuffix('_allreduce')}": f"rl.{name}" for name in names}
+    return PACKAGE_NAMES | own
 
 
 def _current(package: str, names: list[str]) -> list[str]:

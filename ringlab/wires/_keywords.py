@@ -7,6 +7,8 @@ only if there are some or its last argument is missing. A positional call thus n
 from collections.abc import Callable
 from typing import Any
 
+from ..verdicts._spellings import keyword_advice
+
 SYNONYMS = {"data": "x", "message": "x", "to": "dst", "source": "src"}
 
 
@@ -23,7 +25,10 @@ def bind(function: str, keywords: dict[str, Any], **arguments: Any) -> tuple[Any
     for keyword, value in keywords.items():
         name = SYNONYMS.get(keyword)
         if name not in arguments:
-            raise TypeError(f"{function}() got an unexpected keyword argument {keyword!r}")
+            problem = f"{function}() got an unexpected keyword argument {keyword!r}"
+            if advice := keyword_advice(keyword, arguments):
+                problem += f"; {advice}"
+            raise TypeError(problem)
         if arguments[name] is not REQUIRED:
             raise TypeError(f"{function}() got multiple values for argument {keyword!r}")
         arguments[name] = value

@@ -65,6 +65,29 @@ def test_editors_see_signatures(name):
     assert signature.params[0].name == next(iter(inspect.signature(eval(name)).parameters))
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("expression", "name"),
+    {
+        'rl.run("ring")': "outputs",
+        'rl.run("ring").trace': "table",
+        "rl.launch(print).trace": "collective",
+        'rl.World(2).run("ring").trace': "buffers",
+        'rl.cost.cost("ring", 2, 8)': "seconds",
+        "rl.drift_curves()": "save",
+        "rl.compare()": "figure",
+        "def program(comm: rl.Comm): comm": "allreduce",
+    }.items(),
+)
+def test_editors_complete_results(expression, name):
+    assert name in offered(editor(f"{expression}."))
+
+
+def test_help_tells_the_algorithms_apart():
+    summaries = {function.__doc__.splitlines()[0] for function in rl.ALGORITHMS.values()}
+    assert len(summaries) == len(rl.ALGORITHMS)
+
+
 def test_the_types_and_exceptions_that_users_meet_are_exported():
     assert type(rl.run("ring", wire="virtual").trace) is rl.Trace
     assert rl.launch(lambda comm: type(comm) is rl.Comm, 1) == [True]
@@ -83,7 +106,7 @@ def test_help_is_one_page_and_loads_nothing(how):
 def test_help_and_the_reference_lead_with_the_same_dozen_names():
     generator = runpy.run_path(str(ROOT.parent / "docs" / "generate.py"))
     front, text = list(generator["FRONT_DOOR"]), "\n".join(generator["api"]())
-    assert 10 <= len(front) <= 16 and {"run", "show", "explore", "Trace", "Comm"} <= set(front) <= set(dir(rl))
+    assert 10 <= len(front) <= 17 and {"run", "show", "explore", "Trace", "Comm"} <= set(front) <= set(dir(rl))
     titles, bodies = (re.split(r"^## (.*)$", text, flags=re.M)[start::2] for start in (1, 2))
     listed = {title: re.findall(r"^#+ `rl\.(.*)`$", body, re.M) for title, body in zip(titles, bodies)}
     listed["Older lessons"] = re.findall(r"`rl\.([\w.]+)`", bodies[-1])

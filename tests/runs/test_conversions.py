@@ -56,11 +56,11 @@ def test_the_switch_point_is_where_the_times_are_equal():
         "netwrk": "network",
         "Ranks": "ranks",
         "nbytes": None,
-        "p": None,
+        "p": "ranks",
         "wire_type": "wire_dtype",
     }.items(),
 )
-def test_only_a_misspelling_gets_a_suggestion(guess, meant):
+def test_only_a_misspelling_or_a_synonym_gets_a_suggestion(guess, meant):
     with pytest.raises(BadInput, match="its arguments are algorithm, inputs, ranks") as caught:
         rl.run("ring", **{guess: 1})
     assert [line for line in str(caught.value).splitlines() if "mean" in line] == [f"do you mean {meant}=?"] * bool(

@@ -17,6 +17,7 @@ import numpy as np
 from ...programs.launch import launch
 from ...programs.team import Team
 from ...ranks.reduction import check_array
+from ...runs.arguments import promoted
 from ...runs.wraps import check_wraps
 from ...verdicts import BadInput, NoResource, RankExited, RankKilled, Stall, given
 from ...verdicts.door import door
@@ -139,7 +140,8 @@ def resilient_allreduce(
     NoResource
         If no rank survives.
     """
-    arrays = [check_array(x, rank) for rank, x in enumerate(given.several("inputs", inputs, "arrays"))]
+    inputs = given.several("inputs", inputs, "arrays")
+    arrays = promoted(inputs, [check_array(x, rank) for rank, x in enumerate(inputs)])
     ranks, timeout = given.ranks(len(arrays)), given.timeout(timeout)
     if len({(x.shape, x.dtype) for x in arrays}) > 1:
         raise BadInput("the inputs differ in shape or dtype", "give every rank an array of the same shape and dtype")

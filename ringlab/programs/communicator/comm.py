@@ -17,6 +17,7 @@ from ...ranks.remarks import Overflow, tell
 from ...ranks.worker.failures import describe_exception
 from ...trace.source import calling_line
 from ...verdicts import BadInput, WrongResult, given
+from ...verdicts._spellings import COMM_NAMES, suggests
 from ...wires import Endpoint
 from ...wires._keywords import with_keywords
 from ...wires.call_log import GROUP, REGION
@@ -26,6 +27,7 @@ from ...wires.matching import new_context
 from ...wires.tensors import is_tensor, like, to_numpy
 from ...wires.transfer import BORROW, COPY, LEND, REPLAY
 from ._pitfalls import MAX_WATCHED, SeenIntegers, warn_of_lost_assignments
+from ._wrong_calls import add_advice, check_name
 from .collective import PLAIN, Plan, Variant
 from .data_movement import DataMovement, shift_of
 from .operations import check_operation
@@ -36,6 +38,7 @@ from .stream import Request
 Algorithm = str | Callable[..., Any]
 
 
+@suggests(COMM_NAMES)
 class Comm(DataMovement):
     """A communicator: one rank's handle on a group of ranks.
 
@@ -499,6 +502,7 @@ class Comm(DataMovement):
 
     def _partial(self, x, op, algorithm, name, variant):
         """(plan, flat buffer, shape of `x`) after a reduction that leaves only part of the result on this rank."""
+        check_name(name)
         self._stream.drain()
         array = check_array(to_numpy(x), self.rank)
         plan, buffer, _ = self._prepare(array, op, algorithm, None, variant)
@@ -514,7 +518,11 @@ class Comm(DataMovement):
 
 def run_program(program: Callable[..., Any], comm: Comm, args: Sequence[Any]) -> Any:
     """Call a rank's program, finish its asynchronous collectives, and check that it left no held message."""
-    result = program(comm, *args)
+    try:
+        result = program(comm, *args)
+    except TypeError as error:
+        add_advice(error, Comm)
+        raise
     comm._stream.close()
     comm._endpoint.check_received()
     return result

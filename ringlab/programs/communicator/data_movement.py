@@ -16,6 +16,7 @@ from ...wires import Recv, Send, codec
 from ...wires.doings import Call
 from ...wires.tensors import like, to_numpy
 from ...wires.transfer import BORROW, COPY, LEND
+from ._wrong_calls import check_name
 from .point_to_point import PointToPoint
 
 SHIFTS = {"ring": 0, "rank": 1}  # ownership order -> `shift` of the ring's two phases
@@ -178,6 +179,7 @@ class DataMovement(PointToPoint):
         return f" among {ranks_of(members)}"
 
     def _call(self, kind: str, what: str, algorithm: str = "", name: str = "") -> Call:
+        check_name(name)
         call: Call = Call.of(kind, what + self._among, algorithm, self._context)
         return call.named(name) if name else call
 

@@ -8,6 +8,7 @@ import numpy as np
 
 from ...algorithms.chunks import ADDERS, REDUCE, Maximum
 from ...verdicts import BadInput, given
+from ...verdicts._spellings import operation_advice
 from ...wires.dtypes import is_float
 
 BITWISE = {"band": np.bitwise_and, "bor": np.bitwise_or, "bxor": np.bitwise_xor}
@@ -16,8 +17,12 @@ UFUNCS: dict[str, Any] = {**REDUCE, "prod": np.multiply, **BITWISE}
 
 def check_operation(op: object, dtype: np.dtype[Any]) -> str:
     """Return the name of an operation that is defined on `dtype`, or raise BadInput."""
+    if isinstance(op, np.ndarray):  # as in MPI's Allreduce(sendbuf, recvbuf)
+        raise BadInput(
+            "op= is an array, not a reduction operation", "the result is returned; allreduce also takes out="
+        )
     if not isinstance(op, str) or op not in UFUNCS:
-        raise BadInput(f"op={given.shown(op)} is not a reduction operation", f"use one of {', '.join(UFUNCS)}")
+        raise BadInput(f"op={given.shown(op)} is not a reduction operation", operation_advice(op, UFUNCS))
     if op in BITWISE and dtype.kind not in "iu":
         raise BadInput(f"op={op!r} is not defined on {dtype}", "bitwise operations need integers")
     return op
