@@ -484,21 +484,24 @@ def test_an_array_may_move_between_calls_and_none_is_kept(resident, elements):
 
 
 def test_slices_of_any_layout_are_replayed():
+    def parts(x):  # only the last cannot be flattened without a copy
+        return x[:1000], x[1000:2000], x[::3], x[:2000].reshape(2, 1000), x.reshape(2, 1500)[:, :1000]
+
     def program(comm):
         gradient, replays = np.zeros(3000), watched(comm)
         for _ in range(4):
-            for part in (gradient[:1000], gradient[1000:2000], gradient[::3], gradient[:2000].reshape(2, 1000)):
+            for part in parts(gradient):
                 part += 1
                 comm.allreduce(part, out=part)
         return gradient[:3].tolist(), replays
 
     one = np.zeros(3000)
     for _ in range(4):
-        for part in (one[:1000], one[1000:2000], one[::3], one[:2000].reshape(2, 1000)):
+        for part in parts(one):
             part += 1
             part *= 2
     found = rl.launch(program, 2, wire="shm")
-    assert found == [(one[:3].tolist(), [2, 3, *range(5, 17)])] * 2
+    assert found == [(one[:3].tolist(), [2, 3, *range(5, 21)])] * 2
 
 
 def test_more_arrays_than_are_remembered_are_right_too():
