@@ -44,7 +44,8 @@ NBVAL = [*PYTEST, *TWO, "--nbval", "--nbval-cell-timeout=60", "-p", "tests.lesso
 NBVAL += ["-p", "tests.house.hidden_errors"]
 CORE = sorted(f"notebooks/{path.name}" for path in ROOT.glob("notebooks/*.ipynb") if is_core(path.name))
 ENGINE = [f"tests/{name}" for name in ("algorithms", "verdicts", "trace", "wires", "ranks", "runs", "faults")]
-QUICK = [Part("quick", [*PYTEST, *TWO, *ENGINE]), Part("core-lessons", [*NBVAL, *CORE, "notebooks/explorer.ipynb"])]
+UNNUMBERED = [name for name in ("notebooks/tour.ipynb", "notebooks/explorer.ipynb") if (ROOT / name).exists()]
+QUICK = [Part("quick", [*PYTEST, *TWO, *ENGINE]), Part("core-lessons", [*NBVAL, *CORE, *UNNUMBERED])]
 SLOWEST = "--durations=15"
 WITH_BROWSER = sorted(  # to collect only these files
     path.relative_to(ROOT).as_posix()
@@ -65,7 +66,7 @@ BACKGROUND = [
     Part("js-unit", ["npm", "run", "-s", "unit"]),
     Part("lecture", ["lecture/build.py", "--check"]),
     Part("wheel", WHEEL),
-    Part("colab", ["tests/platforms/colab.py", "--jobs", "1", "explorer"], linux_only=True),
+    Part("colab", ["tests/platforms/colab.py", "--jobs", "1", "tour"], linux_only=True),
     Part("macos", ["tests/platforms/macos.py", "smoke"], linux_only=True),
     Part("wine", ["tests/platforms/wine.py", "smoke"], linux_only=True),
 ]

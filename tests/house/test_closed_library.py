@@ -83,6 +83,11 @@ def test_the_readme_example_loads_only_the_library():
     assert {part_of(name.removeprefix("ringlab").lstrip(".")) for name in loaded} == {"library"}
 
 
+def test_the_readme_shows_what_its_example_prints():
+    page = (ROOT.parent / "README.md").read_text(encoding="utf-8")
+    assert output_of(README, ROOT.parent) == re.search(r"```text\n(.*?)```", page, re.DOTALL)[1]
+
+
 def test_the_manual_states_the_size_of_the_library():
     page = "docs/architecture.md"
     stated = re.search(r"library of about ([\d,]+) lines", (ROOT.parent / page).read_text(encoding="utf-8"))[1]
