@@ -10,12 +10,16 @@ CASES = {
     "default": ("", 300),
     "16 MiB, pipe": ("size=2**21", 15),
     "16 MiB, shm": ("size=2**21, wire='shm'", 15),
+    "16 MiB of fp16": ("halves()", 5),
+    "16 MiB, added in fp16": ("halves(), accumulate='fp16'", 5),
     "1,024 simulated ranks": ("ranks=1024, size=1024, wire='virtual'", 15),
 }
 WARM_UP = 2
 WORKER = """
-import resource, sys, time
+import functools, resource, sys, time
+import numpy as np
 import ringlab as rl
+halves = functools.cache(lambda: [np.random.default_rng(r).normal(size=2**23).astype("float16") for r in range(4)])
 for _ in sys.stdin:
     start, cpu = time.perf_counter(), time.process_time()
     rl.run("ring", {})

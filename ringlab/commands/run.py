@@ -1,25 +1,49 @@
-"""`ringlab run`: an all-reduce in a terminal, with its steps as a table."""
+"""`ringlab run`: an all-reduce in a terminal, with its inputs, its messages and its result."""
 
+import argparse
 import os
 import shlex
+import warnings
+from collections.abc import Callable
 
 from ..algorithms import ALGORITHMS
 from ..backends.mpi import mpi_group, mpiexec
+from ..ranks.backend import backend_of
+from ..ranks.remarks import LowPrecision
+from ..runs.arguments import check_count, example_inputs
+from ..runs.foreign_code import adapter_advice
+from ..runs.result import Run
 from ..runs.run import run
-from ..verdicts import BadInput
+from ..trace._array_text import MAX_WHOLE
+from ..trace.trace import Trace
+from ..verdicts import BadInput, RinglabError
 from ..views.player.player import show
 from ..views.saving_formats import checked_format
 from ..wires import WIRES
 from ..wires.choice import AUTO
+from ..wires.dtypes import is_short
+from ._run_values import error_lines, input_lines, result_lines, rounding_inputs
+
+NAMES = sorted([AUTO, *ALGORITHMS])
+MAX_MESSAGES = 20_000  # the trace of a larger run takes seconds to build, so that is done only on request
 
 
 def add_arguments(parser):
     """The options of `ringlab run`."""
     parser.add_argument(
-        "algorithm", nargs="?", default="ring", choices=sorted([AUTO, *ALGORITHMS]), help="default: ring"
+        "algorithm",
+        nargs="?",
+        default="ring",
+        type=_algorithm,
+        help=f"FILE.py:function, or one of {', '.join(NAMES)} (default: ring)",
     )
     parser.add_argument("--ranks", type=int, default=4, metavar="P", help="number of ranks (default: 4)")
     parser.add_argument("--size", type=int, default=8, metavar="N", help="elements per rank (default: 8)")
+    parser.add_argument(
+        "--dtype",
+        metavar="FORMAT",
+        help="send and add in fp64, fp32, fp16, bf16, e4m3 or e5m2, on inputs whose sums round",
+    )
     parser.add_argument("--wire", default="pipe", choices=WIRES, help="default: pipe")
     parser.add_argument("--hosts", metavar="FILE", help="for --wire mpi: a hostfile with lines such as: node1 slots=4")
     parser.add_argument(
@@ -49,19 +73,64 @@ def command(options):
         checked_format(options.output, options.frame, options.width)
     elif options.frame is not None or options.width is not None:
         raise BadInput("--frame and --width describe a saved figure", "name its file too: -o ring.png")
-    result = run(options.algorithm, ranks=options.ranks, size=options.size, wire=options.wire, hosts=options.hosts)
-    trace = result.trace
-    rounds = range(trace.rounds) if options.round is None else [options.round]
-    if options.state and options.round is None:
-        print(trace.state(-1), end="\n\n")
-    for k in rounds:
-        print(trace.state(k) if options.state else trace.table(k), end="\n\n")
-    print(result)
-    for path, save in ((options.json, trace.save), (options.perfetto, trace.to_perfetto)):
+    result = _run_and_print(options)
+    for path, save in ((options.json, Trace.save), (options.perfetto, Trace.to_perfetto)):
         if path:
-            save(path)
+            save(result.trace, path)
             print(f"trace saved in {path}")
     if options.output is not None:
         show(result).save(options.output, options.frame, width=options.width)
         print(f"figure saved in {options.output}")
-    return 0 if result.verdict is None else 1
+    return 0 if result.verdict is None and not result._hidden_mistake else 1
+
+
+def _algorithm(text: str) -> str:
+    if text not in NAMES and ":" not in text:
+        raise argparse.ArgumentTypeError(
+            f"invalid choice: {text!r} (write FILE.py:function, or choose from {', '.join(NAMES)})"
+        )
+    return text
+
+
+def _function(text: str) -> str | Callable[..., object]:
+    if text in NAMES:
+        return text
+    from .check import named  # the checker is slow to import
+
+    function = named(text)
+    if advice := adapter_advice(function):
+        raise BadInput(f"{advice} to `ringlab check {text}`", "`ringlab run` takes only f(chunks, rank, send, recv)")
+    return function
+
+
+def _run_and_print(options: argparse.Namespace) -> Run:
+    function, dtype = _function(options.algorithm), getattr(options, "dtype", None)
+    ranks = check_count(options.ranks, backend_of(options.wire).simulated)
+    inputs = None
+    if dtype is not None:
+        inputs = rounding_inputs(dtype, ranks, options.size)
+    try:
+        with warnings.catch_warnings(action="ignore", category=LowPrecision):  # it advises against what --dtype is for
+            result = run(function, inputs, ranks, options.size, options.wire, accumulate=dtype, hosts=options.hosts)
+    except RinglabError as error:
+        if error.trace is not None and error.trace.events:
+            print(error.trace.table(values=True), end="\n\n", flush=True)
+        raise
+    before = input_lines(inputs or example_inputs(ranks, min(options.size, MAX_WHOLE)), options.size)
+    after = result_lines(result.outputs)
+    if inputs:
+        after += error_lines(inputs, result.outputs)
+        if result.verdict is None and not is_short(result.accumulate):  # whose summary does not mention rounding
+            after.append("The result is correct up to rounding.")
+    steps = _steps(result, options.round, options.state)
+    print("\n".join(before), *steps, "\n".join(after), result, sep="\n\n")
+    return result
+
+
+def _steps(result: Run, round: int | None, state: bool) -> list[str]:
+    if state:
+        rounds = range(-1, result.trace.rounds) if round is None else [round]
+        return [*map(result.trace.state, rounds), result.trace._key]
+    if round is None and sum(result.messages) > MAX_MESSAGES:
+        return ["There are too many messages to list. To see one round, use --round K."]
+    return [result.trace.table(round, values=True)]

@@ -146,6 +146,7 @@ class ValueTable:
         samples = []
         if self._numbers and step:
             samples = carried(self._numbers, event, step)
+        samples = [sample for sample in samples if sample.size] or samples[:1]  # an empty array only carries a shape
         texts = array_texts(samples[:MAX_NAMED], WIDTH) or ["?"]
         if "?" in texts:
             self._used.add("unknown")

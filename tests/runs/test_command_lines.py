@@ -92,10 +92,10 @@ def test_output_that_nobody_takes_is_no_long_story(target, code, says):
 
 def test_a_terminal_without_our_signs_gets_others():
     environment = {**os.environ, "PYTHONIOENCODING": "ascii"}
-    command = [sys.executable, "-m", "ringlab", "run", "--wire", "virtual", "--ranks", "2", "--round", "0"]
+    command = [sys.executable, "-m", "ringlab", "run", "--wire", "virtual", "--ranks", "2", "--state"]
     done = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60)
     assert (done.returncode, done.stderr) == (0, "")
-    assert done.stdout.splitlines()[1].split() == ["sends", "c0", "0?", "c1", "?1"]
+    assert ["c0", "0?", "?1"] in map(str.split, done.stdout.splitlines())
 
 
 def test_ctrl_c_is_one_line(monkeypatch, capsys):
