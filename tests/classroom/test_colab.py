@@ -178,7 +178,7 @@ def test_every_lesson_is_folded_linked_free_of_answers_and_known_to_the_grader(t
             folded = {"question", "answer"} & set(cell.metadata.get("tags", ()))
             assert not folded or (cell.metadata.cellView == "form" and cell.source.startswith("# @title "))
             assert cell.source.replace("# @title ", "# ") == original.source and not cell.outputs
-        if path.name[0].isdigit():
+        if path.stem != "explorer":
             (tmp_path / "Untitled0.ipynb").write_text(saved_by_colab(book), encoding="utf-8")
             found = editions.recognize(submission.read(tmp_path / "Untitled0.ipynb")[0], lessons())
             assert (found.name, found.release) == (path.stem, "")

@@ -363,7 +363,7 @@ def test_a_learners_own_questions_solve_nothing(kept_here):
 
 def test_progress_demands_what_the_lessons_checks_do():
     found = {}
-    for path in (ROOT / "notebooks").glob("[0-9]*.ipynb"):
+    for path in (ROOT / "notebooks").glob("*.ipynb"):
         for cell in json.loads(path.read_bytes())["cells"]:
             if cell["cell_type"] == "code" and "demo" not in cell["metadata"].get("tags", ()):
                 for name, rest in re.findall(r"(?m)^rl\.check\(\(?(\w+)(?:, \w+\))?,?(.*)\)$", "".join(cell["source"])):

@@ -289,7 +289,11 @@ def test_instructions_that_need_a_kernel_are_dropped_or_labelled(lesson, page):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("path", sorted(copies.masters_folder().glob("[0-9]*.ipynb")), ids=lambda path: path.stem)
+@pytest.mark.parametrize(
+    "path",
+    [*sorted(copies.masters_folder().glob("[0-9]*.ipynb")), copies.masters_folder() / "tour.ipynb"],
+    ids=lambda path: path.stem,
+)
 def test_no_lesson_asks_for_a_kernel_without_saying_so(path):
     made = pages.page_of(path)
     stated = re.search(r"Estimated time:\W+(\d+) minutes", pages.read(path).cells[0].source)

@@ -14,6 +14,8 @@ from ringlab.classroom.lab.core_path import CORE_PATH, is_core
 ROOT = Path(__file__).parents[2]
 LESSONS = sorted((ROOT / "notebooks").glob("[0-9]*.ipynb"))
 each_lesson = pytest.mark.parametrize("path", LESSONS, ids=lambda path: path.stem.partition("_")[0])
+TOUR = ROOT / "notebooks" / "tour.ipynb"
+each_with_tour = pytest.mark.parametrize("path", [*LESSONS, TOUR], ids=lambda path: path.stem.partition("_")[0])
 
 
 def notebook(path):
@@ -24,7 +26,7 @@ def text(path, kind):
     return "\n".join("".join(cell["source"]) for cell in notebook(path)["cells"] if cell["cell_type"] == kind)
 
 
-@each_lesson
+@each_with_tour
 def test_the_lesson_and_its_questions_have_ids(path):
     asked = progress.asked_in(path)
     assert notebook(path)["metadata"]["ringlab"]["lesson"] == asked.number
@@ -38,14 +40,14 @@ def test_question_ids_are_unique_and_answered_in_the_teaching_notes():
     assert [key for key in ids if not re.search(rf"\b{key}\b", notes)] == []
 
 
-@each_lesson
+@each_with_tour
 def test_quiz_code_is_folded(path):
     for cell in notebook(path)["cells"]:
         if cell["cell_type"] == "code" and re.search(r"rl\.predict\(|\.reveal\(", "".join(cell["source"])):
             assert cell["metadata"]["jupyter"]["source_hidden"]
 
 
-@each_lesson
+@each_with_tour
 def test_each_prediction_has_its_own_variable(path):
     """With a shared one, an answer cell would mark whichever question ran last."""
     code = text(path, "code")
@@ -55,13 +57,13 @@ def test_each_prediction_has_its_own_variable(path):
     assert [name for name in asked if len(re.findall(rf"\b{name} = ", code)) > 1] == []
 
 
-@each_lesson
+@each_with_tour
 def test_each_answer_is_a_literal_that_nbval_derives(path):
     """An answer that reads the lesson's variables would follow the student's edits."""
     code = text(path, "code")
     literal = re.findall(r"""^(\w+)\.reveal\((?:[\d.]+|"[^"]*")\)$""", code, re.MULTILINE)
     assert len(literal) == code.count(".reveal(")
-    assert sorted(literal) == sorted(DERIVATIONS[path.name.partition("_")[0]])
+    assert sorted(literal) == sorted(DERIVATIONS[path.stem.partition("_")[0]])
 
 
 def test_an_answer_that_the_experiment_contradicts_fails():
@@ -78,11 +80,11 @@ def test_a_core_lesson_ends_with_progress_and_the_next_core_lesson(path):
     assert not following or re.match(rf"Next: \[.*?\]\({following[0]}_", last)
 
 
-@each_lesson
+@each_with_tour
 def test_links_work_in_a_learners_folder_and_lead_to_the_next_lesson(path):
     links = set(re.findall(r"\]\((?!https?:)([\w./]+\.(?:ipynb|md|png))", text(path, "markdown")))
     assert [link for link in links if ".." in link or not (path.parent / link).exists()] == []
-    assert path == LESSONS[-1] or LESSONS[LESSONS.index(path) + 1].name in links
+    assert path in (LESSONS[-1], TOUR) or LESSONS[LESSONS.index(path) + 1].name in links
 
 
 @each_lesson

@@ -6,7 +6,7 @@ import pytest
 from ringlab.classroom.lab.core_path import is_core
 
 MASTERS = sorted(path.stem for path in (harness.ROOT / "notebooks").glob("[0-9]*.ipynb"))
-LESSONS = [name if is_core(name) else pytest.param(name, marks=pytest.mark.night) for name in MASTERS]
+LESSONS = [name if is_core(name) else pytest.param(name, marks=pytest.mark.night) for name in MASTERS] + ["tour"]
 FIRST = "00_start_here"
 
 pytestmark = pytest.mark.browser

@@ -9,6 +9,7 @@ from made_notebooks import asked, code, hostile, text, written
 from playwright.sync_api import expect
 
 import ringlab as rl
+from ringlab.classroom.claims import CLAIMS
 from ringlab.classroom.lab import copies
 from ringlab.classroom.site import pages, recording
 
@@ -94,7 +95,7 @@ def width_on_a_phone(page):
 
 def test_every_page_withholds_answers_plays_offline_fits_a_phone_and_is_accessible(opened, site):
     files = sorted(site.glob("*.html"))
-    lessons = sorted(copies.masters_folder().glob("[0-9]*_*.ipynb"))
+    lessons = [path for path in copies.masters_folder().glob("*.ipynb") if path.stem != "explorer"]
     assert len(files) > len(lessons) >= 16
     found, played, page = {}, {"guesses": 0, "players": 0, "figures": 0}, opened(files[0])
     for path in files:
@@ -106,12 +107,12 @@ def test_every_page_withholds_answers_plays_offline_fits_a_phone_and_is_accessib
         found[path.name] = findings(page)
         assert width_on_a_phone(page) == 375, path.name
         assert page.locator(".formula:not(:has(.katex))").all_text_contents() == [], path.name
-        if path.name[0].isdigit():
+        if path.stem in {lesson.stem for lesson in lessons}:
             assert not IMPOSSIBLE.search(page.locator("main").inner_text()), path.name
     assert {name: wrong for name, wrong in found.items() if wrong} == {}
     texts = "".join(lesson.read_text(encoding="utf-8") for lesson in lessons)
     assert played["guesses"] == texts.count("rl.predict(") >= 50
-    outside_lessons = 2  # on the first page, and in the explorer
+    outside_lessons = 3  # on the first page, and in the explorer, which also ends the tour
     assert played["players"] == outside_lessons + texts.count("mountRing") + texts.count("mountGraph") >= 7
     assert played["figures"] == texts.count('"application/vnd.plotly.v1+json": {') >= 30
 
@@ -285,13 +286,12 @@ def test_a_number_is_typed_kept_and_can_be_forgotten(opened, tmp_path):
     assert page.get_by_text("No guess this time. The answer: 9.").is_visible()
 
 
-def test_the_sentences_of_the_first_lesson_come_back_in_the_last(opened, site):
-    page = opened(site / "00_start_here.html")
-    page.goto(f"{page.url}#before-you-go-on")
-    page.locator("[data-survey] fieldset").nth(1).get_by_label("depends").check()
-    assert page.get_by_text("4 to go.").is_visible()
-    page.goto((site / "16_audit_the_sources.html").as_uri() + "#before-and-after")
+def test_the_survey_shows_what_was_answered_in_an_earlier_edition(opened, site):
+    page = opened(site / "16_audit_the_sources.html")
+    page.evaluate("key => localStorage.setItem(key, 'depends')", f"ringlab before {CLAIMS[1].text}")
+    page.reload()
+    page.goto(f"{page.url}#five-claims")
     page.locator("[data-survey] fieldset").nth(1).get_by_label("true").check()
     page.get_by_text("What you said, and what the course found").click()
     row = page.locator("details tr", has_text="sends before it receives")
-    assert row.locator("td").all_inner_texts()[:2] == ["depends", "true"]
+    assert row.locator("td:visible").all_inner_texts()[:2] == ["depends", "true"]
