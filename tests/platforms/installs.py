@@ -6,6 +6,7 @@
     .venv/bin/python tests/platforms/installs.py pinned --python 3.14 --run commands lessons tests
 
 The first three leave the checkout off the path, except for `--run tests`. `pinned` is what lab.py installs.
+By default each tries the main commands, and `wheel` also follows the manual's recipe for adapting a lesson.
 """
 
 import argparse
@@ -50,6 +51,8 @@ def run(what, python, folder):
     if what == "tests":
         return subprocess.call([python, "-m", "pytest", "-q"], cwd=ROOT, env=environment)
     arguments = [COMMANDS]
+    if what == "recipe":
+        arguments = [COMMANDS.with_name("recipe.py")]
     if what == "lessons":
         lessons = subprocess.check_output([python, "-c", PACKAGED_LESSONS], cwd=folder, env=environment, text=True)
         arguments = ["-m", "pytest", "-q", "--nbval", lessons.strip()]
@@ -60,9 +63,11 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("kind", choices=["wheel", "git", "lowest", "pinned"])
     parser.add_argument("--python", default=sys.executable, help="a version for uv to find, or an interpreter's path")
-    parser.add_argument("--run", nargs="*", choices=["commands", "lessons", "tests"], default=["commands"])
+    parser.add_argument("--run", nargs="*", choices=["commands", "recipe", "lessons", "tests"])
     parser.add_argument("--keep", metavar="FOLDER", help="keep the environment here, and reuse it")
     options = parser.parse_args()
+    if options.run is None:
+        options.run = ["commands", "recipe"] if options.kind == "wheel" else ["commands"]
     with contextlib.nullcontext(options.keep) if options.keep else tempfile.TemporaryDirectory() as name:
         folder = Path(name).resolve()
         python = install(options.kind, options.python, folder, "tests" in options.run)
