@@ -53,8 +53,9 @@ def test_fresh_ranks_after_a_failure(fault):
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="no SIGINT to a process on Windows")
-def test_ranks_ignore_an_interrupt_however_it_reaches_them():
-    with rl.World(ranks=2) as world:
+@pytest.mark.parametrize("start", [None, "spawn"])
+def test_ranks_ignore_an_interrupt_however_it_reaches_them(start):
+    with rl.World(ranks=2, start=start) as world:
         before = pids_of(world)
         for pid in before:
             os.kill(pid, signal.SIGINT)

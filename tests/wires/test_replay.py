@@ -624,6 +624,8 @@ def test_an_overflow_is_raised_after_the_last_segment():
 @pytest.mark.parametrize("ranks", [2, 3, 4, 5])
 def test_one_rank_may_replay_while_the_others_do_not(ranks, name):
     def program(comm):
+        if comm.rank == 0:
+            comm._endpoint._possible = LEND | BORROW
         x = np.empty(6)
         found = []
         for time in range(5):
@@ -656,7 +658,10 @@ def test_what_was_sent_may_be_read_after_a_wrap():
             x[:] = time
             comm.allreduce(x, out=x)
             right.append(bool((x == 4 * time).all()))
-        comm.wrap([])
+        comm._repeats.forget()  # as when one too many is remembered
+        comm._repeats.forget()
+        for reused in [comm.empty(5000, float) for _ in range(16)]:
+            reused[:] = -1
         comm.wrap([])
         comm.allreduce(np.full(200_000, 7.0))
         return all(right)
