@@ -1,5 +1,6 @@
 """Tests are tested too: with a known bug in place, the test that is there for it fails."""
 
+import compileall
 import contextlib
 import os
 import shutil
@@ -7,6 +8,7 @@ import signal
 import subprocess
 import sys
 from pathlib import Path
+from py_compile import PycInvalidationMode
 
 import processes
 import pytest
@@ -37,6 +39,8 @@ def copy(tmp_path_factory):
     for name in ("ringlab", "tests", "notebooks"):
         shutil.copytree(ROOT / name, folder / name, ignore=shutil.ignore_patterns("__pycache__"))
     shutil.copy(ROOT / "pyproject.toml", folder)
+    # Unlike a timestamp, a hash notices every edit. Without bytecode, each process would compile the package again.
+    compileall.compile_dir(folder / "ringlab", quiet=1, invalidation_mode=PycInvalidationMode.CHECKED_HASH)
     return folder
 
 
