@@ -1,6 +1,7 @@
 """The explorer without a browser: its numbers against `rl.run`, its code, its questions and its released interface."""
 
 import random
+import re
 import sys
 
 import ml_dtypes
@@ -11,6 +12,7 @@ import ringlab as rl
 from ringlab.classroom.explorer import _cost, _gradients, _runs
 from ringlab.classroom.explorer._answers import answers_of
 from ringlab.classroom.explorer._controls import FORMATS, NETWORKS, network_label
+from ringlab.classroom.explorer._explanation import explanation
 from ringlab.classroom.explorer._questions import QUESTIONS
 from ringlab.classroom.explorer._setting import KILLED_RANK, LATE_RANK, RING, SLOW_LINK, Algorithm, Fault, Setting
 from ringlab.classroom.explorer._sums import SUMS
@@ -102,7 +104,7 @@ def test_its_code_reproduces_the_numbers_and_its_line_reopens_it(arguments):
     exec(explorer._code.code, names)
     assert [names["sent"], names["seconds"], names["drift"]] == pytest.approx(move(explorer))
     assert f">{names['rounds']} rounds" in explorer.still()
-    assert f" {names['noise']:.0%}" in explorer._answers["Drift"].caveat
+    assert f" {names['noise']:.0%}" in explanation(explorer._setting, None)
     assert move(eval(explorer.line, names)) == pytest.approx(move(explorer))
 
 
@@ -119,22 +121,15 @@ def test_eight_bit_gradients_are_scaled_so_that_precision_sets_their_error(dtype
     errors = [answers_of(Setting(ranks=ranks, dtype=dtype))["Drift"] for ranks in (2, 8, 32, 128, 1024)]
     values = [error.value for error in errors]
     assert values == sorted(values) and 0.3 * u < values[0] < u
-    assert all("scaled to fit" in error.note for error in errors)
+    assert "scaled to fit" in explanation(Setting(dtype=dtype), None)
 
 
-@pytest.mark.parametrize("ranks", [4, 1024])
-def test_drift_says_that_it_includes_the_rounding_of_the_inputs(ranks):
-    assert "with input rounding" in answers_of(Setting(ranks=ranks, dtype="fp16"))["Drift"].note
-
-
-def test_sampling_noise_is_the_spread_of_sums_over_other_batches():
-    record, rng = _gradients.exact(256, "fp64"), np.random.default_rng(0)
-    for ranks in (4, 64):
+def test_sampling_noise_is_the_spread_of_the_whole_samples_sums_over_other_batches():
+    record, rng = rl.numerics.gpt2_record().gradients.astype(float), np.random.default_rng(0)
+    for ranks in (4, 64, 256):
         sums = np.array([record[rng.integers(256, size=ranks)].sum(0) for _ in range(300)])
         spread = np.sqrt(sums.var(axis=0).sum()) / np.linalg.norm(record[:ranks].sum(0))
         assert _gradients.sampling_noise(ranks) == pytest.approx(spread, rel=0.05)
-    for ranks, dtype, words in ((256, "bf16", "Far below"), (64, "fp8", "Sizeable"), (256, "fp8", "Too high")):
-        assert answers_of(Setting(ranks=ranks, dtype=dtype))["Drift"].caveat.startswith(words)
 
 
 @pytest.mark.parametrize("link", LINKS, ids=lambda link: link.name)
@@ -160,17 +155,23 @@ def test_a_switch_has_a_port_per_worker_as_in_the_manual(name, ranks):
     assert time.value == pytest.approx(rounds * (1e-6 + setting.nbytes / ranks / 50e9))
 
 
-def test_what_differs_from_nccl_is_said_beside_the_number():
-    for arguments in ({}, {"algorithm": "tree"}, {"slow": (0, 1)}):
-        assert "pipelined tree scales well" in rl.explore(**arguments)._headings["Time"].value
-    assert "plain tree: 39.8 ms" in rl.explore()._headings["Time"].value
-    assert "NCCL" not in rl.explore(beside="star")._headings["Time"].value
-    assert "NCCL" not in rl.explore(1024, size=1024)._headings["Time"].value  # pipelining saves no latency
-    assert "throttle NCCL" in rl.explore(slow=(0, 1))._notes["Time"].value
-    for name in ("double_tree", *WITH_SWITCH):
-        assert "time will differ" in rl.explore(beside=name)._headings["Time"].value
-    many = rl.explore(8)
-    assert "No link is idle" in many._headings["Steps"].value and "every link busy" in many._notes["Steps"].value
+@pytest.mark.parametrize("name", rl.ALGORITHMS)
+def test_the_panel_uses_no_term_that_it_has_not_given(name):
+    for dtype, fault in zip(FORMATS, (Fault(), Fault(), SLOW_LINK, LATE_RANK), strict=True):
+        for answer in answers_of(Setting(Algorithm(name), dtype=dtype, fault=fault)).values():
+            assert not re.search(r"NCCL|scal|noise|pipelin|batch|\bport", f"{answer.meaning} {answer.note}")
+
+
+def test_the_line_under_the_time_explains_that_time():
+    card = rl.explore()._headings["Time"].value
+    assert "0.04% is fixed delay" in card  # 6 rounds of 1 µs in 14.9 ms
+    assert "modelled" in card and "plain tree: 39.8 ms" in card
+    assert "includes the fault" in rl.explore(slow=(0, 1))._headings["Time"].value
+    assert "time will differ" in rl.explore(algorithm="double_tree")._headings["Time"].value
+
+
+def test_the_still_begins_by_saying_how_to_get_the_controls_back():
+    assert "Run this cell again" in rl.explore().still().partition("</p>")[0]
 
 
 def test_a_slider_that_returns_to_its_start_compares_nothing():
@@ -184,16 +185,19 @@ def test_a_slider_that_returns_to_its_start_compares_nothing():
         assert heading.value == start
 
 
-def test_what_the_model_leaves_out_is_said_beside_the_number():
-    for algorithm, beside in (("halving", "tree"), ("halving", "ring"), ("ring", "halving")):
-        time = answers_of(Setting(Algorithm(algorithm), Algorithm(beside), 1024))["Time"]
-        assert "halving can be slower" in time.note
-    doubling = answers_of(Setting(Algorithm("doubling"), RING, 1024))["Time"]
-    assert "No link is shared" in doubling.caveat and "wins below" in doubling.note
-    for dtype in ("fp16", "bf16"):
-        assert "loss scaling" in answers_of(Setting(dtype=dtype))["Drift"].note
-    steps, _, drift = answers_of(Setting(Algorithm("direct"), RING, 8, dtype="bf16")).values()
-    assert "would take 2 rounds" in steps.caveat and "add in fp32" in drift.note
+def test_without_a_question_explain_follows_the_setting_and_says_what_the_model_leaves_out():
+    explorer = rl.explore(8)
+    explorer._why.value = True
+    assert "NCCL" in explorer._explanation.value
+    for change, words in (
+        ({"dtype": "fp16"}, "called loss scaling"),
+        ({"beside": Algorithm("halving")}, "halving can be slower"),
+        ({"algorithm": Algorithm("direct")}, "would take 2 rounds"),
+        ({"ranks": 256}, "12% for these tiny batches"),
+    ):
+        assert words not in explorer._explanation.value
+        move(explorer, **change)
+        assert words in explorer._explanation.value
 
 
 def test_it_opens_by_saying_what_is_computed_and_then_what_the_factors_compare():
@@ -243,10 +247,10 @@ def test_each_question_is_answered_by_its_control_as_explained():
     assert '<mark title="was 14.9 ms">× 0.5</mark>' in explorer.still()
     assert ratios(1, 8)[1] == pytest.approx(7 / 6, rel=0.01) and over_tree("Time") < 1
     assert ratios(2, 10_000)[2] == 1 and over_tree("Time") > 10
-    assert "Plain tree wins below 20 million parameters" in explorer.still()  # lesson 06's question
+    assert "plain tree wins below 20 million parameters" in explorer.still()  # lesson 06's question
     assert ratios(3, rl.Network.preset("400G"))[1] > 0.95
     assert ratios(4, 1024)[2] > 4 and over_tree("Drift") > 4
-    assert "Only 16 of the 1,024 ranks" in explorer.still() and "and random data" in explorer.still()
+    assert "Only 16 of the 1,024 ranks" in explorer.still() and "and random gradients" in explorer.still()
     assert ratios(5, SLOW_LINK) == pytest.approx([1, 10, 1], rel=0.01)
     assert move(explorer, size=1024)[1] < 1.2 * move(explorer, fault=Fault())[1]
 

@@ -17,12 +17,12 @@ from ._setting import Setting
 
 @dataclass(frozen=True)
 class Answer:
-    """`text` shows `value`, which is None if there is no number. `caveat` stands under it, and `note` by its figure."""
+    """`text` shows `value`, which is None if there is no number. `meaning` is under it, and `note` by its figure."""
 
     text: str
     value: float | None = None
     unit: str = ""
-    caveat: str = ""
+    meaning: str = ""
     note: str = ""
 
 
@@ -39,7 +39,7 @@ def duration(setting: Setting, seconds: float) -> str:
 def _steps(setting: Setting) -> Answer:
     found = cost_of(setting)
     text = f"{found.rounds:,} round{'s' * (found.rounds != 1)}, {size_text(found.sent)}"
-    return Answer(text, found.sent, "per rank", _notes.steps_caveat(setting, found))
+    return Answer(text, found.sent, "per rank", _notes.steps_meaning(setting, found))
 
 
 def _time(setting: Setting) -> Answer:
@@ -48,7 +48,7 @@ def _time(setting: Setting) -> Answer:
     if not found.exact:
         sign = "≲" if setting.fault.injected else "≈"  # other ranks' work may hide some of a delay
         text = f"{sign} {text}"
-    return Answer(text, found.seconds, caveat=_notes.time_caveat(setting), note=_notes.time_caption(setting, found))
+    return Answer(text, found.seconds, found.source, _notes.time_meaning(setting, found), _notes.time_caption(setting))
 
 
 def _error(setting: Setting) -> Answer:
@@ -57,7 +57,7 @@ def _error(setting: Setting) -> Answer:
     error = _drift.error_of(setting.algorithm, setting.ranks, setting.dtype)
     if not math.isfinite(error):
         return Answer("overflow", note=f"A sum is too large for {setting.dtype}.")
-    return Answer(percent(error), error, caveat=_notes.drift_caveat(setting, error), note=_notes.drift_caption(setting))
+    return Answer(percent(error), error, meaning=_notes.DRIFT_MEANING, note=_notes.drift_caption(setting))
 
 
 ANSWERS: dict[str, Callable[[Setting], Answer]] = {"Steps": _steps, "Time": _time, "Drift": _error}
@@ -80,7 +80,7 @@ def answers_of(setting: Setting) -> dict[str, Answer]:
 
 
 def _failed(setting: Setting, error: RinglabError) -> dict[str, Answer]:
-    caveat = "This ran on real processes." if setting.fault.fatal else "This ran on simulated ranks."
+    meaning = "This ran on real processes." if setting.fault.fatal else "This ran on simulated ranks."
     advice = "The sum needs the input of every rank."
     if setting.algorithm.own and not setting.fault.fatal:
         advice = "rl.check finds the first mistake in your function."
@@ -88,7 +88,7 @@ def _failed(setting: Setting, error: RinglabError) -> dict[str, Answer]:
     if outcome == "killed":
         outcome = "cut short: a rank died"
     return {
-        "Steps": Answer(outcome, caveat=caveat),
+        "Steps": Answer(outcome, meaning=meaning),
         "Time": Answer("no result", note=f"{error.verdict}: {error}"),
         "Drift": Answer("no result", note=advice),
     }
@@ -129,7 +129,7 @@ def heading(title: str, now: Answer, before: Answer | None, rival: str, then: st
         f'<div class="ringlab-headline"><b>{title}</b> '
         f"<strong>{escape(now.text)}</strong> <span>{now.unit}</span></div>"
         f'<div class="ringlab-compared"><span>{changed}</span> <span>{escape(rival)}</span></div>'
-        f'<div class="ringlab-caveat">{escape(now.caveat)}</div>'
+        f'<div class="ringlab-meaning">{escape(now.meaning)}</div>'
     )
 
 

@@ -16,7 +16,7 @@ from ._sums import SUMS
 RANKS = (2, 3, 4, 5, 6, 7, 8, 12, 16, 32, 64, 128, 256, 512, 1024)
 FORMATS = ("fp32", "fp16", "bf16", "fp8")
 MODELS = {
-    25 * 2**20 // 4: "DDP bucket",
+    25 * 2**20 // 4: "25 MiB in fp32",
     25_557_032: "ResNet-50",
     GPT2: "GPT-2",
     340_000_000: "BERT-large",

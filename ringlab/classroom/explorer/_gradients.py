@@ -21,15 +21,17 @@ def recorded_ranks() -> int:
 
 
 @functools.cache
-def _all_rows() -> Array:
-    """Rows beyond the record are normal, with each element's recorded mean and deviation.
-
-    The largest 1% of the elements would decide every norm of so small a sample, so they are set to zero.
-    """
+def _whole_sample() -> Array:
+    """Rows beyond the record are normal, with each element's recorded mean and deviation."""
     x = gpt2_record().gradients.astype(float)
-    norms = np.linalg.norm(x, axis=0)
-    x[:, norms > np.quantile(norms, 0.99)] = 0
     return np.vstack([x, np.random.default_rng(0).normal(x.mean(0), x.std(0), (MAX_RANKS - len(x), x.shape[1]))])
+
+
+@functools.cache
+def _all_rows() -> Array:
+    """The largest 1% of the elements would make the drift of so small a sample erratic, so they are set to zero."""
+    norms = np.linalg.norm(_whole_sample()[: recorded_ranks()], axis=0)
+    return np.where(norms > np.quantile(norms, 0.99), 0, _whole_sample())
 
 
 def exact(ranks: int, dtype: str) -> Array:
@@ -67,9 +69,13 @@ def underflow(ranks: int, dtype: str) -> float:
 
 @functools.lru_cache(128)
 def sampling_noise(ranks: int) -> float:
-    """How far the exact sum typically is from its average over random batches, relative to its norm."""
-    variance = _all_rows()[: recorded_ranks()].var(axis=0, ddof=1).sum()
-    return float(np.sqrt(ranks * variance) / np.linalg.norm(_all_rows()[:ranks].sum(axis=0)))
+    """How far the exact sum typically is from its average over random batches, relative to its norm.
+
+    It uses the whole sample: the ranks agree best on the largest elements, so leaving those out overstates the noise.
+    """
+    x = _whole_sample()
+    variance = x[: recorded_ranks()].var(axis=0, ddof=1).sum()
+    return float(np.sqrt(ranks * variance) / np.linalg.norm(x[:ranks].sum(axis=0)))
 
 
 def code_lines(ranks: int, dtype: str) -> list[str]:
@@ -77,7 +83,6 @@ def code_lines(ranks: int, dtype: str) -> list[str]:
     lines = [
         "record = rl.numerics.gpt2_record().gradients.astype(float)",
         "norms = np.linalg.norm(record, axis=0)",
-        "record[:, norms > np.quantile(norms, 0.99)] = 0  # outliers would decide every norm",
     ]
     if ranks > recorded_ranks():
         lines.append("shape = ranks - len(record), record.shape[1]")
@@ -85,6 +90,7 @@ def code_lines(ranks: int, dtype: str) -> list[str]:
     else:
         lines.append("x = record[:ranks]")
     lines.append("noise = np.sqrt(ranks * record.var(0, ddof=1).sum()) / np.linalg.norm(x.sum(0))")
+    lines.append("x[:, norms > np.quantile(norms, 0.99)] = 0  # outliers would make the drift erratic")
     if dtype in SCALED:
         largest = f"{format_of(dtype).largest:g}"
         lines.append(f"x = x * 2 ** np.floor(np.log2({largest} / 2 / abs(x).sum(0).max()))  # fit the format's range")

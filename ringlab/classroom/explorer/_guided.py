@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
+from ._explanation import explanation
 from ._questions import QUESTIONS, Question
 from .panel import Explorer
 
@@ -73,12 +74,12 @@ def _question(question: Question, explorer: Explorer, slots: list[Widget], parts
         _ask(explorer, question)
         control.index = index
         contents = [parts.index(_contents(slot, explorer)) for slot in slots]
+        why = parts.index(explanation(explorer._setting, question))
         code = explorer._code
-        states.append({"label": label, "contents": contents, "code": code.code, "spoken": code.spoken})
+        states.append({"label": label, "contents": contents, "why": why, "code": code.code, "spoken": code.spoken})
     _ask(explorer, question)
     return {
         "text": question.text,
-        "explanation": question.explanation,
         "settings": [_settings(child, control) for child in explorer._controls.bar.children],
         "start": control.index,
         "states": states,

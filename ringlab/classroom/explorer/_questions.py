@@ -22,8 +22,7 @@ QUESTIONS = (
         "dtype",
         "An fp16 number has 2 bytes instead of 4, so each rank sends half as much, and a large model takes half the "
         "time. But it has 11 significant bits instead of 24, so the error is thousands of times as large. "
-        "That matters little while it is far below the sampling noise: how much the sum varies with the batches that "
-        "the ranks happen to draw. fp16 also has a narrow range, so training must scale the loss to keep small "
+        "fp16 also has a narrow range, so training needs loss scaling: it multiplies the loss to keep small "
         "gradients from becoming 0. bf16 is coarser but has fp32's range, which is why it is often preferred "
         "(lesson 09).",
     ),
@@ -46,7 +45,7 @@ QUESTIONS = (
         "size of the buffer and the cluster (lesson 15).",
     ),
     Question(
-        "Does more bandwidth always help? Choose the 400G network.",
+        "Do faster links always help? Choose the 400G network.",
         Setting(ranks=256, size=10_000, network=Network.preset("100G")),
         "network",
         "Four times the bandwidth shortens only the transfers. With a small buffer on many ranks, the ring spends "

@@ -30,6 +30,7 @@ from ._answers import ANSWERS, Answer, answers_of, change, heading, measurement
 from ._arguments import setting_of, with_advice
 from ._code import code_of, opening_line
 from ._controls import Controls
+from ._explanation import explanation
 from ._figures import drift_figure, time_figure
 from ._notes import ALL_REDUCE, picture_caption
 from ._questions import QUESTIONS
@@ -150,7 +151,7 @@ class Explorer(Panel):
             description="Question",
         )
         self._question.observe(self._asked, "value")
-        self._why = ipywidgets.ToggleButton(description="Explain", disabled=not self._question.value)
+        self._why = ipywidgets.ToggleButton(description="Explain")
         self._why.observe(self._explain, "value")
         self._explanation = ipywidgets.HTML().add_class("ringlab-message")
 
@@ -215,19 +216,23 @@ class Explorer(Panel):
             for x in others
         )
         how = typed(library_call(self.line.removeprefix("rl.")), NO_CONTROLS)
-        return f"<p>{' | '.join(chosen)}</p>{steps}{columns}{self._printed.value}{self._measured.value}{how}"
+        return f"{how}<p>{' | '.join(chosen)}</p>{steps}{columns}{self._printed.value}{self._measured.value}"
 
     def _asked(self, _: object) -> None:
         question = self._question.value
-        self._why.value, self._why.disabled = False, not question
+        self._why.value = False
         if question:
             self._controls.write(question.start)
             self._before, self._last_moved = {}, ""
             self._update()
 
     def _explain(self, _: object) -> None:
-        words = self._question.value.explanation if self._why.value else ""
-        self._say(self._explanation, words)
+        self._say(self._explanation, self._explained())
+
+    def _explained(self) -> str:
+        if not self._why.value:
+            return ""
+        return explanation(self._setting, self._question.value or None)
 
     def _say(self, place: Any, words: str) -> None:
         place.value, self._code.spoken = paragraphs(escape(words)), words
@@ -253,6 +258,7 @@ class Explorer(Panel):
         self.panel.add_class("ringlab-busy")
         try:
             self._show_numbers()
+            self._explanation.value = paragraphs(escape(self._explained()))
             self._show_figures()
         finally:
             self.panel.remove_class("ringlab-busy")

@@ -110,9 +110,10 @@ export function mountGuided(host, { layout, questions, parts }, { style }) {
   const slots = [];
   let shown = []; // for each slot, the index of its part
 
-  function show({ contents, code, spoken }) {
+  function show({ contents, why, code, spoken }) {
     contents.forEach((part, i) => part === shown[i] || slots[i](parts[part])); // the same run keeps its place
     shown = contents;
+    explanation.firstChild.textContent = parts[why];
     tellCode({ code }, "code");
     tellCode({ spoken }, "spoken");
   }
@@ -120,7 +121,6 @@ export function mountGuided(host, { layout, questions, parts }, { style }) {
   function ask(index) {
     const question = questions[index];
     asked.textContent = question.text;
-    explanation.firstChild.textContent = question.explanation;
     explanation.hidden = true;
     setPressed(why, false);
     bar.replaceChildren(...barOf(question, (choice) => show(question.states[choice])));

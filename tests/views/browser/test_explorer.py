@@ -18,7 +18,7 @@ MISFITS = """panel => {
     const seen = panel.closest(".jp-WindowedPanel-outer").getBoundingClientRect();
     const player = panel.querySelector(".ringlab-player").shadowRoot;
     const parts = [
-        ...panel.querySelectorAll(".ringlab-ask, .ringlab-controls, .ringlab-card"),
+        ...panel.querySelectorAll(".ringlab-ask, .ringlab-controls, .ringlab-card, .ringlab-actions"),
         ...player.querySelectorAll(".play, .stage, .say"),
     ];
     const misfits = parts.filter(part => {
