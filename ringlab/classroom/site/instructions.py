@@ -16,7 +16,7 @@ OPERATING = re.compile(
 )
 NEEDS_KERNEL = re.compile(
     r"^(?:Re-?run|Execute|Edit|Uncomment)\b|^Run (?:(?:the|this|that|these|it|them|your)\b|[\w.]+\()"
-    r"|^Try\b.*\w[(=]|^Try it\b|^Afterwards, try\b|\b(?:[Pp]ress|[Cc]lick) Start\b"
+    r"|^Try\b.*\w[(=]|^Try it\b|^Afterwards, try\b|\b(?:[Pp]ress|[Cc]lick) Start\b|^Press play, or drag\b"
     r"|\b(?:[Rr]e-?)?[Rr]un (?:the|this|that|these|both|each|all)\b[\w ]{0,20} cells?\b|[Rr]estart the kernel"
     r"|^(?:Add|Change|Set|Try|Replace|Remove|Call)\b.*\b(?:re-?run|run (?:it )?again)\b"
 )

@@ -5,6 +5,7 @@ import { sidebar } from "./contents.js";
 import { draw } from "./figures.js";
 import { typeset } from "./formulas.js";
 import { ask } from "./guesses.js";
+import { keepPlayInView } from "./play.js";
 import { project } from "./projector.js";
 import { replay } from "./recording.js";
 import * as search from "./search.js";
@@ -27,6 +28,7 @@ function breakable() {
 }
 
 theme.paint();
+keepPlayInView();
 addEventListener("DOMContentLoaded", () => {
   theme.listen();
   const main = document.querySelector("main.lesson");

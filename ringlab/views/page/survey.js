@@ -17,6 +17,8 @@ function compare(main, texts) {
 function fold(main, texts) {
   const table = [...main.querySelectorAll("table")].find((one) => texts.includes(one.querySelector("tbody th")?.textContent));
   if (!table) return;
+  if (texts.some((text) => recall(`before ${text}`))) // from an earlier edition of the book
+    for (const cell of table.querySelectorAll("[hidden]")) cell.hidden = false;
   const [details, summary] = ["details", "summary"].map((name) => document.createElement(name));
   summary.textContent = "What you said, and what the course found";
   table.replaceWith(details);

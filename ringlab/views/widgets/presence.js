@@ -2,6 +2,7 @@
 // static copy in the output before it; otherwise it does the reverse.
 
 import { hear } from "./hearing.js";
+import { keepInView } from "./in_view.js";
 import { guardPlainOutputs, keepToItself } from "./keeping.js";
 import { adaptCharts } from "./plotly.js";
 import { giveKeys } from "./sliders.js";
@@ -40,6 +41,7 @@ async function render({ model, el }) {
     if (release || !box?.isConnected) return;
     release = keepToItself(box);
     box.addEventListener("keydown", commitOnEnter, true);
+    if (box.firstElementChild.matches(".widget-vbox")) keepInView(box); // controls above their chart
     let cell = box.parentElement;
     while (cell && !cell.querySelector(still)) cell = cell.parentElement;
     if (cell) cell.classList.add(scope);

@@ -7,6 +7,7 @@ import numpy as np
 import pytest
 from playing import opening  # noqa: F401
 from playwright.sync_api import expect
+from test_first_animation import AT_REST
 from test_player_lab import code, open_notebook
 
 import ringlab as rl
@@ -141,15 +142,30 @@ def test_the_live_chart_follows_its_sliders_on_a_page_that_was_slow_to_start(pag
     page.wait_for_function(f"{latency} === 0.2")
 
 
-def test_lesson_06_draws_the_learners_formula_under_sliders(page, server):
+def test_lesson_06s_charts_land_on_screen_and_its_slider_leaves_a_picture(page, server):
+    page.set_viewport_size({"width": 1280, "height": 600})
     cells = harness.Lesson(page, server, "06_time_alpha_beta_gamma").cells()
-    imports, sliders = ("".join(cell["source"]) for cell in cells if cell["id"] in ("l06-01", "l06-own"))
-    answer = "def cost(p, nbytes, alpha, beta):\n    return alpha"
-    open_notebook(page, server, "own.ipynb", code(0, f"{imports}\n{answer}\n{sliders}"))
+    imports, slider = ("".join(cell["source"]) for cell in cells if cell["id"] in ("l06-01", "l06-own"))
+    answer = "def cost(p, nbytes, alpha, beta):\n    return nbytes * beta"
+    sources = [f"{imports}\n{answer}\nrl.plot([1, 2], {{'a': [1, 2]}}, title='A chart')", slider, "pass\n" * 40]
+    open_notebook(page, server, "own.ipynb", *(code(number, source) for number, source in enumerate(sources)))
     page.get_by_text("Python 3 (ipykernel) | Idle").wait_for()
-    page.keyboard.press("Shift+Enter")
-    values = page.locator(".jp-OutputArea details pre")
-    expect(values).to_contain_text("your cost (line): (2, 1e-05)")
-    page.locator(".noUi-handle").first.press("End")
+    scroller, handle = page.locator(".jp-WindowedPanel-outer"), page.locator(".noUi-handle")
+    for parts in ([page.locator(".js-plotly-plot")], [handle, page.locator(".ringlab-box img")]):
+        page.keyboard.press("Shift+Enter")
+        parts[-1].wait_for()
+        scroller.evaluate(AT_REST)
+        for part in parts:
+            expect(part).to_be_in_viewport(ratio=0.99)
+    values = page.locator(".ringlab-box details pre")
     expect(values).to_contain_text("your cost (line): (2, 0.001)")
-    expect(values).to_contain_text(f"(4096, {rl.cost.seconds('ring', 4096, 1e7, 1e-3, 1e-10):.4g})")
+    handle.press("End")
+    expect(values).to_contain_text("your cost (line): (2, 0.1)")
+
+    page.evaluate("jupyterapp.shell.currentWidget.context.save()")
+    harness.Lesson(page, server, "own").close()
+    page.evaluate("async () => void await jupyterapp.commands.execute('docmanager:open', {path: 'own.ipynb'})")
+    error = page.get_by_text("model not found")
+    expect(error).to_be_attached()
+    expect(page.locator(".ringlab-still img")).to_be_visible()
+    expect(error).to_be_hidden()

@@ -8,6 +8,7 @@ from bs4 import BeautifulSoup
 from playwright.sync_api import expect
 
 from ringlab.classroom.explorer._answers import answers_of
+from ringlab.classroom.explorer._explanation import explanation
 from ringlab.classroom.explorer._questions import QUESTIONS
 from ringlab.classroom.explorer.panel import Explorer
 from ringlab.classroom.lab import copies
@@ -99,7 +100,7 @@ def test_every_state_of_the_page_equals_the_live_panel(explorer, question):
         assert (player.get_attribute("data-step") == "0") == (run["step"] == 0)  # a failed run opens at its end
 
     panel.get_by_role("button", name="Explain").click()
-    expect(panel.locator(".ringlab-message")).to_have_text(question.explanation, use_inner_text=True)
+    expect(panel.locator(".ringlab-message")).to_have_text(explanation(live._setting, question), use_inner_text=True)
 
 
 def test_the_first_page_leads_to_a_small_page_that_names_the_full_explorer(opened, site):
@@ -156,6 +157,20 @@ def test_the_page_is_accessible_and_no_wider_than_the_window(explorer, theme, si
         assert panel.evaluate("(node) => node.scrollWidth <= node.clientWidth")
         violations = Axe().run(panel.page, options={"preload": False}).response["violations"]
         assert [one for one in violations if one["impact"] in ("serious", "critical")] == []
+
+
+@pytest.mark.parametrize("size", [LAPTOP, PHONE, (1920, 900)])
+def test_play_is_visible_where_the_text_says_to_press_it(opened, site, size):
+    for name in ("index", "00_start_here"):
+        page = opened(site / f"{name}.html", size=size)
+        text = page.locator("p", has_text="Press Play")
+        if name != "index":
+            text.evaluate("(node) => node.scrollIntoView()")
+        play = page.locator("button.play").first
+        expect(play).to_be_in_viewport(ratio=0.99)
+        expect(text).to_be_in_viewport(ratio=0.99)
+        play.click()
+        expect(page.locator("svg.stage").first).to_be_in_viewport(ratio=0.99)
 
 
 def test_paper_gets_the_still_picture(explorer):
