@@ -191,10 +191,11 @@ class Comparison:
 
     def _repr_html_(self):
         left = 'style="text-align:left;font-weight:normal"'
-        head = "".join(f'<th scope="col">{name}</th>' for name in ("", "before", "after"))
+        hidden = "" if self.before else " hidden"  # only earlier editions of lesson 00 ask beforehand
+        head = f'<th scope="col"></th><th scope="col"{hidden}>before</th><th scope="col">your answer</th>'
         head += f'<th scope="col" {left}><b>the course found</b></th>'
         body = "".join(
-            f'<tr><th scope="row" {left}>{html.escape(text)}</th><td>{before}</td><td>{after}</td>'
+            f'<tr><th scope="row" {left}>{html.escape(text)}</th><td{hidden}>{before}</td><td>{after}</td>'
             f"<td {left}><b>{verdict}</b> (lesson {lesson}): {html.escape(why)}</td></tr>"
             for text, before, after, verdict, why, lesson in self.rows
         )

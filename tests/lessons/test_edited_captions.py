@@ -39,7 +39,7 @@ CASES = [
     ),
     (
         "07",
-        {"= 1e-6": "= 50e-6", "P = 64": "P = 48", "100, 1e9": "100, 1e4"},
+        {"= 1e-6": "= 50e-6", "RANKS = 64": "RANKS = 48", "100, 1e9": "100, 1e4"},
         "It is a tie",
         ["With 1,000,000 bytes, the tree wins", "on 48 ranks"],  # 6 * (50 + 80) < 14 * (50 + 10)
         [" 1 µs", "close to the fastest"],

@@ -156,7 +156,7 @@ def edited(lesson, cells, edits):
 
 
 EDITS = [  # the lesson, its cells, the edits, and words of the figure, worked out from the lesson's formulas
-    ("10", ["p = 64"], {"p = 64": "p = 5"}, "On 5 ranks, every bucket pays the latency 8 times"),
+    ("10", ["ranks = 64"], {"ranks = 64": "ranks = 5"}, "On 5 ranks, every bucket pays the latency 8 times"),
     ("11", ["weak =", "Strong scaling"], {"0.8, 1e9": "0.8, 4e9"}, f"speedup of {0.8 / (2 * 4 / 50):g} "),
     ("11", ["simulated =", "peaks"], {"=100e-6": "=1e-3", ", 16, 32, 64, 128": ""}, "α = 1000 µs (points)"),
     (

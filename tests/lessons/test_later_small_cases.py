@@ -20,7 +20,7 @@ LESSONS = {"sliding_window": "20", "top_k_experts": "21"}  # the other solutions
 
 def answers(exercise, source):
     """The arguments of an exercise's check."""
-    defined = vars(answered(LESSONS.get(exercise, "19"), source, math=math, dim=64, P=4))
+    defined = vars(answered(LESSONS.get(exercise, "19"), source, math=math, dim=64, RANKS=4))
     names = inspect.signature(getattr(rl.exercises, exercise).check).parameters
     return {name: defined[name] for name in names if name in defined}
 

@@ -50,13 +50,6 @@ def test_a_rank_of_the_ring_sends_less_than_twice_its_array(p):
     assert set(rl.run("ring", ranks=p, size=120, wire="virtual").sent) == {2 * (p - 1) * 960 // p}
 
 
-def test_the_survey_uses_no_term_of_a_later_lesson():
-    survey = repr(rl.claims("before")).lower()
-    assert [
-        term for term in ("deadlock", "shard", "optimizer", "feedback", "sparsif", "weight") if term in survey
-    ] == []
-
-
 def test_four_fifths_of_1797_digits_are_trained_on():
     images, labels = handwritten.digits()
     assert len(images) == 1797

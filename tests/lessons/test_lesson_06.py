@@ -1,7 +1,6 @@
 """Lesson 06: what it prints follows from the model, its exercises have solutions and name what is wrong."""
 
 import json
-from types import SimpleNamespace
 
 import numpy as np
 import pytest
@@ -258,18 +257,11 @@ def test_latency_sets_the_time_of_the_smallest_stored_messages_and_bandwidth_tha
     assert beta * sizes[0] < alpha / 100 and beta * sizes[-1] > 2 * alpha
 
 
-@pytest.mark.parametrize(
-    ("formula", "title"),
-    [
-        (cost, "formula matches"),
-        (lambda *a: 1.01 * cost(*a), "does not yet match"),
-        (lambda *a: None, "does not yet match"),
-    ],
-)
-def test_the_title_over_the_learners_formula_follows_it(formula, title):
-    lesson = definitions("06", sliders=[SimpleNamespace(value=value) for value in (3, 50, 0.1)])
-    lesson.cost = formula
-    assert title in lesson.draw().data
+def test_the_chart_under_the_slider_draws_the_learners_formula_once_there_is_one():
+    lesson = definitions("06")
+    assert "(2, 0.0013)" in lesson.draw(12)  # the lesson's example
+    lesson.cost = lambda p, nbytes, alpha, beta: nbytes * beta
+    assert "your cost (line): (2, 0.0012)" in lesson.draw(12)
 
 
 def test_busy_links_need_a_network():

@@ -99,12 +99,14 @@ def test_the_sampling_noise_is_the_distance_from_the_true_sum(p):
     assert definitions("09").sampling_noise(x) == pytest.approx(distance, rel=0.05)
 
 
-def test_more_ranks_narrow_the_margin_between_noise_and_drift():
-    lesson, x = definitions("09", FORMATS={"bf16": numerics.dtype_of("bf16")}), trimmed_gradients()
-    noise = [lesson.sampling_noise(x[:p]) for p in (16, 64, 256)]
-    drift = [lesson.ring_drift(x[:p], "bf16") for p in (16, 64, 256)]
+def test_the_margin_between_noise_and_drift_is_that_of_the_whole_sample_and_narrows():
+    lesson, x = definitions("09", FORMATS={"bf16": numerics.dtype_of("bf16")}), numerics.gpt2_record().gradients
+    noise = np.array([lesson.sampling_noise(x[:p]) for p in (16, 64, 256)])
+    drift = np.array([lesson.ring_drift(x[:p], "bf16") for p in (16, 64, 256)])
     assert all(np.diff(noise) < 0) and all(np.diff(drift) > 0)
-    assert noise[-1] > 10 * drift[-1]
+    (table,) = next(cell["outputs"] for cell in CELLS if "noise / drift" in SOURCES[cell["id"]])
+    margins = [int(row.split()[-1]) for row in table["text"][2:]]
+    assert margins == pytest.approx(noise / drift, abs=0.5) and margins[-1] == 6
 
 
 @pytest.mark.slow
@@ -153,7 +155,7 @@ def test_300_virtual_ranks_in_bfloat16():
     assert run.outputs[7].tolist() == [256] * 4
     assert repr(run) == (
         "ring_allreduce, 300 ranks over virtual: 179400 messages, 4784 bytes, every rank holds a rounded sum, "
-        "up to 15 % off in bfloat16"
+        "typical error 15% (sent and added in bfloat16)"
     )
 
 
@@ -164,10 +166,10 @@ def test_float32_on_the_wire_is_twice_float16():
 
 @pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.LowPrecision")
 def test_the_sum_begins_to_be_wrong_with_257_ranks():
-    for ranks, off in ((256, ""), (257, ", up to 0.39 % off in bfloat16")):
+    for ranks, off in ((256, ""), (257, ", typical error 0.39%")):
         run = rl.run("ring", [np.ones(4)] * ranks, wire="virtual", accumulate="bf16")
         assert run.outputs[0].tolist() == [256] * 4
-        assert repr(run).endswith(f"every rank holds {'a rounded' if off else 'the'} sum{off}")
+        assert repr(run).endswith(f"every rank holds {'a rounded' if off else 'the'} sum{off} (sent and added in bfloat16)")
 
 
 @pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.LowPrecision")
@@ -337,7 +339,7 @@ ANSWERS = {
     "as a list": (as_a_list, None),
     "after": (
         lambda grads: added(grads, wire_dtype="float16") / len(grads),
-        "the mean of 64 times 2000 came out as inf\nA partial sum overflowed: .* add up to 128000",
+        "the mean of 64 times 2000 came out as inf\nThe sum overflowed: .* add up to 128000",
     ),
     "before": (
         lambda grads: added([grad / len(grads) for grad in grads], wire_dtype="float16"),

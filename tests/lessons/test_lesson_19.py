@@ -323,7 +323,7 @@ def test_the_finished_trainer_survives_a_real_kill(capsys, seed, victim, message
 def test_most_of_the_blocking_step_is_communication():
     model, (images, labels) = rl.training.model, rl.training.digits()
     params = [array.astype(np.float32) for array in model.start((64, 128, 128, 128, 10))]
-    lesson = definitions("19", model=model, images=images.astype(np.float32), labels=labels, params=params)
+    lesson = definitions("19", model=model, images=images.astype(np.float32), labels=labels, initial=params)
     lesson.seconds_per_element = 1e-6
     step = rl.launch(lesson.naive_step, 4, "virtual", network=rl.Network(alpha=1e-3, beta=1 / 10e6))
     assert step.seconds > 2 * 1e-6 * sum(array.size for array in params)

@@ -11,7 +11,7 @@ from lesson_definitions import answered, definitions
 import ringlab as rl
 
 pytestmark = pytest.mark.slow
-LESSON = definitions("20", P=4, dim=64)
+LESSON = definitions("20", RANKS=4, dim=64)
 
 
 def layouts(length, p):
@@ -49,7 +49,7 @@ def test_the_causal_work_and_time_of_each_layout(p, n):
 
 @pytest.mark.parametrize(("p", "d", "flops", "beta"), [(4, 64, 1e9, 8e-9), (2, 128, 4e9, 1e-9), (7, 96, 1e9, 2e-9)])
 def test_the_transfer_is_hidden_from_the_derived_block_size(p, d, flops, beta):
-    lesson = definitions("20", P=4, dim=d, F=flops, network=rl.Network(alpha=1e-7, beta=beta))
+    lesson = definitions("20", RANKS=4, dim=d, F=flops, network=rl.Network(alpha=1e-7, beta=beta))
     threshold = round(8 * flops * beta / 2)
     for n in (threshold // 2, threshold, 2 * threshold):
         computing, sending = 4 * n**2 * d / flops, 1e-7 + 16 * n * d * beta
@@ -60,14 +60,14 @@ def test_the_transfer_is_hidden_from_the_derived_block_size(p, d, flops, beta):
 
 @pytest.mark.parametrize(("p", "flops", "beta"), [(2, 1e9, 8e-9), (4, 4e9, 1e-9), (8, 1e9, 2e-9)])
 def test_zigzag_saves_time_only_when_computation_is_the_bottleneck(p, flops, beta):
-    time = definitions("20", P=4, dim=64, F=flops, network=rl.Network(alpha=1e-7, beta=beta)).causal_time
+    time = definitions("20", RANKS=4, dim=64, F=flops, network=rl.Network(alpha=1e-7, beta=beta)).causal_time
     threshold = round(8 * flops * beta / 2)
     small, large = (np.divide(*map(time, layouts(p * n, p)[:2])) for n in (threshold // 4, 4 * threshold))
     assert small < 1.15 and large == pytest.approx(2 - 1 / p, rel=0.03)
 
 
 def test_the_animation_shows_each_visible_pair_once():
-    lesson, shown, x = definitions("20", P=4, dim=64), [], np.ones((12, 2))
+    lesson, shown, x = definitions("20", RANKS=4, dim=64), [], np.ones((12, 2))
     lesson.play = lambda frames, *text, **layout: shown.extend(frames)
     run = rl.launch(lesson.ring_attention, 3, "virtual", (x, x, x, lesson.zigzag(12, 3), True))
     lesson.animate([log for _, log in run], view=lesson.work_view)
@@ -82,7 +82,7 @@ def test_the_animation_shows_each_visible_pair_once():
 
 
 def test_the_animation_names_the_round_in_which_a_rank_holds_each_block():
-    lesson, x = definitions("20", P=4, dim=64), np.ones((12, 2))
+    lesson, x = definitions("20", RANKS=4, dim=64), np.ones((12, 2))
     run = rl.launch(lesson.ring_attention, 3, "virtual", (x, x, x, np.arange(12).reshape(3, 4)))
     data, _ = lesson.ring_view([log for _, log in run], 1, ["#000000"] * 3)
     named = ["round<br>0", "round<br>1", "\xa0"]
@@ -91,7 +91,7 @@ def test_the_animation_names_the_round_in_which_a_rank_holds_each_block():
 
 def check(*edits):
     return rl.exercises.sliding_window.check(
-        answered("20", SOLVED["sliding_window"], *edits, P=4, dim=64).window_attention
+        answered("20", SOLVED["sliding_window"], *edits, RANKS=4, dim=64).window_attention
     )
 
 

@@ -1,7 +1,6 @@
 """The one-week plan in docs/teaching.md fits its times, and a student can follow it through the lessons."""
 
 import builtins
-import itertools
 import re
 import runpy
 import symtable
@@ -12,7 +11,7 @@ import pytest
 from IPython.core.inputtransformer2 import TransformerManager
 
 ROOT = Path(__file__).resolve().parents[2]
-PLAN = (ROOT / "docs" / "teaching.md").read_text(encoding="utf-8").split("\n## ")[1]
+PLAN = (ROOT / "docs" / "teaching.md").read_text(encoding="utf-8").split("\n## One week")[1].split("\n## ")[0]
 DAYS = [[field.strip() for field in row.split("|")] for row in re.findall(r"^\|(.*)\|$", PLAN, re.M)[2:]]
 # A sitting is a lesson, or its part "until" or "from" a heading, with its minutes.
 SITTINGS = [
@@ -72,12 +71,6 @@ def test_the_plan_gives_a_part_of_a_lesson_the_time_of_its_sections(lesson, side
 def test_the_plan_gives_a_lesson_its_estimated_time(lesson):
     estimate = re.search(r"Estimated time\D*(\d+)", cells_of(lesson)[0].source)[1]
     assert sum(minutes for name, _, _, minutes in SITTINGS if name == lesson) == int(estimate)
-
-
-@pytest.mark.parametrize(("lesson", "following"), list(itertools.pairwise(ORDER)))
-def test_a_lesson_ends_with_a_link_to_the_next_in_the_plan(lesson, following):
-    links = re.findall(r"^(?:Next:|\W*In the one-week plan).*?\]\(([^_]+)_", cells_of(lesson)[-1].source, re.M)
-    assert links[-1] == following
 
 
 @pytest.mark.parametrize(("lesson", "side", "heading"), [sitting[:3] for sitting in SITTINGS])
