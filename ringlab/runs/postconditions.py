@@ -51,6 +51,8 @@ def judge_outputs(function, inputs, buffers, flat, op, probe, wire_dtype=None, o
         if outputs and any(map(is_short, (inputs[0].dtype, buffers[0].dtype, wire_dtype))):
             if rounding := describe_rounding(inputs, outputs, op):
                 return rounding, None
+            if np.isfinite(flat[0]).all() and not np.isfinite(outputs[0]).all():
+                return "the outputs overflowed", None
         return _rounded(flat, right.values, op) or words, None
     words = _words(buffers, flat, probe, wrong=True)
     homework = hasattr(function, "input_dtype") and op == "sum"  # which is often asked to average

@@ -33,7 +33,7 @@ def test_short_floats_are_added_and_sent_in_float32_by_default(short, wire):
     for output in run.outputs:
         assert output.dtype == dtype_of(short)
         assert output.astype(float).tolist() == [4] * 8
-    assert repr(run).endswith("every rank holds the sum")
+    assert f"every rank holds the sum ({run.outputs[0].dtype} inputs were sent and added in float32" in repr(run)
 
 
 @pytest.mark.parametrize(("short", "stops"), [("fp16", 2048), ("bf16", 256), ("e4m3", 16), ("e5m2", 8)])
@@ -56,7 +56,7 @@ def test_a_thousand_and_24_ones_in_bfloat16_by_tree_and_in_order():
     with pytest.warns(LowPrecision):
         star = rl.run("star", inputs, wire="virtual", accumulate="bf16")
     assert float(star.outputs[5][0]) == 256
-    assert repr(star).endswith("every rank holds a rounded sum, up to 75 % off in bfloat16")
+    assert repr(star).endswith("every rank holds a rounded sum, typical error 75% (sent and added in bfloat16)")
 
 
 @pytest.mark.night
@@ -75,13 +75,13 @@ def test_the_mean_of_64_times_2000():
         with pytest.warns(LowPrecision):
             run = rl.run("ring", inputs, op="mean", wire="virtual", accumulate="fp16")
     assert np.isinf(run.outputs[9]).all()
-    assert repr(run).endswith("ranks agree, 4096 of 4096 chunks complete (float16 overflowed in the sum)")
+    assert run.words.startswith("ranks agree, 4096 of 4096 chunks complete (float16 overflowed in the sum;")
     assert run.verdict is None, "the algorithm is right: it is the format that is too small"
     with pytest.warns(Overflow, match="overflowed on the wire: accumulate= cannot help, use wire_dtype='float32'"):
         run = rl.run("ring", inputs, op="mean", wire="virtual", wire_dtype="fp16")
     with pytest.warns(Overflow, match="does not fit float16 .*accumulate= cannot help, give float32 inputs"):
         run = rl.run("ring", inputs, wire="virtual")
-    assert repr(run).endswith("every rank holds the sum (the sum does not fit float16)")
+    assert run.words.startswith("the outputs overflowed (the sum does not fit float16;")
     before = [x / np.float16(64) for x in inputs]
     with pytest.warns(LowPrecision):
         assert rl.run("ring", before, wire="virtual", accumulate="fp16").outputs[9].tolist() == [1988] * 4
@@ -154,9 +154,9 @@ def test_naive_sums_come_back_from_every_wire_with_the_same_bits(short, wire):
 def test_how_far_off_is_said_only_where_it_can_be_seen():
     inputs = [x.astype(np.float32) for x in numerics.uniforms(2, (4, 30))]
     with pytest.warns(LowPrecision):
-        assert "off in float8_e5m2" in repr(rl.run("ring", inputs, accumulate="e5m2"))
+        assert "% (sent and added in float8_e5m2)" in repr(rl.run("ring", inputs, accumulate="e5m2"))
     with pytest.warns(LowPrecision):
-        assert repr(rl.run("ring", ones("fp32"), accumulate="bf16")).endswith("every rank holds the sum")
+        assert rl.run("ring", ones("fp32"), accumulate="bf16").words.startswith("every rank holds the sum (")
     assert repr(rl.run("ring", inputs)).endswith("every rank holds the sum")
 
 
@@ -351,13 +351,13 @@ def test_every_operation_adds_in_every_short_float(op, short):
 @pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.LowPrecision")
 def test_numbers_that_vanish_are_wholly_lost(argument):
     run = rl.run("ring", [np.full(4, 1e-30 * (rank + 1)) for rank in range(3)], wire="virtual", **{argument: "fp16"})
-    assert repr(run).endswith("up to 100 % off in float16")
+    assert "typical error 100%" in repr(run)
 
 
 def test_a_maximum_is_off_by_a_share_of_itself():
     inputs = [np.array([1 + 2.0**-4]), *[np.ones(1)] * 7]
     assert repr(rl.run("ring", inputs, op="max", wire="virtual", wire_dtype="e5m2")).endswith(
-        "up to 5.9 % off in float8_e5m2"
+        "typical error 5.9% (sent in float8_e5m2 and compared in float64)"
     )
 
 
