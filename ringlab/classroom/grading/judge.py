@@ -15,6 +15,7 @@ from typing import Any
 
 from ...runs.warm import shared_world, single_world
 from ...verdicts import NoResource, StartupFailed
+from ...verdicts._best_effort import log_error
 from . import asked, checks, editions, honest, joint_run, statements, submission
 from ._recognition import Evidence
 from .answer import Version
@@ -258,6 +259,7 @@ def main() -> None:
             for mark in judge(order["path"], known, order["seed"], assignment):
                 reply(mark._asdict())
         except Exception as error:
+            log_error(error)
             reply(Mark.of_file("NOT_JUDGED", f"the grader failed: {type(error).__name__}: {error}")._asdict())
         for world in (shared_world(1), single_world()):  # no student meets what another one left behind
             world.replace()
