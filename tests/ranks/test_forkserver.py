@@ -135,7 +135,10 @@ def test_what_a_learner_patched_costs_no_result(what, world):
 @pytest.mark.parametrize("wire", ["pipe", "shm"])
 def test_a_process_that_a_rank_forked_harms_no_sum(wire):
     def forks(chunks, rank, send, recv):
-        os.fork()
+        if child := os.fork():
+            os.waitpid(child, 0)
+        else:
+            chunks[0] += 1  # before its first send, which is refused
         return rl.ring_allreduce(chunks, rank, send, recv)
 
     inputs = [np.arange(50_000) * 3 + rank for rank in range(3)]

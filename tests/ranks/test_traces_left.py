@@ -43,7 +43,8 @@ def test_each_change_is_named():
     assert set(CHANGES) == set(traces_left.state())
 
 
-def test_an_edited_module_is_read_again(tmp_path, monkeypatch):
+@pytest.mark.parametrize("in_notebook", [True, False])
+def test_an_edited_module_is_read_again(tmp_path, monkeypatch, in_notebook):
     path = tmp_path / "my_lesson_module.py"
     path.write_text("FACTOR = 2\n")
     monkeypatch.syspath_prepend(str(tmp_path))
@@ -52,6 +53,9 @@ def test_an_edited_module_is_read_again(tmp_path, monkeypatch):
         import my_lesson_module
 
         return my_lesson_module.FACTOR
+
+    if in_notebook:  # only then do the ranks keep the module between calls
+        scaled = type(scaled)(scaled.__code__, {"__name__": "__main__"})
 
     with rl.World(ranks=2) as world:
         assert world.launch(scaled) == [2, 2]
