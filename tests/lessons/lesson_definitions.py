@@ -31,6 +31,18 @@ def definitions(lesson, until=None, **variables):
     return module
 
 
+def assign(module, lesson, *names):
+    """Add the lesson's own values of these variables to `module`, by running the assignments to them in order."""
+    (path,) = NOTEBOOKS.glob(f"{lesson}_*.ipynb")
+    for cell in json.loads(path.read_text(encoding="utf-8"))["cells"]:
+        if cell["cell_type"] != "code":
+            continue
+        for node in ast.parse("".join(cell["source"])).body:
+            if isinstance(node, ast.Assign) and set(ast.unparse(node.targets[0]).strip("()").split(", ")) & set(names):
+                exec(ast.unparse(node), vars(module))
+    return module
+
+
 def answered(lesson, source, *edits, **variables):
     """A lesson's functions and those of `source`, in which each old text of `edits` is replaced by the next."""
     for old, new in zip(edits[::2], edits[1::2], strict=True):

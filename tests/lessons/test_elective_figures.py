@@ -51,16 +51,18 @@ def most_held(x):
 
 
 CLAIMS = {  # the beginning of a title, and what it says of the x and y values of the series
-    "Each compressor sends a rough copy": lambda x, y: (
-        np.array_equal(y["top-k"] != 0, abs(y["gradient"]) >= np.sort(abs(y["gradient"]))[-4])
-        and (len(set(y["scaled sign"])), len(set(y["ternary"]))) == (2, 3)
-    ),
-    "With error feedback, top-1 converges": lambda x, y: rises(y["no feedback"]) and y["feedback"][-1] < 0.01,
-    "Sparse messages grow as": lambda x, y: (
-        rises(y["GPT-2"][:16]) and y["random vectors"][-1] > y["GPT-2"][-1] > y["uncompressed"][0]
+    "Top-k and one-bit send only a rough copy": lambda x, y: (
+        np.array_equal(y["top-k"] != 0, abs(y["uncompressed"]) >= np.sort(abs(y["uncompressed"]))[-4])
+        and len(set(y["one-bit"])) == 2
+        and y["int8"] == pytest.approx(y["uncompressed"], abs=max(abs(y["uncompressed"])) / 250)
     ),
     "A requantizing ring": lambda x, y: (
-        rises(y["ring"]) and all(y[name][-1] < 1.05 * y[name][0] for name in ("all-gather", "all-to-all"))
+        rises(y["requantizing ring"]) and rises(np.c_[y["all-gather"], y["all-to-all"], y["requantizing ring"]])
+    ),
+    "Compression shortens a step only on slow links": lambda x, y: all(
+        np.sign(y[name] - y["uncompressed"]).tolist() == [-1, 1]
+        and y[name] == pytest.approx(y[f"{name}, line"][[0, -1]], rel=0.01)
+        for name in ("int8, all-to-all", "one-bit + feedback", "top 1% + feedback")
     ),
     "Adding momentum makes top-1% training worse": lambda x, y: (
         sorted((name for name in y if "line" not in name), key=lambda name: y[name].min())
@@ -88,16 +90,13 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     "On non-IID data, local steps can slow learning": lambda x, y: (
         y["IID, K = 20"][-1] < 1.1 * y["IID, K = 1"][-1] and y["non-IID, K = 20"][-1] // y["non-IID, K = 1"][-1] == 4
     ),
-    "With many local steps, FedAvg averages the": lambda x, y: (
-        (np.diff(abs(y["FedAvg"] - y["true minimum"])) >= 0).all() and y["FedAvg"][[0, -1]] == pytest.approx([0.8, 0.5])
-    ),
-    "An absent client can stall": lambda x, y: (
-        y["non-IID"][8] > 0.95 * y["non-IID"][4] and y["IID"][8] < 0.7 * y["IID"][4]
+    "Local steps pay most when": lambda x, y: rises([y[n][0] / y[n].min() for n in ("non-IID", "mixed", "IID")]),
+    "A short absence costs little": lambda x, y: (
+        y["returns"][8] > 0.95 * y["returns"][4]
+        and y["returns"][-1] < 1.05 * y["no dropout"][-1] < y["never returns"][-1] / 2
     ),
     "The slowest uplink": lambda x, y: (
-        rises(-seconds_by_lane(x["waiting"], y["waiting"]))
-        and set(bars(x["receiving"])[:, 0])
-        == {bars(x["sending"])[-1, 1]}  # all replies start when the slowest has sent
+        rises(bars(x["sending"])[:, 1]) and bars(x["waiting"]).max() == bars(x["sending"])[-1, 1]
     ),
     "For small messages, the tree": lambda x, y: rises(y["ring"] / y["tree"]) and all(y["ring"] > y["tree"]),
     "Real times exceed the model most for medium": lambda x, y: all(
@@ -159,14 +158,7 @@ EDITS = [  # the lesson, its cells, the edits, and words of the figure, worked o
     ("10", ["ranks = 64"], {"ranks = 64": "ranks = 5"}, "On 5 ranks, every bucket pays the latency 8 times"),
     ("11", ["weak =", "Strong scaling"], {"0.8, 1e9": "0.8, 4e9"}, f"speedup of {0.8 / (2 * 4 / 50):g} "),
     ("11", ["simulated =", "peaks"], {"=100e-6": "=1e-3", ", 16, 32, 64, 128": ""}, "α = 1000 µs (points)"),
-    (
-        "12",
-        ["versions", "def sparse_ring", "def sparsify", "counted"],
-        {"16, 0.1": "2, 0.2", "p = 8": "p = 2"},
-        f"reach {2 * (1 - 0.8**2):.0%}",
-    ),
     ("13", ["uptimes", "young"], {"60, 24 * 3600": "50, 3600"}, f"at {(2 * 50 * 3600) ** 0.5 / 60:g} minutes"),
-    ("14b", ["def fedavg_limit", "levels"], {"[1.0, 4.0]": "[1.0, 9.0]"}, f"from {9 / (1 + 9):.2f} to 0.50"),
     (
         "15",
         ["def model_times", "size, hosts ="],

@@ -2,10 +2,11 @@
 
 import os
 import re
+from copy import deepcopy
 
 import numpy as np
 import pytest
-from lesson_definitions import definitions
+from lesson_definitions import assign, definitions
 
 import ringlab as rl
 from ringlab import compression
@@ -292,74 +293,165 @@ def test_a_pair_that_cannot_be_judged_is_told(pair, asked, said):
 # ---- the code in the cells ------------------------------------------------------------------------------------------
 
 
+RATES = (2, 3, 4, 6, 8, 12, 16, 24, 32)  # as the lesson lists them
+SEEDS = range(3)
+
+
+@pytest.fixture(scope="module")
+def lesson():
+    return assign(definitions("12"), "12", "model", "images", "T_COMPUTE", "baseline", "methods", "finalists")
+
+
+def decoded(compressor, x):
+    return compressor.decode(compressor.encode(x), x.size)
+
+
+def summed(add, compressor, inputs):
+    return rl.launch(lambda comm: add(comm, inputs[comm.rank], compressor), len(inputs), "virtual")
+
+
+def losses_without_messages(lesson, compressor, lr, seed, limit=100):
+    """The lesson's training run in one process, which is much quicker."""
+    model, compressors = lesson.model, [deepcopy(compressor) for _ in range(4)]
+    initial = model.start((64, 32, 10), seed)
+    w, losses = model.flatten(initial), []
+    params = model.unflatten(w, initial)
+    for batches in np.random.default_rng(seed).integers(len(lesson.labels), size=(limit, 4, 32)):
+        grads = [lesson.gradient(params, batch) for batch in batches]
+        if compressor:
+            grads = map(decoded, compressors, grads)
+        w -= lr * sum(grads) / 4
+        losses.append(model.losses(model.scores(params, lesson.images), lesson.labels).mean())
+        if not 0.1 <= losses[-1] < 1e6:
+            break
+    return losses
+
+
+def steps_needed(losses):
+    return len(losses) if losses[-1] < 0.1 else np.inf
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [3, 4, 5, 6])
-def test_the_conclusions_hold_for_other_seeds(seed):
-    images, labels = rl.training.digits()
-    lesson = definitions("12", model=rl.training.model, images=images, labels=labels)
-    train, sign = lesson.train, lesson.scaled_sign
-    plain = train(lambda x, rng: x, False, seed, 0.4)
-    for biased in (lesson.top_k, sign):
-        assert train(biased, True, seed, 0.4) == pytest.approx(plain, rel=0.15)
-        assert train(biased, False, seed, 0.4) > 2 * plain
-    assert train(lesson.ternary, False, seed, 0.4) < 1.5 * plain
+@pytest.mark.parametrize(
+    ("name", "nbytes"), [("int8", 2410 + 4 * 10), ("one-bit + feedback", 302 + 4), ("top 1% + feedback", 24 * 8)]
+)
+def test_real_processes_train_on_the_compressed_messages_alone(lesson, name, nbytes):
+    add, compressor, lr = lesson.methods[name]
+    run = rl.launch(lesson.train, 4, "pipe", (add, compressor, lr, 1))
+    np.testing.assert_allclose(run, [losses_without_messages(lesson, compressor, lr, 1)] * 4, rtol=1e-3)
+    assert list(run.sent) == [3 * nbytes * len(run[0])] * 4
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", SEEDS)
+def test_the_conclusions_on_steps_hold_for_each_seed(lesson, seed):
+    steps = {
+        name: steps_needed(losses_without_messages(lesson, compressor, lr, seed))
+        for name, (_, compressor, lr) in lesson.methods.items()
+    }
+    dense = steps["uncompressed"]
+    assert [steps["int8"], steps["int8 + feedback"]] == pytest.approx([dense] * 2, rel=0.1)
+    assert 0.8 * steps["one-bit"] < steps["one-bit + feedback"] <= steps["one-bit"] < dense
+    assert dense < steps["top 1% + feedback"] < 2 * dense < 100 < steps["top 1%"]
+
+
+@pytest.mark.slow
+@pytest.mark.night
+@pytest.mark.parametrize("seed", SEEDS)
+def test_the_conclusions_on_time_hold_for_each_seed(lesson, seed):
+    dense, int8, one_bit, top = (lesson.simulate(method, 1e6, seed).seconds for method in lesson.finalists.values())
+    assert 1.4 * one_bit < top < int8 < dense / 2.8 and one_bit < dense / 9
+    dense, int8, one_bit, top = (lesson.simulate(method, 1e9, seed).seconds for method in lesson.finalists.values())
+    assert 0.7 * dense < one_bit < dense < int8 < 1.3 * dense < top
+
+
+@pytest.mark.slow
+@pytest.mark.night
+def test_each_method_has_its_best_rate_inside_the_grid(lesson):
+    for name, (_, compressor, chosen) in lesson.methods.items():
+        limit = max(len(losses_without_messages(lesson, compressor, chosen, seed)) for seed in SEEDS)
+        runs = {lr: [losses_without_messages(lesson, compressor, lr, seed, limit) for seed in SEEDS] for lr in RATES}
+        scores = {lr: np.median([steps_needed(losses) for losses in runs[lr]]) for lr in RATES}
+        if name == "top 1%":  # no rate reaches the target, so the best is the one that comes closest
+            assert all(min(losses) > 0.1 for lr in RATES for losses in runs[lr])
+            scores = {lr: np.median([losses[-1] for losses in runs[lr]]) for lr in RATES}
+        assert scores[chosen] == min(scores.values()) < min(scores[RATES[0]], scores[RATES[-1]]), name
+
+
+@pytest.mark.slow
+@pytest.mark.night
+def test_the_all_to_all_does_not_move_the_best_rate_of_int8(lesson):
+    add, compressor, chosen = lesson.finalists["int8, all-to-all"]
+    at = RATES.index(chosen)
+    lower, best, higher = (
+        np.median([len(rl.launch(lesson.train, 4, args=(add, compressor, lr, seed))[0]) for seed in SEEDS])
+        for lr in RATES[at - 1 : at + 2]
+    )
+    assert best < min(lower, higher)
+
+
+def test_error_feedback_loses_nothing(lesson):
+    grads = np.random.default_rng(0).normal(size=(20, 300))
+    for inner in (lesson.TopK(0.01), lesson.OneBit(), lesson.Int8()):
+        compressor = lesson.Feedback(inner)
+        sent = sum(decoded(compressor, grad) for grad in grads)
+        np.testing.assert_allclose(sent + compressor.residual, grads.sum(axis=0), atol=1e-10)
 
 
 @pytest.mark.parametrize("ranks", [3, 16])
-def test_only_all_to_all_keeps_its_saving_as_ranks_are_added(ranks):
-    lesson = definitions("12")
-    inputs = rl.numerics.gpt2_record().blocks["h.11.attn.c_proj.weight"][:ranks]
+def test_only_all_to_all_keeps_its_saving_as_ranks_are_added(lesson, ranks):
+    inputs = np.float32(rl.numerics.gpt2_record().blocks["h.11.attn.c_proj.weight"][:ranks])
     exact = inputs.sum(axis=0)
-    for pattern, ratio in ((lesson.via_all_gather, ranks / 8), (lesson.via_all_to_all, 1 / 4)):
-        run = rl.launch(lesson.reduce_with, ranks, wire="virtual", args=(pattern, inputs))
-        assert sum(run.sent) == pytest.approx(260 / 256 * ratio * 2 * (ranks - 1) * exact.nbytes, rel=0.01)
+    dense = 2 * (ranks - 1) * exact.nbytes
+    for add, ratio in ((lesson.via_all_gather, ranks / 8), (lesson.via_all_to_all, 1 / 4)):
+        run = summed(add, lesson.Int8(), inputs)
+        assert sum(run.sent) == pytest.approx(260 / 256 * ratio * dense, rel=0.01)
         assert all(np.array_equal(output, run[0]) for output in run)
         assert np.linalg.norm(run[0] - exact) < 0.02 * np.linalg.norm(exact)
+    top = summed(lesson.via_all_gather, lesson.TopK(0.1), inputs)
+    assert sum(top.sent) == pytest.approx(ranks / 10 * dense, rel=0.01)
 
 
 @pytest.mark.parametrize("ranks", [3, 12])
 @pytest.mark.parametrize("shared", [0, 10])
-def test_the_error_of_a_requantizing_ring_is_that_of_all_its_partial_sums(ranks, shared):
-    lesson, rng = definitions("12"), np.random.default_rng(ranks)
+def test_the_error_of_a_requantizing_ring_is_that_of_all_its_partial_sums(lesson, ranks, shared):
+    rng = np.random.default_rng(ranks)
     inputs = np.float32(rng.normal(size=(ranks, 24_000)) + shared * rng.normal(size=24_000))
-    run = rl.launch(lambda comm, ring: ring(comm, inputs[comm.rank]), ranks, "virtual", (lesson.via_ring,))
+    run = summed(lesson.requantizing_ring, lesson.Int8(), inputs)
     assert all(np.array_equal(output, run[0]) for output in run)
     assert max(run.sent) == pytest.approx(2 * (ranks - 1) / ranks * inputs[0].size * 260 / 256, rel=0.01)
     squares = sum(k**2 for k in range(1, ranks + 1)) / ranks**2 if shared else (ranks + 1) / 2
     error = np.linalg.norm(run[0] - inputs.sum(axis=0)) / np.linalg.norm(inputs.sum(axis=0))
-    once = lesson.relative_error(lesson.decode(lesson.encode(inputs[0])), inputs[0])
+    once = np.linalg.norm(decoded(lesson.Int8(), inputs[0]) - inputs[0]) / np.linalg.norm(inputs[0])
     assert error == pytest.approx(once * squares**0.5, rel=0.1)
 
 
-def test_an_outlier_harms_only_its_own_block():
-    lesson, x = definitions("12"), np.random.default_rng(0).uniform(-1, 1, 700).astype(np.float32)
+def test_an_outlier_harms_only_its_own_block(lesson):
+    x = np.random.default_rng(0).uniform(-1, 1, 700).astype(np.float32)
     x[0], x[256:512] = 1000, 0
-    decoded = lesson.decode(lesson.encode(x))
-    assert decoded[0] == pytest.approx(1000) and not decoded[1:512].any()
-    assert np.abs(decoded - x)[512:].max() <= 0.5 / 127
+    y = decoded(lesson.Int8(), x)
+    assert y[0] == pytest.approx(1000) and not y[1:512].any()
+    assert np.abs(y - x)[512:].max() <= 0.5 / 127
 
 
 @pytest.mark.parametrize(("ranks", "size", "density"), [(1, 5, 0.5), (3, 2, 0.5), (5, 5003, 0.04), (4, 4000, 0.5)])
-def test_the_sparse_ring_gives_the_sum_with_messages_that_fill_in_as_derived(ranks, size, density):
-    lesson = definitions("12")
-    inputs = lesson.sparsify(np.random.default_rng(ranks).normal(size=(ranks, size)), density)
-    run = rl.launch(lesson.reduce_sparse, ranks, "virtual", (inputs,))
-    sums, messages = zip(*run, strict=True)
-    np.testing.assert_allclose(sums, [sum(inputs)] * ranks, atol=1e-5)
-    assert sum(run.sent) == 8 * sum(len(indices) for sent in messages for indices, _ in sent)
-    for k in range(2 * ranks - 2 if size > 1000 else 0):
-        filled = sum(len(sent[k][0]) for sent in messages) / size
-        assert filled == pytest.approx(1 - (1 - density) ** min(k + 1, ranks), rel=0.15)
+def test_the_sparse_ring_gives_the_sum_with_messages_that_fill_in_as_derived(lesson, ranks, size, density):
+    inputs, top = np.float32(np.random.default_rng(ranks).normal(size=(ranks, size))), lesson.TopK(density)
+    run = summed(lesson.sparse_ring, top, inputs)
+    np.testing.assert_allclose(run, [sum(decoded(top, x) for x in inputs)] * ranks, atol=1e-5)
+    if size > 1000:
+        filled = sum(1 - (1 - density) ** min(k + 1, ranks) for k in range(2 * ranks - 2))
+        assert sum(run.sent) == pytest.approx(8 * size * filled, rel=0.05)
 
 
-def test_the_sparse_ring_drops_partial_sums_that_cancel():
-    run = rl.launch(definitions("12").reduce_sparse, 2, "virtual", (np.float32([[1, 2, 3, 4], [-1, 0, -3, 1]]),))
-    assert [total.tolist() for total, _ in run] == [[0, 2, 0, 5]] * 2
+def test_the_sparse_ring_drops_partial_sums_that_cancel(lesson):
+    run = summed(lesson.sparse_ring, lesson.TopK(1), np.float32([[1, 2, 3, 4], [-1, 0, -3, 1]]))
+    assert [total.tolist() for total in run] == [[0, 2, 0, 5]] * 2
 
 
 @pytest.mark.parametrize("size", [1, 8, 1001])
-def test_packed_signs_take_one_bit_each(size):
-    lesson, inputs = definitions("12"), np.float32(np.random.default_rng(size).normal(size=(3, size)))
-    run = rl.launch(lesson.one_bit_sum, 3, "virtual", (inputs,))
-    np.testing.assert_allclose(run, [sum(map(lesson.scaled_sign, inputs))] * 3, atol=1e-6)
+def test_packed_signs_take_one_bit_each(lesson, size):
+    inputs = np.float32(np.random.default_rng(size).normal(size=(3, size)))
+    run = summed(lesson.via_all_gather, lesson.OneBit(), inputs)
+    np.testing.assert_allclose(run, [np.abs(inputs).mean(axis=1) @ np.sign(inputs)] * 3, atol=1e-6)
     assert list(run.sent) == [2 * (-(-size // 8) + 4)] * 3

@@ -35,9 +35,10 @@ def test_loss_scaling_recovers_what_dividing_first_loses(matrix):
 
 @pytest.mark.parametrize("name", gpt2_record().blocks)
 def test_a_scale_per_block_repairs_int8(name):
-    lesson, record = definitions("12"), gpt2_record()
+    int8, record = definitions("12").Int8(), gpt2_record()
     x, scale = record.blocks[name], record.largest[name][:, None] / 127
-    one = lesson.relative_error(np.rint(x / scale) * scale, x)
+    one = np.linalg.norm(np.rint(x / scale) * scale - x) / np.linalg.norm(x)
     formula = np.sqrt(np.mean(scale**2) / 12) / x.std()
     assert formula / 2 < one < formula  # elements far below one step have less to lose
-    assert lesson.relative_error([lesson.decode(lesson.encode(row)) for row in x], x) < one / 5
+    decoded = [int8.decode(int8.encode(row), row.size) for row in x]
+    assert np.linalg.norm(decoded - x) / np.linalg.norm(x) < one / 5
