@@ -32,7 +32,7 @@ def message_curves(network: Network, points: Sequence[Point]) -> Plot:
             model = in_unit(fixed + per_byte * point.nbytes)
             rows.append(f"{name:<12} {in_bytes(point.nbytes):>10} {model:>10} {in_unit(point.seconds):>10}")
     chart = plot(
-        None, lines, dots, title=TITLE, xlabel="size (m)", ylabel="time", logx=True, logy=True, xunit="B", yunit="s"
+        None, lines, dots, title=TITLE, xlabel="size m", ylabel="time", logx=True, logy=True, xunit="B", yunit="s"
     )
     chart.text = "\n".join(rows)
     return chart

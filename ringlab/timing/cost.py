@@ -91,7 +91,7 @@ def cost(
     if ports is None:
         ports = _ports(algorithm, network)
     for name, value in (("p", p), ("nbytes", nbytes)):
-        if isinstance(value, (list, tuple, range)) or getattr(value, "ndim", 0):
+        if isinstance(value, (list, tuple, range)) or getattr(value, "ndim", 0) != 0:
             advice = "call it once for each value, or draw the curve with rl.curves"
             raise BadInput(f"{name}={given.shown(value)} is not a single number", advice)
     ranks = whole("p", p, 1, given.MOST_RANKS)

@@ -180,7 +180,7 @@ def keyword_advice(keyword: str, arguments: Collection[str]) -> str:
 
 
 def operation_advice(op: object, known: Collection[str]) -> str:
-    """What to write instead of an operation such as "avg", `np.add`, `ReduceOp.SUM` or `MPI.SUM`."""
+    """What to write instead of an operation such as "avg", `np.add` or `ReduceOp.SUM`."""
     name = getattr(op, "__name__", None) or getattr(op, "name", op)
     if isinstance(name, str):
         ours = look_up(name.rpartition(".")[2], _OPERATIONS)

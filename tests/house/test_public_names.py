@@ -110,8 +110,9 @@ def test_help_and_the_reference_lead_with_the_same_dozen_names():
     titles, bodies = (re.split(r"^## (.*)$", text, flags=re.M)[start::2] for start in (1, 2))
     listed = {title: re.findall(r"^#+ `rl\.(.*)`$", body, re.M) for title, body in zip(titles, bodies)}
     listed["Older lessons"] = re.findall(r"`rl\.([\w.]+)`", bodies[-1])
-    assert list(listed) == ["Start here", "Library", "Course", "Older lessons"] and listed["Start here"] == front
-    assert {"Deadlock", "tree_allreduce"} <= set(listed["Library"]) and "cost.busbw" in listed["Course"]
+    assert list(listed) == ["Start here", "Library", "Course", "Older lessons"]
+    assert [name for name in listed["Start here"] if "." not in name] == front
+    assert {"Deadlock", "tree_allreduce"} <= set(listed["Library"]) and "cost.busbw" in listed["Start here"]
     assert set(older(rl)) <= set(listed["Older lessons"])
     every = [name for names in listed.values() for name in names]
     assert len(every) == len(set(every)) and set(rl.__all__) <= set(every)

@@ -74,6 +74,7 @@ def test_a_figure_saves_with_its_text_and_converts(name, tmp_path):
     assert root.findtext(f"{SVG}desc")
     assert "<img alt=" in (tmp_path / "a.html").read_text(encoding="utf-8")
     assert "prefers-color-scheme" not in "".join(root.itertext())
+    assert "var(" not in (tmp_path / "a.svg").read_text(encoding="utf-8")  # it would be black in a PNG
     if name in DIAGRAMS:
         assert root.findtext(f"{SVG}text") == TITLE
     if name in CHARTS:

@@ -9,6 +9,7 @@ picture apart and steps through it. All that it shows was reckoned here.
 
 import base64
 import math
+import re
 from html import escape
 
 from ...numerics import saved_drift, uniforms
@@ -88,7 +89,8 @@ class RunningSum(Static):
         return "\n".join(lines)
 
     def _svg_at(self, seconds):
-        return sheet("", str(self), [Drawing(self.svg())])
+        svg = re.sub(r"var\([\w-]+, ?([^()]+)\)", r"\1", self.svg())  # a file has no page to take its colours from
+        return sheet("", str(self), [Drawing(svg)])
 
     def _repr_html_(self):
         picture = base64.b64encode(self.svg().encode()).decode()
