@@ -101,7 +101,7 @@ def _snapshot(value: Any, depth: int) -> Any:
         fields = object.__getattribute__(value, "__dict__")
     except AttributeError:
         return _other(value)
-    if kind.__name__ in ("Connection", "PipeConnection") and fields["_readable"] != fields["_writable"]:
+    if kind.__name__ in ("Connection", "PipeConnection") and fields.get("_readable") != fields.get("_writable"):
         return {"kind": "pipe", "text": f"the {'receiving' if fields['_readable'] else 'sending'} end of a pipe"}
     public = ((name, one) for name, one in fields.items() if type(name) is str and not name.startswith("_"))
     attrs = {name: snapshot(one, depth - 1) for name, one in itertools.islice(public, MAX_ITEMS if depth > 1 else 0)}

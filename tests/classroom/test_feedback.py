@@ -205,6 +205,21 @@ def test_the_report_is_bounded(edits, ranks, says):
     assert len(text.splitlines()) < 45 + report.MAX_PRINTED and len(text) < 15_000
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("source", "edits", "says"),
+    [
+        (RING, {2: "return my_ring(chunks, rank, send, recv)"}, "RecursionError"),
+        (MEAN, {4: "return weighted_mean(comm, grad, count)"}, "RecursionError"),
+        (RING, {7: "for chunks[0][0] in range(p - 1):"}, "where the ring needs `chunks[1]`"),
+    ],
+    ids=["recursive ring", "recursive mean", "no counter"],
+)
+def test_unusual_control_flow_gets_a_table(source, edits, says):
+    result = check(source, edits)
+    assert says in sentences(result) and result._report.table and len(repr(result)) < 3000
+
+
 def test_a_function_without_source_gets_the_symptom_and_its_prints():
     result = rl.check(define(RING, ADDS_TWICE | {2: "p = len(chunks)\nprint('p is', p)"}, has_source=False), ranks=4)
     assert "rank 0's input is in c0 twice" in result.lines[0]

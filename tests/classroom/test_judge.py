@@ -486,7 +486,7 @@ def test_code_that_sends_for_ever_is_told_so(work, seconds, rank, said, hint):
             sum(range(work))
             send(chunks[0], (rank + 1) % len(chunks))
 
-    found = rl.check(floods, ranks=4, timeout=seconds)
+    found = rl.check(floods, ranks=4, timeout=seconds, seed=0)  # with a seed, no case is recorded
     assert (found.verdict, found.rank) == ("STALL", rank)
     assert found.lines[0] == f"not right yet, with 4 ranks: {said}"
     assert repr(found.hint).startswith(hint)

@@ -372,6 +372,13 @@ BUGS = [
         "classroom/test_habits.py::test_a_training_loop_may_compare_its_gradient_with_others",
     ),
     Bug(
+        "the search for a cause crashes unseen",
+        "classroom/_feedback/causes.py",
+        " or not counters:",
+        ":",
+        "classroom/test_feedback.py::test_unusual_control_flow_gets_a_table",
+    ),
+    Bug(
         "float32 pays for extra messages",
         "classroom/exercises/_traffic.py",
         "if sum(run.sent) <= sent:",

@@ -153,7 +153,9 @@ def _other_counter(name: str, own: Loop, ended: Loop, run: Evidence) -> str:
     counters = own.passes[0].binds if own.passes and isinstance(own.node, ast.For) else own.start.reads
     if contains(own.node, ended.node):
         return f"The loop on {line_of(own.start)} uses the same name for its counter" * (name in counters)
-    if isinstance(own.node, ast.While) or not own.passes or any(name in written_in(node) for node in own.node.body):
+    if isinstance(own.node, ast.While) or not own.passes or not counters:
+        return ""
+    if any(name in written_in(node) for node in own.node.body):
         return ""
     unused = not any(counters[0] in step.reads for step in run.working if step in own.steps)
     beside = counters[0] in run.focus.step.reads or not run.focus.wrong_step  # both may be meant

@@ -21,6 +21,7 @@ from greenlet import GreenletExit
 
 from ...ranks.worker.failures import describe_exception
 from ...ranks.worker.traces_left import is_learners
+from ...runs.simulate import _for_each
 from ...trace._values import snapshot
 from ...trace.source import is_algorithm
 from ...verdicts._best_effort import best_effort, logs_errors
@@ -28,6 +29,7 @@ from .statement_starts import layout_of
 
 MAX_STEPS = 600  # per rank
 ENDLESS_STEPS = 200  # enough to see that a loop does not end
+MAX_DEPTH = 60  # nested calls, which the analysis follows recursively
 MAX_CALLS = 8  # per step
 MAX_MESSAGE = 300  # characters of an exception's text
 MAX_VARIABLES = 40  # per frame
@@ -79,6 +81,7 @@ class Recorder:
         self.current_rank, self.endless, self.call = current_rank, endless, call
         self.logs = {rank: Log() for rank in ranks}
         self.open: dict[FrameType, _OpenFrame] = {}
+        self.started = False
 
     @contextlib.contextmanager
     def running(self) -> Iterator[None]:
@@ -102,6 +105,9 @@ class Recorder:
             return None
         if not own and frame.f_globals.get("__name__") == "numpy._core.multiarray":
             return None  # the dispatcher of a C function such as np.concatenate, which returns its arguments
+        if not self.started and _is_being_copied(frame):
+            return None
+        self.started = True
         log = self.logs.get(self.current_rank())
         if log is None or log.end:
             if own and self.endless and not code.co_name.startswith("<"):
@@ -145,6 +151,13 @@ def note(kind: str, **facts: Any) -> Data:
             event["delegated"] = True
         log.stack[-1].step["notes"].append(event)
     return event
+
+
+def _is_being_copied(frame: FrameType | None) -> bool:
+    """Whether the ranks are still getting their copies of the answer, which may run the module that defines it."""
+    while frame is not None and frame.f_code is not _for_each.__code__:
+        frame = frame.f_back
+    return frame is not None
 
 
 def _is_in_algorithm(frame: FrameType | None) -> bool:
@@ -224,7 +237,7 @@ class _OpenFrame:
                 del self.recorder.open[frame]
             if self.call:
                 self.call.on_event(frame, event, value)
-        elif len(log.steps) >= (ENDLESS_STEPS if self.recorder.endless else MAX_STEPS):
+        elif len(log.steps) >= (ENDLESS_STEPS if self.recorder.endless else MAX_STEPS) or len(log.stack) > MAX_DEPTH:
             log.end = "cut"
             if self.recorder.endless:
                 raise Stopped

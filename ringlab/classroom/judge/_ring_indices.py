@@ -103,7 +103,7 @@ def wrong_index(execution: Execution, seen: Seen) -> Account | None:
             f"{line_of(step)} on rank {rank.number} sends c{first.actual},"
             f" but rank {move.send.peer} puts it into c{there}"
         )
-        if there == first.actual:
+        if there in (None, first.actual):
             text = (
                 f"{line_of(step)} on rank {rank.number} sends c{first.actual}, where the ring needs c{first.expected}"
             )
