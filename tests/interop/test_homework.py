@@ -425,3 +425,18 @@ def test_homework_can_be_graded(tmp_path, library):
     work = handed_in.save(tmp_path / "ada.ipynb", handed_in.SETUP, answer, check)
     assert __main__.main(["grade", str(work), "--masters", str(master), "--csv", str(tmp_path / "g.csv")]) == 0
     assert [row["verdict"] for row in handed_in.rows(tmp_path / "g.csv")] == ["PASSED"]
+
+
+@pytest.mark.parametrize("options", [{}, {"scalar_chunks": True}])
+@pytest.mark.parametrize(
+    "exchange",
+    [
+        "comm.Sendrecv(out, left, k, got, right, k)",
+        "got = comm.sendrecv(out, left, source=right)",
+        "comm.Sendrecv(out, right, k, got, left, 0)",
+    ],
+)
+def test_a_failed_check_shows_what_the_code_sent(mpi, exchange, options):
+    verdict = rl.check(mpi(exchange, **options), ranks=(3,), confirm=False)
+    assert not verdict.passed
+    assert "sends [1" in str(verdict) and "shape (0," not in str(verdict)
