@@ -49,6 +49,8 @@ def judge_outputs(function, inputs, buffers, flat, op, probe, wire_dtype=None, o
         if lost:  # nobody holds a sum that is too large for its format; the algorithm cannot help it
             return (_words(buffers, flat, probe) if all_complete(probe, len(flat)) else "ranks agree"), None
         if outputs and any(map(is_short, (inputs[0].dtype, buffers[0].dtype, wire_dtype))):
+            if is_short(inputs[0].dtype) and buffers[0].dtype == np.float32:
+                inputs = buffers  # the same values, and faster to convert
             if rounding := describe_rounding(inputs, outputs, op):
                 return rounding, None
             if np.isfinite(flat[0]).all() and not np.isfinite(outputs[0]).all():
