@@ -185,7 +185,7 @@ def operation_advice(op: object, known: Collection[str]) -> str:
     if isinstance(name, str):
         ours = look_up(name.rpartition(".")[2], _OPERATIONS)
         if ours in known:
-            return f'use op="{ours}"; the operations are {", ".join(known)}'
+            return f'use one of {", ".join(known)}; do you mean op="{ours}"?'
     return f"use one of {', '.join(known)}"
 
 
