@@ -1025,7 +1025,7 @@ BUGS = [
         "verdicts/given.py",
         "return operator.index(value)",
         "return int(value)",
-        "runs/test_doors.py::test_a_wrong_argument_gives_a_result_or_a_verdict",
+        "runs/test_conversions.py::test_only_numbers_without_a_fractional_part_are_whole",
     ),
     Bug(
         "a timeout may be endless",
