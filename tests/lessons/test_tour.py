@@ -1,0 +1,146 @@
+"""The tour runs the student's own ring, says what is true, and leaves the course's progress and grades alone."""
+
+import json
+import runpy
+import zipfile
+
+import nbformat
+import numpy as np
+import pytest
+from bank.handed_in import rows
+from bank.submissions import BORROWS, HALF, RING, SOLVED, notebook
+from bs4 import BeautifulSoup
+from lesson_definitions import NOTEBOOKS
+
+import ringlab as rl
+from ringlab.__main__ import main
+from ringlab.classroom import ledger
+from ringlab.classroom.lab import copies
+
+TOUR = NOTEBOOKS / "tour.ipynb"
+CELLS = {cell.id: cell.source for cell in nbformat.read(TOUR, 4).cells}
+ANSWERS = SOLVED["tour_ring"], SOLVED["tour_cost"]
+SHIFTED = RING.replace("rank - k", "rank - k - 1")  # correct, but every chunk starts one rank further on
+UNSOLVED = {
+    "stub": CELLS["ring"],
+    "one phase": HALF,
+    "raises": RING.replace("p = len(chunks)", "pass"),
+    "deadlocks": RING.replace("p = len(chunks)", "p = len(chunks); recv((rank - 1) % p)"),
+    "calls ours": BORROWS,
+    "is ours": "my_ring = rl.ring_allreduce",
+}
+
+
+def after(answer, *cells):
+    """The notebook's variables after an answer and the cells with these ids."""
+    names = {"__name__": "__main__"}
+    for source in (CELLS["inputs"], answer.replace("my_ring", "tour_ring"), *map(CELLS.get, cells)):
+        exec(source, names)
+    return names
+
+
+def test_it_takes_at_most_75_minutes():
+    times = runpy.run_path(str(NOTEBOOKS.parent / "tools" / "lesson_times.py"))
+    assert sum(times["minutes_by_section"](TOUR).values()) <= 75
+
+
+@pytest.mark.slow
+def test_the_students_own_ring_runs_in_both_formats(capsys):
+    names = after(SHIFTED, "choose-ring", "small")
+    printed = capsys.readouterr().out
+    assert "fp16, your ring" in printed and "built-in" not in printed
+    assert "[4100.0, 4100.0, 4096.0, 4096.0]" in printed  # the built-in ring has its 4100s in c1 and c2
+    for ranks in (4, 16):  # real and simulated
+        for dtype in names["FORMATS"].values():
+            buffers = np.random.default_rng(ranks).standard_normal((ranks, ranks)).astype(dtype)
+            expected = [sum(np.roll(buffers[:, chunk], -chunk - 1), dtype(0)) for chunk in range(ranks)]
+            assert (names["sum_in"](dtype, buffers) == expected).all()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("answer", UNSOLVED.values(), ids=UNSOLVED)
+def test_without_a_correct_ring_the_built_in_one_runs_and_is_named(answer, capsys):
+    after(answer, "choose-ring", "small")
+    printed = capsys.readouterr().out
+    assert "fp16, the built-in ring" in printed and "your ring" not in printed.lower()
+    assert "[4096.0, 4100.0, 4100.0, 4096.0]" in printed
+
+
+@pytest.mark.parametrize("seed", [1, 2, 3])
+def test_the_drift_in_the_text_holds_for_other_data_in_plain_numpy(seed):
+    data = np.random.default_rng(seed).standard_normal((1024, 2048))
+
+    def error(dtype, ranks):
+        buffers = data[:ranks].astype(dtype)
+        exact = buffers.sum(axis=0, dtype=float)
+        return np.linalg.norm(sum(buffers) - exact) / np.linalg.norm(exact)
+
+    for dtype in (np.float16, np.float32):
+        assert 3 < error(dtype, 64) / error(dtype, 4) < 5
+    assert error(np.float16, 64) / error(np.float32, 64) == pytest.approx(8000, rel=0.15)
+    assert error(np.float16, 1024) == pytest.approx(0.005, rel=0.15)
+
+
+def test_the_times_of_the_last_problem():
+    cases = ("ring", 12e6), ("ring", 6e6), ("tree", 12e6)
+    times = [1e3 * rl.cost.seconds(name, 1024, nbytes, 50e-6, 1 / 10e9) for name, nbytes in cases]
+    assert times == pytest.approx([102.3 + 2.4, 102.3 + 1.2, 25], abs=0.01)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("solved", [False, True])
+def test_solving_and_resetting_it_leaves_the_courses_progress_alone(tmp_path, monkeypatch, solved):
+    monkeypatch.setattr(ledger, "in_jupyter", lambda: True)
+    monkeypatch.setattr(ledger, "_folder", [tmp_path])
+    monkeypatch.setenv("RINGLAB_LESSONS", str(tmp_path))
+    copies.new_copy("tour")
+    course = {"my_ring": solved, "cost": solved}
+    for name in course:
+        ledger.keep("exercises", name, solved)
+    before = repr(rl.progress())
+    assert "tour" not in before
+
+    checks = [CELLS[cell].splitlines()[-1] for cell in ("ring", "cost-formula")]
+    after("\n".join([*ANSWERS, *checks]))
+    assert ledger.read(ledger.file())["exercises"] == course | {"tour_ring": True, "tour_cost": True}
+    assert repr(rl.progress()) == before
+    rl.reset("tour")
+    assert ledger.read(ledger.file())["exercises"] == course
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("handed_in", "options", "expected"),
+    [
+        ("tour", "", {"tour_ring": 1, "tour_cost": 1}),
+        ("03 06 tour", "--lesson tour", {"tour_ring": 1, "tour_cost": 1}),
+        ("03 06 tour", "", {"my_ring": 0, "cost": 0, "torus": 0}),
+        ("03 06 tour", "--lesson 03 --lesson 06", {"my_ring": 0, "cost": 0, "torus": 0}),
+        ("03 06 tour", "--exercise my_ring --exercise cost", {"my_ring": 0, "cost": 0}),
+    ],
+)
+def test_it_is_graded_when_named_or_alone_and_never_counts_for_a_lesson(tmp_path, handed_in, options, expected):
+    books = {"03": notebook("03"), "06": notebook("06"), "tour": notebook("tour", *ANSWERS)}
+    with zipfile.ZipFile(tmp_path / "class.zip", "w") as archive:
+        for lesson in handed_in.split():
+            archive.writestr(f"ada/{copies.find_lesson(lesson)}.ipynb", json.dumps(books[lesson]))
+    main(["grade", str(tmp_path / "class.zip"), "--jobs", "1", "--csv", str(tmp_path / "g.csv"), *options.split()])
+    table = rows(tmp_path / "g.csv")
+    assert len({row["learner"] for row in table}) == 1
+    assert {row["exercise"]: float(row["points"]) for row in table if row["exercise"]} == expected
+
+
+@pytest.mark.slow
+def test_the_book_and_the_colab_edition_lead_to_it_outside_the_course(tmp_path, monkeypatch):
+    masters, site, colab = tmp_path / "notebooks", tmp_path / "site", tmp_path / "colab"
+    masters.mkdir()
+    for path in (NOTEBOOKS / "00_start_here.ipynb", TOUR):
+        copies.write_new(path, masters / path.name)
+    monkeypatch.setattr(copies, "masters_folder", lambda: masters)
+    assert main(["export", "--colab", "https://github.com/teacher/ringlab", "-o", str(colab), "--book", str(site)]) == 0
+    index = BeautifulSoup((site / "index.html").read_text(encoding="utf-8"), "html.parser")
+    assert index.select('main a[href="tour.html"]') and index.select('nav a[href="tour.html"]')
+    assert [link["href"] for link in index.select(".lessons a")] == ["00_start_here.html"]
+    assert '"tour.html"' in (site / "assets" / "search.js").read_text(encoding="utf-8")
+    opening, _, course = (colab / "README.md").read_text(encoding="utf-8").partition("\n## ")
+    assert "/tour.ipynb" in opening and "/tour.ipynb" not in course
