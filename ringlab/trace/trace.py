@@ -345,9 +345,11 @@ class Trace:
         """How to read the terms in `table` and `state`."""
         if not (self.provenance and self.events):
             return ""
+        terms = "Each digit is a rank whose input the chunk contains, and each dot a rank that is missing."
+        if self.ranks > 8:
+            terms = f'"2 of {self.ranks}" counts the ranks whose inputs the chunk contains.'
         return (
-            f'c0 is chunk 0. "{slots((0,), self.ranks)}" is not a value: it says '
-            f"{'which' if self.ranks <= 8 else 'how many'} ranks' inputs a chunk contains. "
+            f"c0 is chunk 0. {terms}\n"
             '"*" marks a complete chunk, "r1x2" means that rank 1 is counted twice, and "?" is unknown.'
         )
 
