@@ -64,7 +64,8 @@ def test_progress_lists_the_exercises_that_are_graded():
     asked = progress.register(ROOT / "notebooks")
     names = [name for one in asked for name in one.exercises]
     assert len(names) == len(set(names)) >= 16
-    assert sorted(names) == sorted(e.name for lesson in graded_lessons(ROOT / "notebooks") for e in lesson.exercises)
+    graded = [lesson for lesson in graded_lessons(ROOT / "notebooks") if lesson.name != "tour"]
+    assert sorted(names) == sorted(e.name for lesson in graded for e in lesson.exercises)
     questions = [question for one in asked for question in one.questions]
     assert len(questions) == len(set(questions)) > 40
 

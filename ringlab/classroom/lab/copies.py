@@ -319,7 +319,8 @@ def command(options):
     for path in new:
         print(path)
     if not new:
-        print(f"{copies_folder()} has all the lessons already; for a fresh one name it: ringlab new-copy 03")
+        example = _as_argument(_notebooks(masters_folder())[0].stem)
+        print(f"{copies_folder()} has all the lessons already; for a fresh one name it: ringlab new-copy {example}")
     if not names and (notice := update_notice(copies_folder())):
         print(notice)
     return 0
