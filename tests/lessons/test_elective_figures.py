@@ -56,13 +56,10 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
         and len(set(y["one-bit"])) == 2
         and y["int8"] == pytest.approx(y["uncompressed"], abs=max(abs(y["uncompressed"])) / 250)
     ),
-    "A requantizing ring": lambda x, y: (
-        rises(y["requantizing ring"]) and rises(np.c_[y["all-gather"], y["all-to-all"], y["requantizing ring"]])
-    ),
     "Compression shortens a step only on slow links": lambda x, y: all(
         np.sign(y[name] - y["uncompressed"]).tolist() == [-1, 1]
         and y[name] == pytest.approx(y[f"{name}, line"][[0, -1]], rel=0.01)
-        for name in ("int8, all-to-all", "one-bit + feedback", "top 1% + feedback")
+        for name in ("int8, all-to-all", "one-bit, all-to-all", "top 1% + feedback")
     ),
     "Adding momentum makes top-1% training worse": lambda x, y: (
         sorted((name for name in y if "line" not in name), key=lambda name: y[name].min())

@@ -359,10 +359,12 @@ def test_the_conclusions_on_steps_hold_for_each_seed(lesson, seed):
 @pytest.mark.night
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_conclusions_on_time_hold_for_each_seed(lesson, seed):
-    dense, int8, one_bit, top = (lesson.simulate(method, 1e6, seed).seconds for method in lesson.finalists.values())
-    assert 1.4 * one_bit < top < int8 < dense / 2.8 and one_bit < dense / 9
-    dense, int8, one_bit, top = (lesson.simulate(method, 1e9, seed).seconds for method in lesson.finalists.values())
-    assert 0.7 * dense < one_bit < dense < int8 < 1.3 * dense < top
+    methods = lesson.finalists.values()
+    dense, int8, one_bit, with_feedback, top = (lesson.simulate(method, 1e6, seed).seconds for method in methods)
+    assert 1.3 * one_bit < top < int8 < dense / 2.8 and one_bit < dense / 8
+    assert with_feedback == pytest.approx(one_bit, rel=0.25)
+    dense, int8, one_bit, with_feedback, top = (lesson.simulate(method, 1e9, seed).seconds for method in methods)
+    assert 0.7 * dense < with_feedback < dense < min(int8, one_bit, top)
 
 
 @pytest.mark.slow
@@ -380,8 +382,9 @@ def test_each_method_has_its_best_rate_inside_the_grid(lesson):
 
 @pytest.mark.slow
 @pytest.mark.night
-def test_the_all_to_all_does_not_move_the_best_rate_of_int8(lesson):
-    add, compressor, chosen = lesson.finalists["int8, all-to-all"]
+@pytest.mark.parametrize("name", ["int8, all-to-all", "one-bit, all-to-all"])
+def test_the_rate_of_an_all_to_all_beats_its_neighbours(lesson, name):
+    add, compressor, chosen = lesson.finalists[name]
     at = RATES.index(chosen)
     lower, best, higher = (
         np.median([len(rl.launch(lesson.train, 4, args=(add, compressor, lr, seed))[0]) for seed in SEEDS])

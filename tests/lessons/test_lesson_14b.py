@@ -12,7 +12,7 @@ SEEDS = range(3)
 
 @pytest.fixture(scope="module")
 def lesson():
-    names = ("images", "splits", "model", "layers", "w_start", "K", "periods", "best_rates", "t_step")
+    names = ("images", "splits", "model", "layers", "w_start", "K", "Ks", "best_rates", "t_step")
     return assign(definitions("14b"), "14b", *names)
 
 
@@ -42,7 +42,7 @@ def test_one_process_gives_the_same_results_as_six(lesson):
 
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("lr", [0.2, 0.4])
-def test_the_updates_cancel_only_on_non_iid_data(lesson, lr, seed):
+def test_the_mean_update_is_short_only_on_non_iid_data(lesson, lr, seed):
     def remaining(split):
         updates = [w - lesson.w_start for w, _ in lesson.in_process(lesson.splits[split], 20, lr, seed)(lesson.w_start)]
         return np.linalg.norm(np.mean(updates, axis=0)) / np.linalg.norm(updates, axis=1).mean()
@@ -70,7 +70,7 @@ def test_tuned_local_steps_slow_only_non_iid_training_which_still_catches_up(les
 @pytest.mark.parametrize("split", ["IID", "mixed", "non-IID"])
 def test_the_rates_are_the_best_and_the_choice_of_k_holds_for_each_seed(lesson, split):
     seconds = {}
-    for k, chosen in zip(lesson.periods, lesson.best_rates[split], strict=True):
+    for k, chosen in zip(lesson.Ks, lesson.best_rates[split], strict=True):
         rounds = rounds_by_seed(lesson, split, k, chosen)
         assert chosen in RATES[1:-1]
         for lr in set(RATES) - {chosen}:  # none gets there in fewer rounds
