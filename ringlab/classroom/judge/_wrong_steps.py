@@ -364,7 +364,8 @@ def _wrong_divisor(execution: Execution, rank: Rank, seen: Seen) -> Account | No
 
 def _wrong_arithmetic(rank: Rank, seen: Seen, finding: Finding, what: str) -> Account | None:
     """The first change that neither adds nor stores a message; for a mean, the last one, unless the sum is spoilt."""
-    received, odd = None, []
+    received = None
+    odd: list[tuple[Step, Note]] = []
     for step, note in rank.events("recv", "change"):
         if note["kind"] == "recv":
             received = _fill(note["value"])
