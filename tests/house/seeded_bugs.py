@@ -1176,8 +1176,8 @@ BUGS = [
     ),
     Bug(
         "our errors on ranks lose what to do",
-        "ranks/supervision/reports.py",
-        'if message["ours"]:',
+        "ranks/worker/failures.py",
+        'if _is(error, RinglabError) and "\\n" in text:',
         "if False:",
         "ranks/test_exceptions.py::test_an_error_of_ours_on_a_rank_keeps_what_to_do",
     ),

@@ -129,6 +129,10 @@ def own_part(comm, params, grad, state):
     return comm.own(params) - 0.1 * state, state
 
 
+def own_part_unpacked(comm, params, grad, state):
+    return own_part(comm, params.reshape(grad.shape), grad, state)  # a second step would raise
+
+
 def no_momentum(comm, params, grad, state):
     state = comm.reduce_scatter(grad) / comm.size
     return comm.all_gather(comm.own(params) - 0.1 * state), state
@@ -170,6 +174,7 @@ def part_of_a_number(comm, params, grad, state):
         (cut_after_all, "where DDP sends only"),
         (no_gather, "step 0, rank 0: weight 0 is"),
         (own_part, "shape (2,)\nThat is the length of one shard."),
+        (own_part_unpacked, "That is the length of one shard."),
         (no_momentum, "right after step 0"),
         (uphill, "points uphill"),
         (own_way, "each rank's own gradient"),

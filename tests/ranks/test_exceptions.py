@@ -223,6 +223,14 @@ def test_an_error_of_ours_on_a_rank_keeps_what_to_do(wire):
     assert caught.value.lines[0] == "rank 1 raised BadInput: ranks cannot start ranks"
     assert caught.value.lines[2] == "use comm.allreduce here, and rl.run in the notebook"
 
+    def advises_twice(comm):
+        if comm.rank == 1:
+            raise verdicts.BadInput("it is wrong", "do this", "or that")
+
+    with pytest.raises(verdicts.RankException) as caught:
+        rl.launch(advises_twice, ranks=2, wire=wire)
+    assert list(caught.value.lines[2:4]) == ["do this", "or that"]
+
 
 def test_a_text_of_several_lines_keeps_its_numbers():
     def compares(comm):

@@ -127,12 +127,13 @@ def test_code_of_a_module_made_by_hand_travels(monkeypatch):
     assert rl.launch(module.program, ranks=2) == [0, 3]
 
 
-def test_code_of_a_file_loaded_from_its_path_travels_and_not_its_namesake(monkeypatch, tmp_path):
-    for folder, text in (("here", SOURCE.replace("3", "5")), ("there", SOURCE)):
+@pytest.mark.parametrize("there", ["there", "site-packages"])
+def test_code_of_a_file_loaded_from_its_path_travels_and_not_its_namesake(monkeypatch, tmp_path, there):
+    for folder, text in (("here", SOURCE.replace("3", "5")), (there, SOURCE)):
         (tmp_path / folder).mkdir()
         (tmp_path / folder / "student_work.py").write_text(text, encoding="utf-8")
     monkeypatch.syspath_prepend(tmp_path / "here")  # what ranks would import
-    spec = importlib.util.spec_from_file_location("student_work", tmp_path / "there" / "student_work.py")
+    spec = importlib.util.spec_from_file_location("student_work", tmp_path / there / "student_work.py")
     module = importlib.util.module_from_spec(spec)
     monkeypatch.setitem(sys.modules, "student_work", module)
     spec.loader.exec_module(module)

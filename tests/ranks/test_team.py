@@ -167,7 +167,9 @@ def test_ranks_that_die_on_their_way_up_are_started_again(monkeypatch):
 
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="looks into /proc")
-@pytest.mark.parametrize("moment", [(Worker, "end"), (launcher, "Worker"), (Team, "form"), (Server, "start")])
+@pytest.mark.parametrize(
+    "moment", [(Worker, "end"), (launcher, "Worker"), (Team, "form"), (Server, "start"), (launcher.Launcher, "kill")]
+)
 def test_interrupts_at_any_moment_leave_no_files_behind(monkeypatch, wire, moment):
     """One as a rank starts or ends, or between the two: what is open is closed before it is heard."""
     where, name = moment

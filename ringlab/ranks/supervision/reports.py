@@ -258,11 +258,9 @@ def _values(frames):
 
 
 def _what_was_raised(message):
-    """[the exception with the first line of its text, what else it says]: our own say what to do, line by line."""
+    """[the exception with the first line of its text, what else it says]."""
     first, *more = [line.strip() for line in message["text"].splitlines() if line.strip()] or [""]
     did = f"raised {message['type']}{': ' + harmless(first, LONGEST) if first else ''}"
-    if message["ours"]:
-        return [did, *(harmless(line, LONGEST) for line in more)]
     return [did, *([harmless("; ".join(more), LONGEST)] if more else [])]
 
 
