@@ -151,7 +151,7 @@ def test_lesson_06s_charts_land_on_screen_and_its_slider_leaves_a_picture(page, 
     open_notebook(page, server, "own.ipynb", *(code(number, source) for number, source in enumerate(sources)))
     page.get_by_text("Python 3 (ipykernel) | Idle").wait_for()
     scroller, handle = page.locator(".jp-WindowedPanel-outer"), page.locator(".noUi-handle")
-    for parts in ([page.locator(".js-plotly-plot")], [handle, page.locator(".ringlab-box img")]):
+    for parts in ([scroller.locator(".gtitle")], [handle, page.locator(".ringlab-box img")]):
         page.keyboard.press("Shift+Enter")
         parts[-1].wait_for()
         scroller.evaluate(AT_REST)
