@@ -18,7 +18,7 @@ from ringlab.classroom import ledger
 from ringlab.classroom.lab import copies
 
 TOUR = NOTEBOOKS / "tour.ipynb"
-CELLS = {cell.id: cell.source for cell in nbformat.read(TOUR, 4).cells}
+CELLS = {cell.id.removeprefix("tour-"): cell.source for cell in nbformat.read(TOUR, 4).cells}
 ANSWERS = SOLVED["tour_ring"], SOLVED["tour_cost"]
 SHIFTED = RING.replace("rank - k", "rank - k - 1")  # correct, but every chunk starts one rank further on
 UNSOLVED = {
@@ -142,5 +142,7 @@ def test_the_book_and_the_colab_edition_lead_to_it_outside_the_course(tmp_path, 
     assert index.select('main a[href="tour.html"]') and index.select('nav a[href="tour.html"]')
     assert [link["href"] for link in index.select(".lessons a")] == ["00_start_here.html"]
     assert '"tour.html"' in (site / "assets" / "search.js").read_text(encoding="utf-8")
+    page = BeautifulSoup((site / "tour.html").read_text(encoding="utf-8"), "html.parser")
+    assert [cell["id"] for cell in page.select(".cell[id]") if len(page.find_all(id=cell["id"])) > 1] == []
     opening, _, course = (colab / "README.md").read_text(encoding="utf-8").partition("\n## ")
     assert "/tour.ipynb" in opening and "/tour.ipynb" not in course
