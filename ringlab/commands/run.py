@@ -119,6 +119,7 @@ def _run_and_print(options: argparse.Namespace) -> Run:
     before = input_lines(inputs or example_inputs(ranks, min(options.size, MAX_WHOLE)), options.size)
     after = result_lines(result.outputs)
     if inputs:
+        before.append("These are random numbers that use the format's full precision, so their sums have to round.")
         after += error_lines(inputs, result.outputs)
         if result.verdict is None and not is_short(result.accumulate):  # whose summary does not mention rounding
             after.append("The result is correct up to rounding.")

@@ -23,7 +23,7 @@ KEY = {
     "bare": '"carries": only the message is known, not what the receiver did with it.',
     "into": '"into": the receiver put the data in a different chunk from the one it came from.',
     "rounded": '"rounded": in at least one element, the number format cannot hold the exact sum.',
-    "digits": "Decimals are shortened for printing, so their last digits may not add up.",
+    "digits": "Decimals are shortened for printing, so a rounding may not show, or the last digits may not add up.",
     "unknown": '"?": not recorded.',
     "masked": '"?": not recorded, or kept outside `chunks` and not confirmed. rl.check can still test the code.',
 }
