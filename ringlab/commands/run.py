@@ -110,7 +110,7 @@ def _run_and_print(options: argparse.Namespace) -> Run:
     if dtype is not None:
         inputs = rounding_inputs(dtype, ranks, options.size)
     try:
-        with warnings.catch_warnings(action="ignore", category=LowPrecision):  # it advises against what --dtype is for
+        with warnings.catch_warnings(action="ignore", category=LowPrecision):  # rounding is what --dtype is for
             result = run(function, inputs, ranks, options.size, options.wire, accumulate=dtype, hosts=options.hosts)
     except RinglabError as error:
         if error.trace is not None and error.trace.events:

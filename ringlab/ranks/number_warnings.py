@@ -22,7 +22,7 @@ def on_options(accumulate, default):
     if is_short(accumulate):
         form = format_of(accumulate)
         text = f"sums in {form.name} stop growing at {2**form.digits} when every term is 1"
-        warn(f"{text}: leave out accumulate= to add in {default.name}", LowPrecision, advice=True)
+        warn(f"{text}, so expect rounding errors; the default is to add in {default.name}", LowPrecision, advice=True)
 
 
 def on_narrow_wire(inputs: list[np.ndarray], total: np.ndarray, wire_dtype: np.dtype, explicit: bool) -> None:

@@ -42,7 +42,7 @@ def test_a_sum_that_sticks_when_asked_for_is_right_by_default(short, stops):
     values = [stops, 1, 1, 1, 1]
     inputs = [np.full(5, value, np.float32) for value in values]
     assert rl.run("star", inputs, wire="virtual").outputs[0].tolist() == [stops + 4] * 5
-    with pytest.warns(LowPrecision, match=rf"stop growing at {stops} .*leave out accumulate= to add in float32"):
+    with pytest.warns(LowPrecision, match=rf"stop growing at {stops} .*the default is to add in float32"):
         stuck = rl.run("star", inputs, wire="virtual", accumulate=short)
     assert stuck.outputs[0].tolist() == [stops] * 5
     assert sum(stuck.sent) == 8 * 5 * dtype_of(short).itemsize
