@@ -169,7 +169,9 @@ def test_the_sum_begins_to_be_wrong_with_257_ranks():
     for ranks, off in ((256, ""), (257, ", typical error 0.39%")):
         run = rl.run("ring", [np.ones(4)] * ranks, wire="virtual", accumulate="bf16")
         assert run.outputs[0].tolist() == [256] * 4
-        assert repr(run).endswith(f"every rank holds {'a rounded' if off else 'the'} sum{off} (sent and added in bfloat16)")
+        assert repr(run).endswith(
+            f"every rank holds {'a rounded' if off else 'the'} sum{off} (sent and added in bfloat16)"
+        )
 
 
 @pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.LowPrecision")
