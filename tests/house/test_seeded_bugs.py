@@ -34,11 +34,12 @@ def test_there_are_thirty_or_more():
 
 @pytest.fixture(scope="module")
 def copy(tmp_path_factory):
-    """A copy of the package, its tests and the lessons that they read, in a folder of its own."""
+    """A copy of the package, its tests and the lessons and pages that they read, in a folder of its own."""
     folder = tmp_path_factory.mktemp("seeded")
-    for name in ("ringlab", "tests", "notebooks"):
+    for name in ("ringlab", "tests", "notebooks", "docs"):
         shutil.copytree(ROOT / name, folder / name, ignore=shutil.ignore_patterns("__pycache__"))
-    shutil.copy(ROOT / "pyproject.toml", folder)
+    for file in (ROOT / "pyproject.toml", *ROOT.glob("*.md")):
+        shutil.copy(file, folder)
     # Unlike a timestamp, a hash notices every edit. Without bytecode, each process would compile the package again.
     compileall.compile_dir(folder / "ringlab", quiet=1, invalidation_mode=PycInvalidationMode.CHECKED_HASH)
     return folder

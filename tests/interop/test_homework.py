@@ -175,11 +175,10 @@ def two_phases(send, recv, comm):
     else:
         request = comm.isend(send, 2)
     comm.barrier()
-    if comm.rank:
-        request.wait()
     if comm.rank == 1:
         comm.send(np.zeros(1), 0)
     if comm.rank:
+        request.wait()
         comm.Recv(recv)
     else:
         comm.recv()
