@@ -144,7 +144,7 @@ def test_numbers_alone_tell_wrong_ones_on_every_wire(wire, verdict):
         found = data.judge(function, seen_at(function, 4), what, wire=wire)
         assert found is not None, function
         # numbers of the wrong chunk may not even fit: chunks are of unequal length
-        unfit = found.verdict == "EXCEPTION" and "broadcast" in found.text
+        unfit = found.verdict == "EXCEPTION" and ("broadcast" in found.text or "does not fit chunk" in found.text)
         assert found.verdict == verdict or (unfit and verdict == "WRONG_RESULT"), (function, found)
 
 
