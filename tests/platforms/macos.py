@@ -1,7 +1,7 @@
 """Run this checkout on Linux with the limits of macOS: spawn, no /proc, 256 open files, refused memory limits.
 
 .venv/bin/python tests/platforms/macos.py smoke            doctor, grade and lesson 00
-.venv/bin/python tests/platforms/macos.py lessons [NN...]  lessons under nbval; all by default; with older processor features
+.venv/bin/python tests/platforms/macos.py lessons [NN...]  lessons under nbval; all by default; without AVX
 .venv/bin/python tests/platforms/macos.py tests [ARGS...]  `lab.py test`: the quick tier by default
 .venv/bin/python tests/platforms/macos.py commands         doctor, run, check, export, grade and the lab server
 .venv/bin/python tests/platforms/macos.py python ARGS...   Python with any arguments

@@ -230,7 +230,7 @@ def parts_of(page):
         if node.name in HEADINGS or not found:
             title = plain_text(node) if node.name in HEADINGS else page.title
             whole = title if title == page.title else f"{page.title}: {title}"
-            found.append({"page": quote(page.address), "anchor": node.get("id", ""), "title": whole, "text": ""})
+            found.append({"page": quote(page.address), "anchor": str(node.get("id", "")), "title": whole, "text": ""})
         if node.name not in HEADINGS:
             found[-1]["text"] += plain_text(node) + " "
     return found
