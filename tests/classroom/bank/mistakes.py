@@ -369,10 +369,11 @@ MISTAKES = [
     case("typo", RING, {9: "chunks[(rank - k) % p] = recv(lfet)"}, ["line 9 uses `lfet`", "`left`"]),
     case("breakpoint", RING, {8: "breakpoint()"}, ["line 8 stopped for the debugger", "use print() instead"], 8),
     case("input", RING, {8: "input('go on?')"}, ["line 8 asked for input", "call input() before"], 8),
+    case("mpi4py's spelling", MEAN, {5: "n = comm.Allreduce(count)"}, ["line 5", "use comm.allreduce(x)"], 5),
     case(
         "misspelt method",
         MEAN,
-        {5: "n = comm.Allreduce(count)"},
+        {5: "n = comm.alreduce(count)"},
         ["line 5", "closest name that it has is `allreduce`"],
         5,
     ),
