@@ -4,6 +4,7 @@ None of these spellings is accepted. A key lists several, which match whatever t
 """
 
 from collections.abc import Callable, Collection, Mapping
+from types import ModuleType
 from typing import TypeVar
 
 Class = TypeVar("Class", bound=type)
@@ -189,12 +190,17 @@ def operation_advice(op: object, known: Collection[str]) -> str:
     return f"use one of {', '.join(known)}"
 
 
-def no_attribute(owner: str, name: str, table: Mapping[str, str]) -> AttributeError:
-    """Python's error for a missing attribute of `owner`, with our spelling if `table` has one."""
+def no_attribute(owner: str, name: str, table: Mapping[str, str], module: ModuleType | None = None) -> AttributeError:
+    """Python's error for a missing attribute of `owner`, with our spelling if `table` has one.
+
+    Python fills in `name` and `obj`, which the reports and the grader read, unless one of them is given.
+    """
     text = f"{owner} has no attribute {name!r}"
     if ours := look_up(name, table):
         text += f"; use {ours}"
-    return AttributeError(text)  # Python fills in `name` and `obj`, which the reports and the grader read
+        if module:  # without `name`, Python does not add a wrong guess, such as `reduce` for `allreduce`
+            return AttributeError(text, obj=module)
+    return AttributeError(text)
 
 
 def suggests(table: Mapping[str, str]) -> Callable[[Class], Class]:

@@ -44,7 +44,7 @@ def attach(package: str, file: str) -> tuple[Callable[[str], Any], Callable[[], 
 
     def get_attribute(name: str) -> Any:
         if name not in names and not _is_submodule(package, name):
-            raise no_attribute(f"module {package!r}", name, _spellings(package, names))
+            raise no_attribute(f"module {package!r}", name, _spellings(package, names), sys.modules[package])
         try:
             with held_back():
                 value = load(name)

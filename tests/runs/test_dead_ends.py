@@ -151,3 +151,11 @@ def test_an_abbreviated_table_keeps_whole_rows_and_prints_in_full():
 def test_a_bucket_timeline_gives_its_exposed_time():
     # Each all-reduce takes two messages of 1 s, and the first bucket is ready at 0.5 s.
     assert repr(rl.buckets.timeline([8, 8], 1, 2, 1, 0)) == "2 buckets: 4.5 s, 3.5 s exposed"
+
+
+def test_an_error_with_advice_still_names_its_module():
+    """The grader reads that to tell a master's mistake from a student's."""
+    for module, name in ((rl, "allreduce"), (rl.cost, "time")):
+        with pytest.raises(AttributeError, match="; use ") as caught:
+            getattr(module, name)
+        assert caught.value.obj is module
