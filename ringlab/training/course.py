@@ -171,7 +171,7 @@ class Course:
         metrics = self.at.metrics.end_epoch(*self.elastic.call(members.measure, self.at.steps)[0])
         self.at = replace(self.at, epoch=self.at.epoch + 1, position=0, metrics=metrics)
         if self.at.epoch < self.epochs and self.elastic.join_newcomers():
-            self._entered = False
+            self._enter()  # now, because a checkpoint may follow before the next step
 
     def expected_steps(self):
         """How many steps there will be if nobody else dies."""

@@ -505,3 +505,20 @@ def test_a_recovered_run_has_the_costs_that_the_figures_need(tmp_path):
 def test_an_unknown_setting_is_named(on_failure):
     with pytest.raises(rl.verdicts.BadInput, match="has no argument 'lr'"):
         elastic.train(2, on_failure=on_failure, lr=0.1)
+
+
+@pytest.mark.slow
+def test_a_rank_that_joins_has_the_state_before_an_overdue_checkpoint(tmp_path, monkeypatch):
+    """A rank dies in the save after an epoch's last step, so that save is repeated just after its successor joins."""
+    save, saved_at = courses.Course._save, []
+
+    def interrupted_once(course):
+        if not saved_at:
+            course.elastic.team.kill(1)
+        saved_at.append((course.at.steps, course.elastic.team.size))
+        save(course)
+
+    monkeypatch.setattr(courses.Course, "_save", interrupted_once)
+    run = train(grow=True, checkpoint=tmp_path, every=4)
+    assert saved_at[:2] == [(4, 4), (4, 4)]
+    assert run.schedule == ((4, 8),) and run.counted == (2, 2)
