@@ -15,6 +15,7 @@ A PyTorch tensor travels as its values and arrives as a tensor without gradient 
 
 import functools
 import json
+import operator
 from collections.abc import Coroutine, Iterator
 from fractions import Fraction
 
@@ -296,7 +297,7 @@ class _Reader:
 
     def array(self, name, shape):
         """The next array."""
-        dtype, shape, nbytes = _layout(name, shape)
+        dtype, shape, nbytes = _layout(name, tuple(map(operator.index, shape)))  # 2.0 would be cached as 2
         self.take(nbytes)
         return _array(self._view, self._offset - nbytes, dtype, shape, nbytes)
 

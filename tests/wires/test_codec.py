@@ -147,3 +147,11 @@ def test_arrays_behind_odd_bytes_are_aligned():
     _, array = there_and_back((b"odd", np.arange(3.0)))
     assert array.flags.aligned
     assert array.tolist() == [0, 1, 2]
+
+
+def test_a_damaged_shape_does_not_spoil_later_messages():
+    """Layouts are cached, and 4321.0 is the same key as 4321."""
+    header, _ = codec.encode({"x": np.empty((0, 4321))})
+    with pytest.raises(TypeError):
+        codec.decode(header.replace(b"4321", b"4321.0"), b"")
+    assert codec.decode(header, b"")["x"].shape == (0, 4321)
