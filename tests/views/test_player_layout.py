@@ -104,7 +104,10 @@ def test_every_algorithm_fits_and_few_ranks_show_their_buffers(ranks):
     for name in rl.ALGORITHMS:
         data = shown(name, ranks)
         assert_fits(data)
-        assert (name, data["plans"]["buffers"][0] is not None) == (name, ranks <= 8 and data["C"] <= 12)
+        fits = ranks <= 8 and data["C"] <= 12
+        if ranks == 8 and name in ("pipelined_star", "parameter_server", "switch", "nvls"):
+            fits = False  # a star of eight cards with eight rows each has no room, so it is drawn as the matrix
+        assert (name, data["plans"]["buffers"][0] is not None) == (name, fits)
 
 
 def test_two_runs_are_drawn_on_one_scale():
