@@ -155,13 +155,14 @@ def test_versions_beyond_the_limit_are_flagged(mark, monkeypatch):
 
 
 @pytest.mark.parametrize("error", [NoResource("no memory"), TypeError("no memory")])
-def test_a_check_that_breaks_is_not_the_students_fault(mark, monkeypatch, error):
+def test_a_check_that_breaks_is_not_the_students_fault(mark, monkeypatch, error, hidden_errors):
     def fail(rng):
         raise error
 
     monkeypatch.setattr("ringlab.classroom.exercises.star.fresh", fail)
     found = mark(STAR)
     assert found.verdict == "NOT_JUDGED" and "no memory" in found.text
+    assert ("no memory" in hidden_errors()) == isinstance(error, TypeError)
 
 
 def test_checking_the_lessons_own_function_earns_nothing(tmp_path):
