@@ -7,6 +7,7 @@ import time
 import types
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from importlib.machinery import ModuleSpec
 from typing import Any, NoReturn
 
 import numpy as np
@@ -264,7 +265,7 @@ def install() -> None:
     if "mpi4py.MPI" in sys.modules and sys.modules["mpi4py.MPI"].Is_initialized():
         raise BadInput("from_mpi4py cannot run in a process that uses real MPI", 'use wire="pipe", "shm" or "virtual"')
     package, module = types.ModuleType("mpi4py"), types.ModuleType("mpi4py.MPI")
-    vars(package).update(MPI=module, rc=_Settings(), __path__=[])
+    vars(package).update(MPI=module, rc=_Settings(), __path__=[], __spec__=ModuleSpec("mpi4py", None, is_package=True))
     names = vars(module)
     names.update({name: np.dtype(code) for name, code in DATATYPES.items()})
     names.update(COMM_WORLD=COMM_WORLD, Comm=Comm, Intracomm=Comm, Request=Request, Status=Status, Op=Op)

@@ -86,8 +86,6 @@ def uses_ipython(function: types.FunctionType, name: str) -> bool:
 
 def found_by_name(thing):
     """Whether a function or class is what its module has under its name."""
-    if "<locals>" in thing.__qualname__:  # on a rank, looking up the outer function would run the user's file again
-        return False
     found = sys.modules.get(getattr(thing, "__module__", None) or "")
     for part in thing.__qualname__.split("."):  # a wrapper by `functools.wraps` bears another's name, and is not it
         found = getattr(found, part, None)
