@@ -21,7 +21,6 @@ from ..views.player.player import show
 from ..views.saving_formats import checked_format
 from ..wires import WIRES
 from ..wires.choice import AUTO
-from ..wires.dtypes import is_short
 from ._run_values import error_lines, input_lines, result_lines, rounding_inputs
 
 NAMES = sorted([AUTO, *ALGORITHMS])
@@ -119,10 +118,10 @@ def _run_and_print(options: argparse.Namespace) -> Run:
     before = input_lines(inputs or example_inputs(ranks, min(options.size, MAX_WHOLE)), options.size)
     after = result_lines(result.outputs)
     if inputs:
-        before.append("These are random numbers that use the format's full precision, so their sums have to round.")
+        before.append("These random numbers just fit the format. They are sent and added in it, so many sums round.")
         after += error_lines(inputs, result.outputs)
-        if result.verdict is None and not is_short(result.accumulate):  # whose summary does not mention rounding
-            after.append("The result is correct up to rounding.")
+        if result.verdict is None and not result._hidden_mistake:
+            after.append("Rounding can account for this error.")
     steps = _steps(result, options.round, options.state)
     print("\n".join(before), *steps, "\n".join(after), result, sep="\n\n")
     return result
