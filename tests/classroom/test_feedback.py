@@ -309,3 +309,10 @@ def test_the_capstone_accepts_a_ring_whose_odd_ranks_receive_first():
     edits = {2: swap, 5: "pass", 6: "chunks[rank - k - 1] += swap(chunks[rank - k])"}
     edits |= {8: "pass", 9: "chunks[rank - k] = swap(chunks[(rank + 1 - k) % p])"}
     assert rl.exercises.ring_sum.check(define(RING, edits))
+
+
+@pytest.mark.slow
+def test_a_valid_negative_index_on_the_wrong_line_is_no_cause():
+    result = check(MEAN, {4: "total = comm.allreduce([grad, grad][0 - 1 % 2])"})
+    assert not result and result._report.table
+    assert "applies `%` first" not in sentences(result)

@@ -2016,7 +2016,7 @@ BUGS = [
         "classroom/_feedback/operators.py",
         "_is_refused(result, size, error, reason):",
         "not 0 <= result < size:",
-        "classroom/test_feedback.py::test_a_mistake_is_told_with_its_place_and_its_values",
+        "classroom/test_feedback.py::test_a_valid_negative_index_on_the_wrong_line_is_no_cause",
     ),
     Bug(
         "statements after a semicolon are not recorded",
