@@ -17,7 +17,7 @@ Result = TypeVar("Result")
 
 
 @contextlib.contextmanager
-def best_effort() -> Iterator[None]:
+def log_and_continue() -> Iterator[None]:
     """Log an exception in the block, and continue after it."""
     try:
         yield

@@ -12,10 +12,10 @@ from bank.mistakes import ADDS_TWICE, RING, check
 
 import ringlab as rl
 from ringlab.classroom._feedback import explain
-from ringlab.verdicts._best_effort import ERROR_LOG, best_effort
+from ringlab.verdicts._best_effort import ERROR_LOG, log_and_continue
 
 PACKAGE = Path(rl.__file__).parent
-CRASH = "from ringlab.verdicts._best_effort import best_effort\nwith best_effort(): 1 / 0"
+CRASH = "from ringlab.verdicts._best_effort import log_and_continue\nwith log_and_continue(): 1 / 0"
 # The functions that may discard any exception, and why that hides no error of ours.
 DISCARDING = {
     "classroom/exercises/asking.py:_call": "the record has the answer's exception",
@@ -99,7 +99,7 @@ def test_a_locked_process_of_the_grader_can_log(hidden_errors):
 @pytest.mark.parametrize("log", ["", "no such folder/log"])
 def test_without_a_usable_log_the_error_is_silent(log, monkeypatch, capfd):
     monkeypatch.setenv(ERROR_LOG, log)
-    with best_effort():
+    with log_and_continue():
         raise KeyError
     assert capfd.readouterr() == ("", "")
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from ...trace._source_text import has_changed
 from ...verdicts import RinglabError
-from ...verdicts._best_effort import best_effort
+from ...verdicts._best_effort import log_and_continue
 from ...verdicts.locations import file_name
 from . import errors, symptoms, waits
 from .account import Account, Focus
@@ -96,7 +96,7 @@ def explain(attempt: Attempt, printed: str = "") -> Report:
             report = _as_judged(attempt, again.printed or printed)
             if notice := _why_no_table(again.execution):
                 return replace(report, lines=[*report.lines, notice])
-            with best_effort():
+            with log_and_continue():
                 return _explained(attempt, again.execution, report) if again.execution.ranks else report
             return report
     remark = ["There is no table, because this case ended differently when it was run again."] * bool(numbers)
@@ -130,7 +130,7 @@ def _why_no_table(execution: Execution) -> str:
 def _explained(attempt: Attempt, execution: Execution, report: Report) -> Report:
     rank = min(execution.ranks.values(), key=lambda one: (one.failing is None, one.number != attempt.rank))
     symptom, cause = Account(Focus(rank.main.steps[-1], wrong_step=False), []), None
-    with best_effort():
+    with log_and_continue():
         symptom = _symptom(attempt, execution, rank) or symptom
         if attempt.verdict not in ("STALL", "OVER_BOUND"):
             error = f"{rank.error['type']}: {rank.error['text']}" if rank.error else ""

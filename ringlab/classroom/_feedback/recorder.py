@@ -24,7 +24,7 @@ from ...ranks.worker.traces_left import is_learners
 from ...runs.simulate import _for_each
 from ...trace._values import snapshot
 from ...trace.source import is_algorithm
-from ...verdicts._best_effort import best_effort, logs_errors
+from ...verdicts._best_effort import log_and_continue, logs_errors
 from .statement_starts import layout_of
 
 MAX_STEPS = 600  # per rank
@@ -298,7 +298,7 @@ def _describe(error: Any) -> Data:
     told = describe_exception(error)
     near = []
     if type(error) is AttributeError and type(error.name) is str:
-        with best_effort():
+        with log_and_continue():
             names = [name for name in object.__dir__(error.obj) if not name.startswith("_")]
             near = difflib.get_close_matches(error.name.lower(), names, 1, 0.75)
     frames = traceback.walk_tb(vars(BaseException)["__traceback__"].__get__(error))

@@ -18,7 +18,7 @@ from ...ranks.supervision.supervisor import Supervisor
 from ...ranks.worker.alone import alone, noting
 from ...runs.warm import single_world
 from ...verdicts import Deadlock, RankException, RinglabError, given
-from ...verdicts._best_effort import best_effort, log_error
+from ...verdicts._best_effort import log_and_continue, log_error
 from ...wires.record import CURRENT, Block
 from ...wires.virtual.failure import RankFailed
 from .execution import Execution
@@ -75,7 +75,7 @@ def repeat(
             if isinstance(error, RankException):  # the job itself failed: an answer's exceptions are in the logs
                 log_error(error)
             return Repeat(None, printed.getvalue())
-    with best_effort():
+    with log_and_continue():
         return Repeat(
             Execution({rank: json.loads(log) for rank, log in reply["logs"]}, ranks), printed.getvalue(), reply["value"]
         )

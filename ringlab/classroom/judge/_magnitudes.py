@@ -7,7 +7,7 @@ from typing import Any
 
 import numpy as np
 
-from ...verdicts._best_effort import best_effort
+from ...verdicts._best_effort import log_and_continue
 
 Vector = Any
 RoundTrip = Callable[[Vector], Vector]
@@ -33,7 +33,7 @@ def wrong_factor(round_trip: RoundTrip, size: int, x: Vector, decoded: Vector) -
         return None
     factor, wrong = float(abs(decoded).sum() / abs(x[decoded != 0]).sum()), is_misscaled(x, decoded)
     round_trip = functools.partial(_try_format, round_trip)
-    with best_effort(), contextlib.suppress(_Refused):
+    with log_and_continue(), contextlib.suppress(_Refused):
         if wrong:
             equal = round_trip(np.resize(np.array([2, -2], np.float32), size))
             is_exact = equal.any() and np.allclose(abs(equal[equal != 0]), 2, rtol=SLACK)

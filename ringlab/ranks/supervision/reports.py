@@ -22,7 +22,7 @@ from ...verdicts import (
     waits,
 )
 from ...verdicts._autograders import is_grading
-from ...verdicts._best_effort import best_effort
+from ...verdicts._best_effort import log_and_continue
 from ...verdicts._reasons import with_reason
 from ...verdicts.wording import harmless
 from ...wires.call_log import CallLog
@@ -249,7 +249,7 @@ def _values(frames):
     *callers, frame = frames
     text = line_of(frame["file"], frame["line"])
     parts = [f"where {values}"] if (values := values_in_words(frame["values"], text)) else []
-    with best_effort(), contextlib.suppress(SyntaxError, ValueError):  # the span may be no whole expression
+    with log_and_continue(), contextlib.suppress(SyntaxError, ValueError):  # the span may be no whole expression
         _, _, start, end = frame["span"]
         if missing := out_of_range(ast.parse(text.encode()[start:end], mode="eval").body, frame["values"]):
             parts.append(f"so it asks for {missing.replace('`', '')}")

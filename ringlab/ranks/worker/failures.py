@@ -15,7 +15,7 @@ from bdb import BdbQuit
 from ...trace._values import snapshot
 from ...trace.source import PACKAGE, is_algorithm
 from ...verdicts import Deadlock, NoResource, RinglabError, WrongResult
-from ...verdicts._best_effort import best_effort
+from ...verdicts._best_effort import log_and_continue
 from ...verdicts._reasons import reason_of
 from ...verdicts.wording import harmless
 from ...wires.codec import NotPlain
@@ -126,7 +126,7 @@ def refuse_debugger(*_, **__):
 def _values_on_line(step):
     """The place of a traceback entry, the span of the failing expression, and snapshots of what that line reads."""
     frame, values, span = step.tb_frame, {}, None
-    with best_effort():
+    with log_and_continue():
         known, instructions = {**frame.f_globals, **frame.f_locals}, list(dis.get_instructions(frame.f_code))
         span = list([one for one in instructions if one.offset <= step.tb_lasti][-1].positions)
         for one in instructions:
