@@ -1,4 +1,4 @@
-"""Follow "Adapt a lesson" in docs/teaching-reference.md with the Python that runs this file, and compare each output.
+"""Follow docs/adapting.md with the Python that runs this file, and compare each output.
 
 The commands, the exercise and the outputs come from the page. This file does only what a person does in JupyterLab.
 """
@@ -17,8 +17,8 @@ import nbformat
 from commands import RING, TIMEOUT
 from common import ROOT
 
-PAGE = (ROOT / "docs" / "teaching-reference.md").read_text(encoding="utf-8")
-RECIPE = PAGE.partition("\n## Adapt a lesson\n")[2].partition("\n##")[0]
+PAGE = (ROOT / "docs" / "adapting.md").read_text(encoding="utf-8")
+RECIPE = PAGE.partition("\n##")[0]
 MASTER = "homework.ipynb"
 
 
