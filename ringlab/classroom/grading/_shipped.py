@@ -18,9 +18,15 @@ GRADING_TAGS = frozenset({"demo", "exercise", "optional"})
 
 
 def digest(notebook: submission.Notebook) -> str:
-    """Hash the code cells and the tags that affect grading. Prose, outputs and metadata do not count."""
-    cells = [cell for cell in notebook.cells if cell.source.strip() and not cell.disabled]
-    content = [(cell.source.strip(), sorted(GRADING_TAGS.intersection(cell.tags))) for cell in cells]
+    """Hash the statements and the tags that affect grading. Comments, layout, prose and outputs do not count."""
+    every, broken = notebook.parsed
+    code = {number: notebook.cells[number - 1].source for number in broken}
+    for statement in every:
+        code[statement.cell] = code.get(statement.cell, "") + statement.fingerprint
+    content = []
+    for number, cell in enumerate(notebook.cells, 1):
+        if number in code and not cell.disabled:
+            content.append((code[number], sorted(GRADING_TAGS.intersection(cell.tags))))
     return hashlib.sha256(json.dumps(content).encode()).hexdigest()[:16]
 
 

@@ -1,14 +1,32 @@
 """Copies from earlier releases are told from today's lessons."""
 
+import pytest
 from bank.handed_in import lessons
 
 from ringlab.classroom.grading import _shipped, editions
+from ringlab.classroom.grading.submission import Cell, Notebook
 
 
 def test_the_record_of_the_shipped_lessons_is_current():
     """Otherwise a lesson counts as a teacher's own, and older copies of it are held to today's exercises."""
     advice = "run python -m ringlab.classroom.grading._shipped, unless you are adapting the course for your class"
     assert _shipped.recorded() == _shipped.present(), advice
+
+
+@pytest.mark.parametrize(
+    ("cells", "same"),
+    [
+        ([Cell("# why\nfor k in range( 2 ):  # twice\n\n  x = f'{k:>{2}}'\n  y = 0"), Cell("# a note"), Cell()], True),
+        ([Cell('for k in range(2):\n    x = f"{k:>{2}}"\n    y = 0', tags=("question",))], True),
+        ([Cell('for k in range(2):\n    x = f"{k:>{2}}"\n    y = 0', tags=("optional",))], False),
+        ([Cell('for k in range(2):\n    x = f"{k:>{2}}"\ny = 0')], False),
+        ([Cell('for k in range(2):\n    x = f"{k:>{2}}"\n    y = False')], False),
+        ([Cell('for k in range(2):\n    x = f"{k:>{2}}"\n    y = 0'), Cell("def broken(")], False),
+    ],
+)
+def test_only_code_and_grading_tags_make_a_lesson_a_teachers_own(cells, same):
+    shipped = Notebook((Cell('for k in range(2):\n    x = f"{k:>{2}}"\n    y = 0'),))
+    assert (_shipped.digest(Notebook(tuple(cells))) == _shipped.digest(shipped)) is same
 
 
 def test_an_old_copy_is_not_held_to_exercises_that_were_added_later():
