@@ -27,7 +27,7 @@ Start with these names. Each has its own page, such as help(rl.run).
     RinglabError     The base class of Deadlock, RankKilled, BadInput and the other errors.
 
 The course adds figures, exercises and models, such as rl.timeline, rl.numerics and rl.training. docs/api.md
-lists every name, and docs/architecture.md explains the source. Each name is imported when it is first used.
+is the reference, and docs/architecture.md explains the source. Each name is imported when it is first used.
 
 PYTEST_DONT_REWRITE (this marker lets a program import ringlab before it starts pytest)
 """

@@ -48,15 +48,22 @@ from .classroom.explorer.panel import explore as explore
 from .classroom.explorer.routes import compare_routes as compare_routes
 from .classroom.judge.checking import check as check
 from .classroom.judge.hinting import hint as hint
+from .classroom.judge.verdict import Verdict as Verdict
 from .classroom.poll.joining import join_class as join_class
 from .classroom.predicting import guess as guess
 from .classroom.predicting import predict as predict
 from .classroom.progress import progress as progress
 from .classroom.resetting import reset as reset
 from .programs.communicator.comm import Comm as Comm
+from .programs.communicator.stream import Request as Request
 from .programs.launch import launch as launch
 from .programs.world import World as World
 from .ranks.pool import close as close
+from .ranks.remarks import LowPrecision as LowPrecision
+from .ranks.remarks import NotFinite as NotFinite
+from .ranks.remarks import Overflow as Overflow
+from .ranks.remarks import ThreadEnded as ThreadEnded
+from .ranks.remarks import WrappedAround as WrappedAround
 from .runs.result import Run as Run
 from .runs.run import run as run
 from .timing import bench as bench
@@ -69,6 +76,7 @@ from .timing.curves import curves as curves
 from .timing.measuring import measure as measure
 from .timing.nccl import A100 as A100
 from .timing.nccl import read_nccl as read_nccl
+from .trace.events import Event as Event
 from .trace.trace import Trace as Trace
 from .trace.trace import load as load
 from .training import buckets as buckets
@@ -118,6 +126,7 @@ from .views import timeline as timeline
 from .views import ulp_map as ulp_map
 from .views import wait_graph as wait_graph
 from .views import wall as wall
+from .views.player.player import Player as Player
 from .wires.network import Network as Network
 
 __version__: str

@@ -4,7 +4,7 @@
     mpi/   ranks started by mpiexec, srun or ipyparallel
 
 The two that the library itself needs are in `ranks/pipe_backend.py` and `runs/virtual_backend.py`. A transport of your
-own subclasses `Backend` and `Wire`; see "Add a wire" in CONTRIBUTING.md.
+own subclasses `Backend` and `Wire`; see "Add a wire" in docs/extending.md.
 """
 
 from ..ranks.backend import Backend, Links

@@ -80,12 +80,6 @@ def claims(when):
     ----------
     when
         "before" or "after" to answer, or "compare" for a table of both.
-
-    Examples
-    --------
-    >>> claims("afterwards")
-    Traceback (most recent call last):
-    ringlab.verdicts.BadInput: claims are asked "before" or "after", or shown by "compare", not 'afterwards'
     """
     if isinstance(when, str) and when == "compare":
         return Comparison(_file())

@@ -31,11 +31,21 @@ Listener = Callable[[Any], None]
 
 @dataclass(frozen=True)
 class Links:
-    """What connects the ranks of one group."""
+    """What connects the ranks of one group.
 
-    ends: Sequence[Sequence[Any]] = ()  # per rank, the sockets or files whose descriptors it receives
-    about: Any = None  # plain data that every rank receives
-    shared: Any = None  # stays in the caller, which calls its `close` when the group ends
+    Attributes
+    ----------
+    ends
+        For each rank, the sockets or files whose descriptors it receives.
+    about
+        Plain data that every rank receives.
+    shared
+        An object that stays in the caller, which calls its `close` when the group ends.
+    """
+
+    ends: Sequence[Sequence[Any]] = ()
+    about: Any = None
+    shared: Any = None
 
 
 class Backend:

@@ -12,23 +12,23 @@ class NumberWarning(RuntimeWarning):
 
 
 class NotFinite(NumberWarning):
-    """An input holds NaN or infinity."""
+    """An input or a result contains NaN or infinity."""
 
 
 class Overflow(NumberWarning):
-    """A sum was too large for its float format."""
+    """A sum is too large for its floating-point format."""
 
 
 class WrappedAround(NumberWarning):
-    """A sum was too large for its integer format and started again at the other end."""
+    """An integer sum is too large for its dtype, and wrapped around."""
 
 
 class LowPrecision(NumberWarning):
-    """A sum is formed in a float format in which it soon stops growing."""
+    """Partial sums are rounded to a low-precision format, in the accumulator or on the wire."""
 
 
 class ThreadEnded(RuntimeWarning):
-    """A thread of a rank has raised an exception that nobody caught: what it had still to do is not done."""
+    """A thread on a rank ended with an uncaught exception."""
 
 
 CATEGORIES = {

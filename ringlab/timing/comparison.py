@@ -48,7 +48,14 @@ class Row(NamedTuple):
 
 @suggests(TABLE_NAMES)
 class Comparison:
-    """What `compare` returns: `rows`, a text table, `fastest` (a name) and `figure()`."""
+    """The costs of several all-reduces on one network. It prints as a table, and `result["ring"]` gives one row.
+
+    Attributes
+    ----------
+    rows
+        One row per algorithm, with `algorithm`, `rounds`, `critical_bytes`, `port_bytes` and `seconds`. Its `latency`
+        and `transfer` are the seconds if bytes or messages were free, and `measured` the real time, or None.
+    """
 
     def __init__(self, rows, nbytes, network, ranks):
         self.rows, self.nbytes, self.network, self.ranks = tuple(rows), nbytes, network, ranks

@@ -121,6 +121,11 @@ def seconds(
 ):
     """The time of `algorithm` on `p` ranks with `nbytes` each and identical links. See `cost` for the arguments.
 
+    >>> round(seconds("ring", 64, 100e6, alpha=5e-6, beta=1 / 10e9), 4)
+    0.0203
+
+    Fractions give an exact result:
+
     >>> seconds("ring", 8, 640_000, Fraction(1, 10**6), Fraction(1, 10**10))
     Fraction(63, 500000)
     """

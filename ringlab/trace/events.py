@@ -24,17 +24,38 @@ _attributes = vars(_Labelled)["__dict__"].__get__
 
 
 class Event(_Labelled):
-    """One message, seen by its sender ("send") or its receiver ("recv").
+    """One send or receive in a trace. A message has an event on its sender, and another on its receiver.
 
-    chunks: which chunks it carries.  terms[i]: whose gradients are in chunks[i], a sorted tuple of ranks, one
-    repeated when counted twice; None for the whole field when the probe does not know.  nbytes: bytes of array data.
-    round: the message's start when every message takes one unit of time.  line: the source line that acted.
-    start, end: seconds since the call began (virtual seconds on the virtual wire).
+    An event is a named tuple of the ten fields from `rank` to `end`. The rest are attributes only, for the trace of a
+    program that `rl.launch` ran.
 
-    In the trace of a program: collective, number: the name of its collective and that one's position in its group, or
-    "" and 0 for a point-to-point message.  group: the world ranks of its group.  tag: the tag given to `send`.
-    call: the index of its collective in `trace.collectives`, or None. These five are attributes only, so an event still
-    unpacks into its ten fields. There `line` also has the attributes `file` and `function`.
+    Attributes
+    ----------
+    rank
+        The rank that sent or received.
+    kind
+        "send" or "recv".
+    peer
+        The other rank.
+    chunks
+        The numbers of the chunks in the message.
+    terms
+        For each of these chunks, a sorted tuple of the ranks whose inputs it holds. A rank that is counted twice
+        appears twice. None if this is not known.
+    nbytes
+        The bytes of array data in the message.
+    round
+        The round, from 0: when the message would start if every message took one unit of time.
+    line
+        The number of the source line that acted. In a program, it also has the attributes `file` and `function`.
+    start, end
+        Seconds since the call began. They are simulated on the virtual wire.
+    collective, number
+        The name of the event's collective and its position in its group, or "" and 0 for a point-to-point message.
+    call
+        The index of that collective in `trace.collectives`, or None.
+    group, tag
+        The world ranks of the group, and the tag given to `send`.
     """
 
     collective: str = ""

@@ -35,12 +35,18 @@ SHOWN_LINES = 4
 
 
 class RinglabError(Exception):
-    """A verdict: `lines` are shown, `details` wait in `full()`.
+    """The base class of ringlab's errors. Read its attributes rather than its message, whose wording may change.
 
-    Fields where they apply, else None: `rank` (who), `peer` (the other rank), `round`, `seconds` (how long the
-    call had run), `waiting` (tuple of (rank, peer, chunk) that were blocked when it happened). `frames` has
-    (file, line, function) of the calls in which a rank raised or stalled, outermost first. `reason` identifies some
-    causes, also if they were raised on a rank. Read these fields rather than the message, whose wording may change.
+    Attributes
+    ----------
+    rank, peer, round
+        The rank that failed, the other rank involved, and the round. Each is None if it does not apply.
+    seconds
+        How long the call had run, or None.
+    waiting
+        (rank, peer, chunk) for each rank that was blocked.
+    frames
+        (file, line, function) for the calls in which a rank raised or stalled, outermost first.
     """
 
     verdict = "ERROR"
@@ -64,13 +70,13 @@ class RinglabError(Exception):
         return reason_of(self)
 
     def full(self):
-        """All lines, as text: what was shown, what did not fit, and the details."""
+        """Return the whole message as text, with details such as a rank's traceback."""
         took = [f"after {self.seconds:.3f} s"] if self.seconds is not None else []
         return "\n".join([f"{self.verdict}: {self.lines[0]}", *self.lines[1:], *took, *self.details])
 
     @functools.cached_property
     def trace(self):
-        """The Trace of the run that it ended, up to where each rank stopped, for `rl.show`; None when there is none."""
+        """The `Trace` of the run up to the failure, for `rl.show`, or None if there is none."""
         return self.recorded() if self.recorded else None
 
     def _render_traceback_(self):
@@ -94,7 +100,7 @@ class Mismatch(RinglabError):
 
 
 class WrongResult(RinglabError):
-    """An algorithm ended, but what it returned is no array; also the verdict of a run whose sum is wrong."""
+    """An algorithm returned something other than its chunks. `run.verdict` is one too, if the sum is wrong."""
 
     verdict = "WRONG_RESULT"
 
@@ -118,11 +124,20 @@ class RankKilled(RinglabError):
 
 
 class Deadlock(RinglabError):
-    """No rank can move: a cycle of waits, or a wait for a rank that has finished.
+    """Ranks wait for each other in a cycle, or for a rank that has finished. `rl.wait_graph` draws the waits.
 
-    cycle: (rank, peer) pairs, each rank waiting for the next.  waits: a `waits.Wait` for every rank that is
-    stuck, in the cycle or behind it.  done: the ranks that had finished.  shut: None, or (rank, why) of a rank whose
-    message the network does not let through.  programs: per rank its events, where a virtual wire found it.
+    Attributes
+    ----------
+    cycle
+        (rank, peer) pairs, in which each rank waits for the next.
+    waits
+        What each blocked rank waits for, whether it is in the cycle or behind it.
+    done
+        The ranks that had finished.
+    shut
+        (rank, reason) if the network does not deliver that rank's message. Otherwise None.
+    programs
+        The events of each rank, if the deadlock was found on the virtual wire.
     """
 
     verdict = "DEADLOCK"
@@ -134,7 +149,7 @@ class Deadlock(RinglabError):
 
 
 class Stall(RinglabError):
-    """A rank that others wait for showed no event for the whole timeout."""
+    """A rank made no progress for `timeout` seconds, or the run passed its `deadline`."""
 
     verdict = "STALL"
 
@@ -152,7 +167,7 @@ class NoResource(RinglabError):
 
 
 class StartupFailed(RinglabError):
-    """A rank did not come up."""
+    """A worker process died or made no progress while it was starting."""
 
     verdict = "STARTUP_FAILED"
 
@@ -170,7 +185,7 @@ class BadCheckpoint(RinglabError):
 
 
 class Interrupted(KeyboardInterrupt):
-    """The interrupt button: the call was given up, the ranks were replaced."""
+    """You interrupted the call. This is a `KeyboardInterrupt`, and not a `RinglabError`."""
 
     verdict = "INTERRUPTED"
 

@@ -59,15 +59,15 @@ class Messages(Protocol):
     """Tagged messages of one rank, in order for each pair of ranks."""
 
     def send(self, value: Any, dst: int, tag: int = 0) -> None:
-        """Send plain data to rank `dst` without waiting for it; a copy has been taken, or the value is lent."""
+        """Send plain data to rank `dst` without waiting. Copy it, unless `use` allows keeping a view."""
 
     def recv(self, src: int) -> tuple[Any, int]:
-        """(value, tag) of the next message from rank `src`; waits for ever, since the kernel ends what cannot come."""
+        """Wait for the next message from rank `src`, and return (value, tag). The caller handles timeouts."""
 
 
 @runtime_checkable
 class Wire(Messages, Protocol):
-    """One rank's part of what joins processes. It lives as long as its rank, and carries one call after the other.
+    """One rank's end of a transport. It lives as long as its rank, and serves one call after another.
 
     A subclass needs only `rank`, `send` and `recv`: the other members have defaults for a wire that always copies.
     """
@@ -80,11 +80,11 @@ class Wire(Messages, Protocol):
     tamper: Callable[[list], list] | None = None  # applied once, to the buffers of the next frame: a fault
 
     def begin(self, call: int, ranks: int = 1) -> None:
-        """Start call number `call`, on `ranks` ranks; what is left of earlier ones is dropped."""
+        """Start call number `call`, on `ranks` ranks, and drop any messages left from earlier calls."""
         return
 
     def end(self) -> None:
-        """The call is over and has been answered: release memory that an idle rank does not need."""
+        """Release the memory that an idle rank does not need. This is called after each call has been answered."""
         return
 
     def use(self, transfer: Transfer, arrays: Any = ()) -> None:
@@ -111,22 +111,22 @@ class Wire(Messages, Protocol):
         return
 
     def settle(self, waiting: Callable[[int, int], None]) -> bool:
-        """Return when all that was lent has been read: whether there was a wait, told by `waiting(dst, number)`."""
+        """Wait until all lent data has been read, calling `waiting(dst, number)` first. Return whether it waited."""
         return False
 
     def recall(self) -> list[int]:
-        """After an exception, end the loans without waiting; the peers that may still read the program's arrays.
+        """After an exception, end the loans without waiting. Return the peers that may still read the arrays.
 
         A wire whose `use(COPY)` copies what it has lent needs nothing here.
         """
         return []
 
     def empty(self, shape: Any, dtype: Any) -> Any:
-        """A new array, not initialised, where messages are best sent from."""
+        """Return an uninitialized array, in the memory from which this wire sends fastest."""
         return np.empty(shape, dtype)
 
     def flush(self, seconds: float | None = None) -> None:
-        """Return when the system has all that was sent, or after `seconds` per peer."""
+        """Wait until the operating system has taken all that was sent, for at most `seconds` per peer."""
         return
 
     def close(self) -> None:

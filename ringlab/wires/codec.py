@@ -46,7 +46,7 @@ class NotPlain(TypeError):
 
 
 def encode(value):
-    """(header bytes, list of buffers) of a plain value; NotPlain, a TypeError, names what is not plain.
+    """Return a plain value as (header bytes, list of buffers). Anything else raises NotPlain, a TypeError.
 
     >>> header, buffers = encode(np.arange(3.0))
     >>> header, [len(b) for b in buffers]
@@ -79,7 +79,7 @@ def shapes(header):
 
 
 def decode(header, payload):
-    """The value of `encode`'s header and its joined buffers (any writable or read-only buffer)."""
+    """Undo `encode`, given its header and its buffers joined into one, which may be read-only."""
     kind, text = header[:1], header[1:]
     if kind == b"a":
         return _array(payload, 0, *_parse(text))

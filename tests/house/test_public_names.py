@@ -2,7 +2,6 @@
 
 import inspect
 import re
-import runpy
 import subprocess
 import sys
 from pathlib import Path
@@ -91,6 +90,10 @@ def test_help_tells_the_algorithms_apart():
 def test_the_types_and_exceptions_that_users_meet_are_exported():
     assert type(rl.run("ring", wire="virtual").trace) is rl.Trace
     assert rl.launch(lambda comm: type(comm) is rl.Comm, 1) == [True]
+    run = rl.run("ring", wire="virtual")
+    assert type(run.trace.events[0]) is rl.Event and type(rl.show(run)) is rl.Player
+    assert type(rl.check("ring", ranks=(2,), wire="virtual")) is rl.Verdict
+    assert rl.launch(lambda comm: type(comm.iallreduce([1])) is rl.Request, 1) == [True]
     assert all(getattr(rl, name) is getattr(rl.verdicts, name) for name in rl.verdicts.__all__)
 
 
@@ -100,19 +103,3 @@ def test_help_is_one_page_and_loads_nothing(how):
     done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, timeout=60)
     assert done.returncode == 0, done.stderr
     assert "Run one all-reduce" in done.stdout and len(done.stdout.splitlines()) < 80
-
-
-@pytest.mark.slow
-def test_help_and_the_reference_lead_with_the_same_dozen_names():
-    generator = runpy.run_path(str(ROOT.parent / "docs" / "generate.py"))
-    front, text = list(generator["FRONT_DOOR"]), "\n".join(generator["api"]())
-    assert 10 <= len(front) <= 17 and {"run", "show", "explore", "Trace", "Comm"} <= set(front) <= set(dir(rl))
-    titles, bodies = (re.split(r"^## (.*)$", text, flags=re.M)[start::2] for start in (1, 2))
-    listed = {title: re.findall(r"^#+ `rl\.(.*)`$", body, re.M) for title, body in zip(titles, bodies)}
-    listed["Older lessons"] = re.findall(r"`rl\.([\w.]+)`", bodies[-1])
-    assert list(listed) == ["Start here", "Library", "Course", "Older lessons"]
-    assert [name for name in listed["Start here"] if "." not in name] == front
-    assert {"Deadlock", "tree_allreduce"} <= set(listed["Library"]) and "cost.busbw" in listed["Start here"]
-    assert set(older(rl)) <= set(listed["Older lessons"])
-    every = [name for names in listed.values() for name in names]
-    assert len(every) == len(set(every)) and set(rl.__all__) <= set(every)

@@ -100,7 +100,7 @@ def check(
     --------
     ::
 
-        rl.check(my_ring, at_most="ring")
+        print(rl.check(rl.ring_allreduce, at_most="ring"))
     """
     if check_op(op) != "sum" and given.choice("what", what, (*WHATS, *CARDS)) not in (*REDUCTIONS, op):
         raise BadInput(f"op={op!r} does not go with what={given.shown(what)}", "leave one of them out")

@@ -26,17 +26,36 @@ class Milestones(NamedTuple):
 
 
 class Verdict:
-    """The judgement of one function; true when it passed.
+    """The result of `rl.check`. It is true if the function passed, and prints as a report.
 
-    passed: bool.  verdict: None, or what kind of wrong: WRONG_RESULT, DEADLOCK, EXCEPTION, EXITED, KILLED, STALL, as in
-    `ringlab.verdicts`, or NOT_WRITTEN, UNREAD (messages that nobody received), OVER_BOUND (right, but above `at_most`).
-    family: the kind of mistake, a key of `judge.words.FAMILIES`.  ranks: the number of ranks at which it shows.
-    rank, round, chunk: where it goes wrong first.  milestones, credit: how far it came.  grades: dict number of ranks
-    to Grade, when the result is right.  notes: what to know about code that passes.  trace: the run up to the wrong
-    step, for `rl.show`.  run: the run with numbers that went wrong, if it ended.  error: the error that says the same,
-    for `rl.wait_graph` say.  `hint` says where to look, asked again what is wrong there, and then how to fix it.
-    borrowed: names of our own algorithms that did the sending, when the function called one: somebody who grades it
-    wants to know.  confirmed: for adapted homework, whether real Gloo or MPI agreed; None if it was not run there.
+    Attributes
+    ----------
+    passed
+        Whether the function passed.
+    verdict
+        None if it passed. Otherwise "WRONG_RESULT", "NOT_WRITTEN", "UNREAD" (some messages were never received),
+        "OVER_BOUND" (correct, but above `at_most`), or the label of an error, such as "DEADLOCK" or "EXCEPTION".
+    ranks
+        The number of ranks at which the mistake shows.
+    rank, round, chunk
+        Where it first goes wrong, or None.
+    notes
+        Remarks on code that passes.
+    borrowed
+        The names of ringlab's own algorithms that did the sending, if the function called any.
+    confirmed
+        For PyTorch or mpi4py homework, whether real Gloo or MPI agreed. None if it was not run there.
+    trace
+        The run up to the wrong step. `rl.show(verdict)` animates it.
+    run, error
+        The `Run` that went wrong, if it finished, and the matching `RinglabError`. Either may be None.
+
+    Examples
+    --------
+    >>> from ringlab import check
+    >>> verdict = check("star", at_most="ring", wire="virtual")
+    >>> verdict.passed, verdict.verdict, verdict.credit
+    (False, 'OVER_BOUND', 0.75)
     """
 
     def __init__(self, *, name, milestones, finding=None, ranks=None, lines=(), details=(), grades=None, notes=(),
@@ -80,12 +99,16 @@ class Verdict:
             display({"text/html": replay(self.trace, self.round)}, raw=True)
 
     def full(self):
-        """All that is known, as text: the lines shown, and those of an exception or of a wait."""
+        """Return the report as text, with the details of any exception or deadlock."""
         return "\n".join([repr(self), *self.details])
 
     @property
     def credit(self):
-        """From 0 to 1: 1 when it passed, else by the milestones; at most RIGHT_BUT_DEAR when it costs too much."""
+        """The partial credit, from 0 to 1.
+
+        A pass earns 1. Otherwise an all-reduce earns up to a third each for its additions, its copies and the numbers
+        of ranks at which it is right. A correct one that exceeds `at_most` earns 0.75.
+        """
         if self.passed:
             return 1.0
         return min(self.milestones.credit, RIGHT_BUT_DEAR if self.verdict == "OVER_BOUND" else 1.0)
@@ -101,14 +124,14 @@ class Verdict:
 
     @property
     def hint(self):
-        """Where to look; asked again, what is wrong there as well; asked once more, how to fix it, too."""
+        """The hints so far. Each use adds the next one: where to look, what is wrong there, and how to fix it."""
         if self.passed:
             return Hint("It passed: nothing to fix.")
         self.tell(self._asked + 1)
         return Hint("\n".join(self.told))
 
     def to_dict(self):
-        """Plain data, without spending a hint."""
+        """Return the result as plain data, including all the hints."""
         return {
             "function": self.name,
             "passed": self.passed,
