@@ -1,18 +1,36 @@
-"""Save the README's three animations in docs/images: python docs/animations.py. It needs the media extra."""
+"""Redraw the pictures in docs/images from the pages' own code: python docs/animations.py. It needs the media extra.
+
+The explorer's picture is a screenshot, and is left alone.
+"""
 
 from pathlib import Path
 
-import ringlab as rl
+from _site.live import figures
+from PIL import Image, ImageSequence
 
+DOCS = Path(__file__).parent
 WIDTH = 880  # pixels, about the width of a README on GitHub
 
+
+def open_on_last_frame(path: Path) -> None:
+    """Move a looping GIF's last frame to the front, for previews that show only the first."""
+    with Image.open(path) as gif:
+        frames = [frame.copy() for frame in ImageSequence.Iterator(gif)]
+    frames.insert(0, frames.pop())
+    durations = [frame.info["duration"] for frame in frames]
+    frames[0].save(path, save_all=True, append_images=frames[1:], duration=durations, loop=0, optimize=True)
+
+
 if __name__ == "__main__":
-    figures = {
-        "player": rl.show(rl.run("ring")),
-        "cost": rl.curves(rl.Network(alpha=50e-6, beta=1 / 10e9), nbytes=12e6, view="rounds"),
-        "drift": rl.show_drift(view="rounding"),
-    }
-    for name, figure in figures.items():
-        path = Path(__file__).with_name("images") / f"{name}.gif"
-        figure.save(path, width=WIDTH)
+    pictures = {}
+    for page in sorted(DOCS.glob("*.md")):
+        for image, figure in figures(page.read_text(encoding="utf-8")):
+            pictures[DOCS / image["image"]] = figure
+    for path, figure in pictures.items():
+        if path.suffix == ".gif":
+            figure.save(path, width=WIDTH)
+        elif path.suffix == ".svg":
+            figure.save(path)
+        if path.name == "cost.gif":  # it starts without any bars
+            open_on_last_frame(path)
         print(f"{path}: {path.stat().st_size:,} bytes")

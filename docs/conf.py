@@ -1,15 +1,25 @@
 """Sphinx settings: sphinx-build docs build/docs. The site, including search and formulas, needs no network."""
 
+import sys
+from pathlib import Path
 from typing import Any
 
 from docutils import nodes
 from latex2mathml.converter import convert
 
+sys.path.insert(0, str(Path(__file__).parent))
+
 project = html_title = "ringlab"
 html_theme = "furo"
 html_show_copyright = False
 html_math_renderer = "mathml"
-extensions = ["myst_parser"]
+html_static_path = ["_site/static"]
+html_css_files = ["manual.css"]
+html_js_files = ["figures.js"]
+html_copy_source = False
+templates_path = ["_site/templates"]
+smartquotes = False  # curly quotes and dashes would break strings and flags that are copied
+extensions = ["myst_parser", "_site.live", "_site.navigation"]
 myst_enable_extensions = ["dollarmath"]
 myst_heading_anchors = 4
 
@@ -19,11 +29,5 @@ def visit_math(writer: Any, node: Any) -> None:
     raise nodes.SkipNode
 
 
-def link_changelog(app: object, page: str, source: list[str]) -> None:
-    """The changelog lies outside this folder, so the site offers it as a file."""
-    source[0] = source[0].replace("](../CHANGELOG.md)", "](path:../CHANGELOG.md)")
-
-
 def setup(app: Any) -> None:
-    app.connect("source-read", link_changelog)
     app.add_html_math_renderer("mathml", (visit_math, None), (visit_math, None))

@@ -30,7 +30,7 @@ jobs:
         with:
           version: "1.9.38"
       # The manual and the deck come first: the book links to them if they are there.
-      - run: sphinx-build -d build/doctrees docs build/site/manual
+      - run: sphinx-build -d build/doctrees docs build/site/manual -A book=../index.html
       - run: python lecture/build.py -o build/site/lecture
       - run: >-
           ringlab export --colab "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" -o build/colab --book build/site

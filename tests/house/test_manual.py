@@ -1,21 +1,24 @@
-"""The manual's links resolve, its examples run, and its references match the code."""
+"""The manual's links resolve, and its examples print what the pages show."""
 
 import ast
+import json
 import os
 import re
-import runpy
 import subprocess
 import sys
 from importlib.util import find_spec
 from pathlib import Path
 
+import manual_blocks
 import pytest
 
 import ringlab as rl
 
 ROOT = Path(__file__).resolve().parents[2]
 DOCS = ROOT / "docs"
-PAGES = [*ROOT.glob("*.md"), *sorted(DOCS.glob("*.md")), ROOT / "notebooks" / "claims.md"]
+GUIDES = sorted([*ROOT.glob("*.md"), *DOCS.glob("*.md")])
+PAGES = [*GUIDES, *sorted(DOCS.glob("api/*.md")), ROOT / "notebooks" / "claims.md"]
+SITE_ONLY = {DOCS / name for name in ("index.md", "changelog.md", "contributing.md")}
 
 
 def read(path):
@@ -26,9 +29,8 @@ def prose(page):
     return re.sub(r"^ *```.*?^ *```", "", read(page), flags=re.S | re.M)
 
 
-def examples(page):
-    blocks = re.findall(r"(<!-- not run -->\s*)?^```python\n(.*?)^```", read(page), re.S | re.M)
-    return "\n".join(code for skipped, code in blocks if not skipped)
+def page_id(page):
+    return page.relative_to(ROOT).as_posix()
 
 
 def require(module):
@@ -41,7 +43,7 @@ def python(*arguments, cwd):
     assert done.returncode == 0, done.stdout[-2000:] + done.stderr[-4000:]
 
 
-@pytest.mark.parametrize("page", sorted(PAGES), ids=lambda page: page.name)
+@pytest.mark.parametrize("page", PAGES, ids=page_id)
 def test_links_and_paths_exist(page):
     for file, anchor in re.findall(r"\]\((?!https?:)([^)#]*)#?([^)]*)\)", re.sub(r"`[^`\n]*`", "", prose(page))):
         target = page.parent / file if file else page
@@ -49,21 +51,39 @@ def test_links_and_paths_exist(page):
         if anchor:
             headings = re.findall(r"^#+ (.*)", prose(target), re.M)
             anchors = [re.sub(r"[^\w -]", "", text.lower()).replace(" ", "-") for text in headings]
-            assert anchor in {*anchors, *(f"{one}-1" for one in anchors if anchors.count(one) > 1)}
+            assert anchor in {*anchors, *(f"{one}-1" for one in anchors if anchors.count(one) > 1)}, (file, anchor)
     for path in re.findall(r"`((?:ringlab|tests|docs|cluster)/[\w/.-]+)`", prose(page)):
         assert (ROOT / path).exists() or path.endswith("/mine.py"), path
 
 
-def test_the_readme_links_every_lesson_and_page():
-    linked = {ROOT / target for target in re.findall(r"\]\(([^)#]+)", read(ROOT / "README.md"))}
-    assert {*ROOT.glob("notebooks/[0-9]*.ipynb"), *DOCS.glob("*.md")} - linked == set()
+def links_of(page):
+    return {(page.parent / target).resolve() for target in re.findall(r"\]\(([^)#]+)", read(page))}
 
 
-def test_every_public_name_and_exception_is_documented():
-    api, errors = read(DOCS / "api.md"), read(DOCS / "errors.md")
-    older = api.partition("\n## Older lessons")[2]
-    assert [name for name in rl.__all__ if f"# `rl.{name}`" not in api and f"`rl.{name}`" not in older] == []
-    assert [name for name in rl.verdicts.__all__ if f"`{name}`" not in errors] == []
+def test_the_readme_links_every_page_and_the_lessons_page_every_lesson():
+    assert set(DOCS.glob("*.md")) - SITE_ONLY - links_of(ROOT / "README.md") == set()
+    assert set(ROOT.glob("notebooks/[0-9]*.ipynb")) - links_of(DOCS / "lessons.md") == set()
+
+
+def test_the_pages_that_the_source_and_the_lessons_name_exist():
+    sources = [ROOT / "lab.py", *ROOT.glob("ringlab/**/*.py"), *ROOT.glob("lecture/*.py"), *ROOT.glob("notebooks/*.*")]
+    named = {page for path in sources for page in re.findall(r"\bdocs/[\w/-]+\.md", read(path))}
+    assert "docs/api.md" in named
+    assert [page for page in named if not (ROOT / page).exists()] == []
+
+
+def test_every_exception_and_warning_is_explained():
+    errors = read(DOCS / "errors.md")
+    warnings = ["LowPrecision", "NotFinite", "Overflow", "ThreadEnded", "WrappedAround"]
+    assert all(issubclass(getattr(rl, name), RuntimeWarning) for name in warnings)
+    assert [name for name in (*rl.verdicts.__all__, *warnings) if f"`{name}`" not in errors] == []
+
+
+@pytest.mark.slow
+def test_the_stated_size_of_a_trace_is_that_of_the_file(tmp_path):
+    stated = re.search(r"ring on 64 ranks takes ([\d.]+) MB", read(DOCS / "formats.md"))[1]
+    rl.run("ring", ranks=64, wire="virtual").trace.save(tmp_path / "ring.json")
+    assert (tmp_path / "ring.json").stat().st_size == pytest.approx(float(stated) * 1e6, rel=0.02)
 
 
 @pytest.mark.slow
@@ -72,18 +92,13 @@ def test_every_module_has_a_docstring():
 
 
 @pytest.mark.slow
-def test_the_generated_references_are_current():
-    pages = runpy.run_path(str(DOCS / "generate.py"))["pages"]()
-    assert [page.name for page, text in pages.items() if read(page) != text] == [], "run python docs/generate.py"
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("page", sorted(filter(examples, PAGES[:-1])), ids=lambda page: page.name)
-def test_the_examples_run(page, tmp_path):
-    if "import torch" in examples(page):
+@pytest.mark.parametrize("page", list(filter(manual_blocks.blocks, GUIDES)), ids=page_id)
+def test_the_examples_print_what_the_page_shows(page, tmp_path):
+    codes, shown = zip(*manual_blocks.blocks(page))
+    if "import torch" in "".join(codes):
         require("torch")
-    (tmp_path / "example.py").write_text(examples(page), encoding="utf-8")
-    python("example.py", cwd=tmp_path)
+    python(manual_blocks.__file__, page, "printed.json", cwd=tmp_path)
+    assert json.loads(read(tmp_path / "printed.json")) == list(shown)
 
 
 @pytest.mark.slow
@@ -91,5 +106,7 @@ def test_the_site_builds_without_warnings_and_loads_nothing_remote(tmp_path):
     require("sphinx")
     python("-m", "sphinx", "-q", "-W", DOCS, tmp_path, cwd=ROOT)
     assert '"deadlock"' in read(tmp_path / "searchindex.js")
-    for page in tmp_path.glob("*.html"):
+    for page in tmp_path.rglob("*.html"):
         assert not re.search(r'<(script|link|img)[^>]*="https?:', read(page)), page.name
+    assert "<code" in read(tmp_path / "cli.html") and "–wire" not in read(tmp_path / "cli.html")
+    assert "“virtual”" not in read(tmp_path / "api" / "runs.html")

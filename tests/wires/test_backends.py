@@ -1,4 +1,4 @@
-"""Backends: a transport from outside the package, written as CONTRIBUTING.md says, and how they are loaded."""
+"""Backends: a transport from outside the package, written as docs/extending.md says, and how they are loaded."""
 
 import os
 import re
@@ -11,7 +11,7 @@ import pytest
 import ringlab as rl
 from ringlab.verdicts import BadInput, Deadlock, RankExited, RankKilled
 
-GUIDE = (Path(__file__).parents[2] / "CONTRIBUTING.md").read_text(encoding="utf-8")
+GUIDE = (Path(__file__).parents[2] / "docs" / "extending.md").read_text(encoding="utf-8")
 EXAMPLE = re.search(r"## Add a wire\n.*?```python\n(.*?)```", GUIDE, re.DOTALL)[1]
 # The optional parts, from the guide's table.
 MORE = """

@@ -1,0 +1,1 @@
+"""Sphinx extensions, templates and scripts of the built manual."""
