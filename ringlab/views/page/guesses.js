@@ -121,7 +121,9 @@ export function ask(main) {
     waiting.set(number, (told.typed ? withField : withButtons)(place, told, say));
     questions.push(told.question);
     const before = recall(told.question);
-    if (before !== null && (told.typed || told.labels.includes(before))) answer(number, before);
+    if (before === null || !(told.typed || told.labels.includes(before))) continue;
+    place.querySelector("[role=status]").setAttribute("aria-live", "off"); // an earlier visit's guess is no news
+    answer(number, before);
   }
 
   const again = document.getElementById("again"); // for the next reader at the same machine

@@ -109,13 +109,14 @@ function barOf({ settings, states, start }, choose) {
 export function mountGuided(host, { layout, questions, parts }, { style }) {
   const slots = [];
   let shown = []; // for each slot, the index of its part
+  let loaded = false; // screen readers are told of changes only
 
   function show({ contents, why, code, spoken }) {
     contents.forEach((part, i) => part === shown[i] || slots[i](parts[part])); // the same run keeps its place
     shown = contents;
     explanation.firstChild.textContent = parts[why];
     tellCode({ code }, "code");
-    tellCode({ spoken }, "spoken");
+    if (loaded) tellCode({ spoken }, "spoken");
   }
 
   function ask(index) {
@@ -144,4 +145,5 @@ export function mountGuided(host, { layout, questions, parts }, { style }) {
   root.append(html("style", {}, style, STYLE), div("ringlab-explorer", ...rows, code), html("slot", {}));
   const tellCode = renderWidget(explorer, code, { code: "", spoken: "", shown: false });
   ask(0);
+  loaded = true;
 }

@@ -24,7 +24,7 @@ export function project(main, { open, readFrom }) {
   const where = bar.querySelector("span");
   const isFigure = (node) => node.matches(".outputs > *") && node.querySelector("img, script, [data-recording]");
   // A cell's outputs are one step, unless there are figures among them: each needs the whole window.
-  const steps = [...main.querySelectorAll(":scope > .text, :scope > .code > :not(.gate, .imports)")].flatMap((node) =>
+  const steps = [...main.querySelectorAll(":scope > .text, :scope > .code > :not(.gate, .imports, .folded)")].flatMap((node) =>
     [...node.children].some(isFigure) ? [...node.children] : [node],
   );
   const figures = steps.filter(isFigure);

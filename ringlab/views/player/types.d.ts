@@ -107,6 +107,7 @@ export interface Run {
   counters?: [rounds: number, messages: number, bytes: number];
   missing?: number;
   wrong?: string; // what Python says of a result that is wrong
+  held?: string; // such as "a rounded sum", if the ranks do not end with the exact result
   byLanding?: Move[];
   span?: number;
 }

@@ -67,7 +67,7 @@ export function mountWalk(host, { frames, start, zoom, table, phone }) {
       for (const line of all("[data-small]")) line.setAttribute("transform", line.getAttribute("data-small"));
       for (const name of all("[data-magnified]")) name.textContent = name.getAttribute("data-magnified");
     }
-    show(now, !timer);
+    show(now, false);
   }
 
   function show(rank, aloud = true) {

@@ -10,6 +10,7 @@ export const grouped = (n) => String(n).replace(/\B(?=(\d{3})+$)/g, ",");
 /** @type {(n: number, word: string) => string} */
 export const plural = (n, word) => `${grouped(n)} ${word}${n === 1 ? "" : "s"}`;
 const often = (n) => (n === 2 ? "twice" : `${n} times`);
+const heldText = (run) => run.held ?? `the ${run.op}`;
 const listed = (items) => [items.slice(0, -1).join(", "), items.at(-1)].filter((x) => x !== "").join(" and ");
 
 // Microseconds, in the unit that suits them.
@@ -109,7 +110,7 @@ export function phaseCaption(run, { stop, done }) {
   if (sum && sum.length <= 18) return [sum, `${chunkName(run, run.failure.chunk)} on rank ${blamed.dst}`];
   if (kind === "start") return succeeded(run) ? ["all-reduce", `goal: the ${run.op} on every rank`] : ["", ""];
   if (kind === "turn") return [phaseOf(run, t), "finished"];
-  if (kind === "done" && succeeded(run)) return ["all-reduce", `every rank has the ${run.op}`];
+  if (kind === "done" && succeeded(run)) return ["all-reduce", `every rank has ${heldText(run)}`];
   if (kind !== "round" || !phaseOf(run, t)) return ["", ""];
   return [phaseOf(run, t), `receivers ${run.phases[t] === "c" ? "overwrite" : adds(run) ? "add" : "compare"}`];
 }
@@ -331,7 +332,7 @@ function narrateDone(run) {
   const [{ nbytes }] = run.moves;
   const each = run.moves.every((m) => m.nbytes === nbytes) ? ` × ${grouped(nbytes)} =` : ",";
   const total = `${plural(run.moves.length, "message")}${each} ${plural(bytes, "byte")}`;
-  const head = succeeded(run) ? `All-reduce complete: every rank holds the ${run.op}. In total` : "Done:";
+  const head = succeeded(run) ? `All-reduce complete: every rank holds ${heldText(run)}. In total` : "Done:";
   return `${head} ${total}.${traffic(run, bytes)}${run.known ? outcome(run) : ""}`;
 }
 

@@ -42,7 +42,7 @@ function slider(data, key, change) {
   return { node: html("label", { class: "slider" }, shown, input), show };
 }
 
-function playChart(data, { title, subtitle, stage, picture, paint, slide, caption, controls }) {
+function playChart(data, { title, subtitle, stage, picture, paint, slide, say, controls }) {
   const { against, alpha, rate, p, size } = data;
   const view = { data, state: { against, alpha, rate, p, size }, before: null };
   const [[along, fixed], stops] = [keysOf(view.state), stopsOf(data, view.state)];
@@ -55,10 +55,11 @@ function playChart(data, { title, subtitle, stage, picture, paint, slide, captio
     scene = chartScene(view, range, width);
     const [x, y] = scene.selected;
     const anchor = x < 60 ? "start" : x > SPAN - 60 ? "end" : "middle";
+    const isLowest = data.compare && costOf(data, view.state).total <= costOf(data, view.state, 1).total;
     const hint = {
       kind: "text",
       x,
-      y: y + (data.compare ? 27 : -24),
+      y: y + (isLowest ? 27 : -24), // away from the other curves
       words: "← drag →",
       anchor,
       colour: "soft",
@@ -72,10 +73,9 @@ function playChart(data, { title, subtitle, stage, picture, paint, slide, captio
     handle.style.cssText = `left:${share(x, SPAN)};top:${share(y - TOP, BOTTOM - TOP)}`;
     const said = `${QUANTITIES[along].format(view.state[along])}; ${time(costOf(data, view.state).total)}`;
     element(handle, { "aria-valuenow": stops.indexOf(view.state[along]), "aria-valuetext": said }, []);
-    caption.setAttribute("aria-live", cancel ? "off" : "polite");
     write(title, scene.title);
     write(subtitle, scene.subtitle);
-    write(caption, scene.caption);
+    say(scene.caption, cancel);
     write(play, playLabel(cancel));
     for (const one of sliders) one.show(view.state);
   }

@@ -58,6 +58,9 @@ export function mountFigures(host, { figures, first }, kinds, { slide = false } 
   const frame = html("div", { class: "frame" }, nav, body);
   let [width, figure, clicker] = [0, null, null];
   let [fittedTo, fits] = ["", false];
+  let used = false; // until then captions are silent, or a screen reader would read them all out while the page loads
+  for (const type of ["pointerdown", "keydown", "click", "input", "change"])
+    frame.addEventListener(type, () => (used = true), true);
 
   function open(index) {
     figure?.stop();
@@ -76,7 +79,11 @@ export function mountFigures(host, { figures, first }, kinds, { slide = false } 
     body.replaceChildren(...Object.values(parts));
     tabs.forEach((tab, i) => tab.setAttribute("aria-pressed", i === index));
     const paint = (scene, pixels) => drawScene(picture, slide ? onSlide(scene) : scene, pixels);
-    figure = kinds[figures[index].kind](figures[index], { ...parts, picture, paint, slide });
+    function say(words, playing) {
+      parts.caption.setAttribute("aria-live", used && !playing ? "polite" : "off");
+      write(parts.caption, words);
+    }
+    figure = kinds[figures[index].kind](figures[index], { ...parts, picture, paint, say, slide });
     figure.draw(width || (slide ? SLIDE : 826));
     clicker?.abort();
     clicker = new AbortController();

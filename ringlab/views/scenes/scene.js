@@ -4,7 +4,7 @@ import { button } from "../player/frame.js";
 import { html } from "../player/glyphs.js";
 import { everyFrame, menu, mountFigures, playLabel, reducedMotion, write } from "./figures.js";
 
-export function playScenes({ menus, scenes }, { title, subtitle, key, picture, paint, caption, controls }) {
+export function playScenes({ menus, scenes }, { title, subtitle, key, picture, paint, say, caption, controls }) {
   const chosen = menus.map(({ first }) => first);
   let scene, drawing, width, time, goal, cancel;
   let [untouched, detailed] = [true, false];
@@ -19,9 +19,8 @@ export function playScenes({ menus, scenes }, { title, subtitle, key, picture, p
     const step = scene.steps[stepNow()];
     drawing.moveTo(reducedMotion() ? step.end : time);
     write(title, step.title ?? scene.title);
-    write(caption, detailed ? step.detail : step.caption);
+    say(detailed ? step.detail : step.caption, cancel);
     caption.classList.toggle("detail", detailed);
-    caption.setAttribute("aria-live", cancel ? "off" : "polite");
     slider.value = stepNow();
     slider.setAttribute("aria-valuetext", step.label);
     write(play, playLabel(cancel));
@@ -49,10 +48,15 @@ export function playScenes({ menus, scenes }, { title, subtitle, key, picture, p
     show();
   }
 
+  // Play stops before a step that has a button of its own, so that the reader can still press that button.
   function playOrPause() {
-    if (!cancel) return go(last(), untouched || time === scene.steps[last()].end ? 0 : time);
-    stop();
-    show();
+    if (cancel) {
+      stop();
+      return show();
+    }
+    const final = scene.toggle ? scene.opens : last();
+    if (untouched || [final, last()].some((index) => time === scene.steps[index].end)) go(final, 0);
+    else go(Math.max(final, stepNow()), time);
   }
 
   function forward(index) {

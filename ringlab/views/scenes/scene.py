@@ -51,7 +51,7 @@ class Scene:
     opens
         The index of the step that is shown first.
     toggle
-        If a last step follows that one: the labels of a button that goes there, and back.
+        If a last step follows that one: the labels of a button that goes there, and back. Play stops before it.
     key
         One short line that stands in for the subtitle on a slide.
     """

@@ -4,20 +4,17 @@
 import { hear } from "./hearing.js";
 import { keepToItself } from "./keeping.js";
 
-let shown = 0; // ids must differ between two views of one page
-
 function render({ model, el }) {
   el.classList.add("ringlab-guess");
   const release = keepToItself(el);
 
   const question = document.createElement("p");
-  question.id = `ringlab-asked-${(shown += 1)}`;
   question.textContent = model.get("question");
 
   const row = document.createElement("div");
   row.className = "ringlab-choices";
   row.setAttribute("role", "group");
-  row.setAttribute("aria-labelledby", question.id);
+  row.setAttribute("aria-label", model.get("question"));
   const buttons = model.get("labels").map((label, index) => {
     const button = document.createElement("button");
     button.type = "button";

@@ -5,6 +5,12 @@
 export const isForPage = ({ key, ctrlKey, metaKey, altKey, shiftKey }) =>
   ctrlKey || metaKey || altKey ? !/^(Backspace|M)$/.test(key) : key === "Enter" && shiftKey;
 
+// Safari focuses a clicked control only if it has a tabindex, and would otherwise focus the cell around it.
+function makeFocusable(event) {
+  const control = event.composedPath().find((node) => node.matches?.("button, input, select, summary, a[href]"));
+  if (control && !control.hasAttribute("tabindex")) control.tabIndex = 0;
+}
+
 // JupyterLab's command mode also hears keys pressed in outputs (D D deletes the cell), and a click in an output would
 // select its cell, so that Shift+Enter ran it again instead of going on. Gives a function that ends it.
 export function keepToItself(el) {
@@ -19,6 +25,7 @@ export function keepToItself(el) {
   on("focusin", watch, true);
   if (el.matches(":focus-within")) watch();
   on("focusout", () => window.removeEventListener("keydown", guard, true));
+  on("pointerdown", makeFocusable, true);
   for (const name of ["mousedown", "focusin"]) on(name, (event) => event.stopPropagation());
   for (const name of ["keydown", "keypress", "keyup"])
     on(name, (event) => isForPage(event) || event.stopPropagation());

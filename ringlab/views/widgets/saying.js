@@ -4,8 +4,6 @@
 import { hear } from "./hearing.js";
 import { keepToItself } from "./keeping.js";
 
-let shown = 0; // ids must differ between two views of one page
-
 const made = (name, className, text = "") => {
   const element = document.createElement(name);
   if (className) element.className = className;
@@ -17,10 +15,9 @@ function render({ model, el }) {
   el.classList.add("ringlab-guess");
   const release = keepToItself(el);
   const question = made("p", "", model.get("question"));
-  question.id = `ringlab-said-${(shown += 1)}`;
   const row = made("div", "ringlab-choices");
   row.setAttribute("role", "group");
-  row.setAttribute("aria-labelledby", question.id);
+  row.setAttribute("aria-label", model.get("question"));
   const status = made("p", "ringlab-status");
   status.setAttribute("role", "status");
   el.append(question, row, status);
@@ -31,7 +28,7 @@ function render({ model, el }) {
     model.save_changes();
   };
   const things = model.get("things");
-  const draw = things.length ? order(row, things, model, say) : number(row, question.id, model, say);
+  const draw = things.length ? order(row, things, model, say) : number(row, model, say);
   const redraw = () => {
     draw();
     status.textContent = model.get("status");
@@ -45,11 +42,11 @@ function render({ model, el }) {
   };
 }
 
-function number(row, labelled, model, say) {
+function number(row, model, say) {
   const field = made("input", "ringlab-number");
   field.inputMode = "decimal";
   field.autocomplete = "off";
-  field.setAttribute("aria-labelledby", labelled);
+  field.setAttribute("aria-label", model.get("question"));
   const button = made("button", "", "That is my guess");
   button.type = "button";
   const send = () => field.value.trim() && say(field.value);

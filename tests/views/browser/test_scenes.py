@@ -129,7 +129,7 @@ def test_it_fits_and_can_be_read(opened, view, size, theme):
 
 
 @pytest.mark.parametrize("motion", ["no-preference", "reduce"])
-def test_play_runs_from_the_start_to_the_last_step(opened, motion):
+def test_play_runs_from_the_start_and_leaves_the_last_step_to_its_button(opened, motion):
     page, seen = opened(figure("rounds"), clock=True, reduced_motion=motion), set()
     press(page, "Play")
     expect(page.get_by_label("Step")).to_have_value("0")
@@ -137,8 +137,14 @@ def test_play_runs_from_the_start_to_the_last_step(opened, motion):
         page.clock.run_for(500)
         seen.add(page.locator(".picture rect").last.get_attribute("x"))
     assert len(seen) <= 7 if motion == "reduce" else len(seen) > 15
-    expect(page.locator(".title")).to_contain_text("Added up")
     expect(page.get_by_role("button", name="Play")).to_be_visible()
+    press(page, "Add up by colour")
+    page.clock.run_for(1000)
+    if motion != "reduce":  # a pause within that step resumes it
+        press(page, "Pause")
+        press(page, "Play")
+    page.clock.run_for(3000)
+    expect(page.locator(".title")).to_contain_text("Added up")
     press(page, "Back to rounds")
     page.clock.run_for(4000)
     expect(page.get_by_label("Step")).to_have_attribute("aria-valuetext", "12 ranks have finished")
