@@ -304,6 +304,9 @@ def test_no_lesson_asks_for_a_kernel_without_saying_so(path):
         notes = [cell.select_one(".lab") for cell in (stub, *stub.find_next_siblings(class_="code", limit=2))]
         assert any(note and "needs the lab" in note.get_text() for note in notes), exercise.name
     assert len(page.select("[data-recording]")) == path.read_text(encoding="utf-8").count("rl.training.live(")
+    for cell in pages.read(path).cells:
+        if cell.metadata.get("jupyter", {}).get("source_hidden"):
+            assert not page.find(id=cell.id).select(":scope > .input, details[open] .input"), cell.id
     for node in page.select(".input, script, style"):
         node.decompose()
     asks = (
