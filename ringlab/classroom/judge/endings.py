@@ -128,7 +128,7 @@ def line_in_own_file(frames):
 
 
 def _is_blank(ended):
-    """Whether the error is a `___` or a `...` where a number of a chunk should stand."""
+    """Whether the error is a `___` or a `...` that has not been filled in."""
     text = ended["text"]
     if ended["type"] == "NameError":
         name = text.split("'")[1] if text.count("'") >= 2 else ""

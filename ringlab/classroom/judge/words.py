@@ -39,7 +39,7 @@ FAMILIES = {
     ),
     "blank": (
         "One of the blanks has not been filled in.",
-        "Replace it with a chunk index. Each rank forwards the chunk it has just received.",
+        "Work out what belongs there for one rank of a small case, and then write it for every rank.",
     ),
     "copying_missing": (
         "The reduce-scatter is correct: each rank has one complete chunk. No all-gather runs after it.",
