@@ -1,6 +1,7 @@
 """The tour runs the student's own ring, says what is true, and leaves the course's progress and grades alone."""
 
 import json
+import re
 import runpy
 import zipfile
 
@@ -39,31 +40,38 @@ def after(answer, *cells):
     return names
 
 
-def test_it_takes_at_most_75_minutes():
+def test_it_takes_at_most_71_minutes():
     times = runpy.run_path(str(NOTEBOOKS.parent / "tools" / "lesson_times.py"))
-    assert sum(times["minutes_by_section"](TOUR).values()) <= 75
+    assert sum(times["minutes_by_section"](TOUR).values()) <= 71
 
 
 @pytest.mark.slow
-def test_the_students_own_ring_runs_in_both_formats(capsys):
-    names = after(SHIFTED, "choose-ring", "small")
-    printed = capsys.readouterr().out
-    assert "fp16, your ring" in printed and "built-in" not in printed
-    assert "[4100.0, 4100.0, 4096.0, 4096.0]" in printed  # the built-in ring has its 4100s in c1 and c2
-    for ranks in (4, 16):  # real and simulated
-        for dtype in names["FORMATS"].values():
-            buffers = np.random.default_rng(ranks).standard_normal((ranks, ranks)).astype(dtype)
-            expected = [sum(np.roll(buffers[:, chunk], -chunk - 1), dtype(0)) for chunk in range(ranks)]
-            assert (names["sum_in"](dtype, buffers) == expected).all()
+@pytest.mark.parametrize(("answer", "first"), [(RING, 0), (SHIFTED, 3)], ids=["usual", "shifted"])
+def test_the_player_follows_the_predicted_chunk_through_the_students_own_ring(answer, first):
+    names = after(answer, "choose-ring", "small", "growth")
+    run = names["fp16_run"]
+    assert (names["ring_name"], run.algorithm, names["first_chunk"](run)) == ("your ring", "tour_ring", first)
+    assert np.roll(run.outputs[0], -first).tolist() == [4096, 4100, 4100, 4096]
+    for ranks, error in zip(names["COUNTS"], names["errors"]["fp16"], strict=True):  # real and simulated
+        buffers = np.random.default_rng(0).standard_normal((ranks, 2048)).astype(np.float16)
+        chunks = enumerate(np.split(buffers, ranks, axis=1))
+        total = np.hstack([sum(np.roll(chunk, -c - bool(first), axis=0)) for c, chunk in chunks])
+        exact = buffers.sum(axis=0, dtype=float)
+        assert error == pytest.approx(np.linalg.norm(total - exact) / np.linalg.norm(exact))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("answer", UNSOLVED.values(), ids=UNSOLVED)
-def test_without_a_correct_ring_the_built_in_one_runs_and_is_named(answer, capsys):
-    after(answer, "choose-ring", "small")
-    printed = capsys.readouterr().out
-    assert "fp16, the built-in ring" in printed and "your ring" not in printed.lower()
-    assert "[4096.0, 4100.0, 4100.0, 4096.0]" in printed
+def test_without_a_correct_ring_the_built_in_one_runs_and_is_named(answer):
+    names = after(answer, "choose-ring", "small")
+    assert (names["ring_name"], names["chosen_ring"]) == ("the built-in ring", rl.ring_allreduce)
+    assert names["fp16_run"].outputs[0].tolist() == [4096, 4100, 4100, 4096]
+
+
+def test_it_leads_to_lesson_00_only_and_says_where_to_read_on():
+    assert re.findall(r"\]\((\d\w+)\.ipynb", "".join(CELLS.values())) == ["00_start_here"]
+    for notebook_name, heading in (("00_start_here", "Your turn"), ("03_the_ring_step_by_step", "Phase 1")):
+        assert f"## {heading}" in (NOTEBOOKS / f"{notebook_name}.ipynb").read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize("seed", [1, 2, 3])
@@ -85,6 +93,8 @@ def test_the_times_of_the_last_problem():
     cases = ("ring", 12e6), ("ring", 6e6), ("tree", 12e6)
     times = [1e3 * rl.cost.seconds(name, 1024, nbytes, 50e-6, 1 / 10e9) for name, nbytes in cases]
     assert times == pytest.approx([102.3 + 2.4, 102.3 + 1.2, 25], abs=0.01)
+    for nbytes, winner in ((56e6, "tree"), (57e6, "ring")):
+        assert min(("ring", "tree"), key=lambda name: rl.cost.seconds(name, 1024, nbytes, 50e-6, 1 / 10e9)) == winner
 
 
 @pytest.mark.slow

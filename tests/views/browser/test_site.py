@@ -112,9 +112,23 @@ def test_every_page_withholds_answers_plays_offline_fits_a_phone_and_is_accessib
     assert {name: wrong for name, wrong in found.items() if wrong} == {}
     texts = "".join(lesson.read_text(encoding="utf-8") for lesson in lessons)
     assert played["guesses"] == texts.count("rl.predict(") >= 50
-    outside_lessons = 3  # on the first page, and in the explorer, which also ends the tour
+    outside_lessons = 2  # on the first page, and in the explorer
     assert played["players"] == outside_lessons + texts.count("mountRing") + texts.count("mountGraph") >= 7
     assert played["figures"] == texts.count('"application/vnd.plotly.v1+json": {') >= 30
+
+
+LIVE_TEXTS = """(nodes) => nodes.filter((node) => node.getAttribute("aria-live") !== "off")
+    .map((node) => node.textContent.trim()).filter(Boolean)"""
+
+
+@pytest.mark.parametrize("name", ["tour", "explorer"])
+def test_a_page_says_nothing_to_a_screen_reader_while_it_loads(opened, site, name):
+    page = opened(site / f"{name}.html")
+    for _ in ("first visit", "with the earlier guesses"):
+        page.locator("[data-steps]").first.wait_for(state="attached")
+        assert page.locator("[role=status], [aria-live]").evaluate_all(LIVE_TEXTS) == []
+        guess_all(page)
+        page.reload()
 
 
 def test_a_search_goes_past_open_questions_without_uncovering_their_answers(opened, site):
