@@ -345,7 +345,7 @@ def has_mask(x):
 
 
 def returned_buffer(returned, chunks):
-    """The flat array of what an algorithm returned: its Chunks, or a list of arrays; plain data says what else."""
+    """The flat array of what an algorithm returned: its Chunks, an array or a list; plain data says what else."""
     if returned is chunks:
         buffer = chunks.buffer
         return np.asarray(buffer) if buffer is chunks._buffer else np.array(buffer)
@@ -355,4 +355,22 @@ def returned_buffer(returned, chunks):
         return returned.ravel().view(np.ndarray)
     if isinstance(returned, (list, tuple)) and returned and all(isinstance(part, np.ndarray) for part in returned):
         return np.concatenate([part.ravel().view(np.ndarray) for part in returned])
+    if (numbers := listed_numbers(returned)) is not None:
+        return numbers
     return {"returned": "None" if returned is None else type(returned).__name__}
+
+
+def listed_numbers(value):
+    """The flat array of a list of numbers, or of a list of chunks that are themselves lists or arrays; else None."""
+    if not isinstance(value, (list, tuple)):
+        return None
+    parts = [value]
+    if value and all(isinstance(part, (list, tuple, np.ndarray)) for part in value):
+        parts = [part for part in value if not isinstance(part, (list, tuple)) or part] or [[]]  # [] has no dtype
+    try:
+        arrays = [np.asarray(part) for part in parts]
+    except (TypeError, ValueError, RuntimeError):  # ragged, or not convertible
+        return None
+    if all(array.ndim == 1 and array.dtype.kind in "iufcV" for array in arrays):
+        return np.concatenate(arrays)
+    return None

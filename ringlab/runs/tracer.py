@@ -17,7 +17,7 @@ from numpy.typing import NDArray
 
 from ..algorithms import ALGORITHMS, all_gather, reduce_scatter
 from ..algorithms._messages import leaves
-from ..algorithms.chunks import Chunks
+from ..algorithms.chunks import Chunks, listed_numbers
 from ..ranks.serialization.arrivals import load
 from ..ranks.worker.alone import noting, silence
 from ..ranks.worker.failures import describe_exception, describe_exit
@@ -217,6 +217,8 @@ class _RankTracer:
             value.close()  # or Python warns that nobody awaited it
 
     def _as_rows(self, value: Any) -> list[NDArray[Any]] | None:
+        if isinstance(value, (list, tuple)) and len(value) == self.rows.size > self.ranks:  # one flat list
+            value = listed_numbers(value)
         if isinstance(value, np.ndarray) and value.size == self.rows.size:
             value = list(value.reshape(self.ranks, -1))
         if not isinstance(value, (list, tuple)) or len(value) != self.ranks:
