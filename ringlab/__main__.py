@@ -14,6 +14,7 @@ import tempfile
 from pathlib import Path
 
 from . import __version__
+from .commands._parser import Parser
 from .verdicts import Interrupted, RinglabError, given
 
 GROUPS = {
@@ -74,7 +75,7 @@ def main(arguments=None):
 
 def parsed(arguments):
     """What the command line says; only the module of the command that it names is imported."""
-    parser = argparse.ArgumentParser(
+    parser = Parser(
         prog="ringlab",
         usage="ringlab [-h] [--version] COMMAND ...",
         description="\n\n".join(["A teaching lab for ring all-reduce.", *map(_listing, GROUPS)]),

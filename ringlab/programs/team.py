@@ -21,7 +21,6 @@ from ..ranks.launching.process import check_start
 from ..ranks.process_group import ProcessGroup
 from ..ranks.worker import serving
 from ..verdicts import BadInput, Closed, RankKilled, given
-from ..verdicts._reasons import NESTED_RANKS, with_reason
 from ..verdicts.interrupts import held_back
 
 WIRES = ("pipe",) if sys.platform == "win32" else ("pipe", "shm")
@@ -69,7 +68,7 @@ class Team:
 
     def __init__(self, ranks=4, spares=0, wire="pipe", limit=10.0, start=None):
         if serving:
-            raise with_reason(BadInput("ranks cannot start ranks", "make a team in the notebook"), NESTED_RANKS)
+            raise pool.nested_ranks("make a team in the notebook")
         ranks, spares = given.ranks(ranks), given.whole("spares", spares, 0)
         self.wire = check_recoverable(wire)
         given.ranks(ranks + spares, "ranks and spares")

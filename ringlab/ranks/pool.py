@@ -10,6 +10,7 @@ import os
 import sys
 import threading
 import time
+import traceback
 import weakref
 
 from ..verdicts import BadInput, Closed, NoResource, given
@@ -28,6 +29,18 @@ _pools: weakref.WeakSet = weakref.WeakSet()  # every world that is open, for the
 _abandoned: list = []  # groups whose descriptors were reused: even collecting them would close somebody else's files
 
 
+def nested_ranks(advice: str) -> BadInput:
+    """The error for code on a rank that starts ranks. A file that does so while it is loaded needs a guard instead."""
+    error = BadInput("ranks cannot start ranks", advice)
+    for frame, _ in traceback.walk_stack(None):
+        code, module = frame.f_code, frame.f_globals.get("__name__")
+        if code.co_name == "<module>" and code.co_filename.endswith(".py") and module != "__main__":
+            place = f"line {frame.f_lineno} of {os.path.basename(code.co_filename)}"
+            error = BadInput(f'every rank runs {place}, so put it under `if __name__ == "__main__":`')
+            break
+    return with_reason(error, NESTED_RANKS)
+
+
 class Pool:
     """`ranks` processes, ready for the calls of a `Supervisor`; a context manager.
 
@@ -39,8 +52,7 @@ class Pool:
 
     def __init__(self, ranks=4, wire="pipe", start=None, hosts=None):
         if serving:
-            error = BadInput("ranks cannot start ranks", "use comm.allreduce here, and rl.run in the notebook")
-            raise with_reason(error, NESTED_RANKS)
+            raise nested_ranks("use comm.allreduce here, and rl.run in the notebook")
         self.size, self._backend = given.ranks(ranks), backend_of(wire)
         self.wire = self._backend.name
         self.next_size = self.size  # of the group that starts next

@@ -109,9 +109,12 @@ def check_call(function, count, takes):
                 f"{source.name_of(function)} takes {listed(by_name)} by name only; it is called with {takes}",
                 "remove the * from its first line",
             ) from None
+        advice = "change its parameters, or the arguments that you pass"
+        if len(signature.parameters) > count:
+            advice += "; functools.partial can supply the further ones"
         raise BadInput(
             f"{source.name_of(function)} takes ({', '.join(signature.parameters)}); it is called with {takes}",
-            "change its parameters, or the arguments that you pass",
+            advice,
         ) from None
 
 

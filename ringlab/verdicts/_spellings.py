@@ -9,6 +9,8 @@ from typing import TypeVar
 
 Class = TypeVar("Class", bound=type)
 
+PARTIAL = "give an algorithm its options with functools.partial, as in partial(rl.hierarchical_allreduce, group=4)"
+
 # For each group of keywords, ours in order of preference. The first that the function has is suggested.
 _KEYWORDS = {
     "p np ranks world_size nprocs nproc nproc_per_node num_procs procs processes num_processes n_processes nranks "
@@ -62,7 +64,7 @@ _KEYWORD_ADVICE = {
     "kwargs": {"program": "pass the arguments by position, as args=(...)"},
     "axis dim": {"inputs": "the sum is over the ranks, which are the first axis of inputs="},
     "trace verbose": {"wraps": "every run is traced: print(run.trace.table(values=True))"},
-    "servers columns": {"wraps": "give an algorithm its options with functools.partial"},
+    "servers columns": {"wraps": PARTIAL},
 }
 COMM_KEYWORDS = {
     "async_op": "comm.iallreduce, comm.isend and comm.irecv return a request with wait()",

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import TypeVar
 
 from . import BadInput, NoResource
-from ._spellings import keyword_advice
+from ._spellings import PARTIAL, keyword_advice
 
 Function = TypeVar("Function", bound=Callable)
 
@@ -19,6 +19,8 @@ def unknown_argument(function: str, name: str, names: Sequence[str]) -> BadInput
         advice = f"{instead}\n{advice}"
     elif meant:
         advice = f"do you mean {meant[0]}=?\n{advice}"
+    elif "algorithm" in names and "wraps" in names:  # it calls the algorithm with four arguments only
+        advice = f"{PARTIAL}\n{advice}"
     return BadInput(f"{function} has no argument {name!r}", advice)
 
 
