@@ -5,6 +5,8 @@ the bandwidth term (which includes additions), their total, the crossover, and m
 """
 
 import math
+from collections.abc import Sequence
+from typing import NamedTuple
 
 import numpy as np
 
@@ -31,6 +33,13 @@ FACTOR = 2.5  # what the lines below mark
 EXTREME = 1e18  # no axis or slider reaches beyond it, or below its inverse
 STEPS = 6  # points of a curve per factor 10
 PARTS = {"latency term": (PHASES["latency"], "solid"), "bandwidth term": (PHASES["transfer"], "dash")}
+
+
+class Rows(NamedTuple):
+    """The rows of the text table: the values that were asked for, and whether the usual ones stand beside them."""
+
+    asked: Sequence[float] = ()
+    with_usual: bool = True
 
 
 @door
@@ -86,12 +95,16 @@ def curves(
             raise BadInput(cause, "leave out view=, live= and algorithm=, or leave out points=")
         return message_curves(network, points)
     points, own_ranks = _points(points, algorithm), ranks is not None
+    on_axis = ranks if against == "ranks" else nbytes
     ranks = _states("ranks", ranks, [point[0] for point in points] or RANKS)
     nbytes = _states("nbytes", nbytes, [point[1] for point in points] or SIZES)
     ranks = [given.whole("ranks", p, 1, given.MOST_RANKS) for p in ranks]
     for size in nbytes:
         cost.seconds(algorithm, 2, size, 0, 0)
     states = nbytes if against == "ranks" else ranks
+    rows = Rows()
+    if on_axis is not None:
+        rows = Rows(ranks if against == "ranks" else nbytes, with_usual=np.ndim(on_axis) == 0)
     if points and not any(_state(point, against) in states for point in points):
         name = "nbytes" if against == "ranks" else "ranks"
         raise BadInput(f"no point has {name}={given.shown(states)}", f"leave out {name}= to see them all")
@@ -100,8 +113,10 @@ def curves(
             raise BadInput(f"live=True has no view={view!r}", "leave out live=")
         from ..views.widgets.sliders import with_sliders
 
-        return with_sliders(network, against, states, lambda *state: figure_of([state], against, points, algorithm))
-    figure = figure_of([(network, state) for state in states], against, points, algorithm)
+        return with_sliders(
+            network, against, states, lambda *state: figure_of([state], against, points, algorithm, rows)
+        )
+    figure = figure_of([(network, state) for state in states], against, points, algorithm, rows)
     linear = algorithm == "ring" or not network.gamma  # other algorithms overlap additions with messages
     values = (network.alpha, network.beta, *nbytes, *(value for point in points for value in point[1:3]))
     if not (linear and min(ranks) > 1 and all(1 / EXTREME <= value <= EXTREME for value in values)):
@@ -121,13 +136,13 @@ def curves(
     return CostPanel(figure, model, view, ranks if own_ranks else ())
 
 
-def figure_of(states, against, points, algorithm):
+def figure_of(states, against, points, algorithm, rows=None):
     """The Figure of `states`, pairs of a network and a number: of bytes when `against` is "ranks", else of ranks."""
     groups, tables, names = [], [], []
     for network, state in states:
         panel = Panel(network, against, state, points, algorithm)
         groups.append(panel.traces())
-        tables.append(panel.table())
+        tables.append(panel.table(rows or Rows()))
         names.append(in_bytes(state) if against == "ranks" else f"{state}")
     active = min(2, len(states) - 1) if len(states) > 2 else 0
     traces, shown = one_at_a_time(groups, active)
@@ -230,7 +245,7 @@ class Panel:
         below |= {"yaxis": "y2", "showlegend": False, "marker": look, "line": {"color": THIRD, "width": 1}}
         return [points, below]
 
-    def table(self):
+    def table(self, rows):
         """Text: the numbers of the curve at some x, and of every measured point."""
         alpha, beta = in_unit(self.network.alpha), self.network.beta
         speed = in_unit(1 / beta, RATES) if beta else "no limit"
@@ -243,7 +258,11 @@ class Panel:
         if self.points:
             lines[-1] += f" {'measured':>10} {'factor':>7}"
         measured = sorted((point[0 if self.against == "ranks" else 1], point[2]) for point in self.points)
-        for x, took in measured or [(x, None) for x in self._some()]:
+        others = set(rows.asked)
+        if rows.with_usual and not measured:
+            others |= set(self._some())
+        others -= {x for x, _ in measured}
+        for x, took in sorted([*measured, *((x, None) for x in others)], key=lambda row: row[0]):
             parts = self.parts(x)
             name = f"{x:,}" if self.against == "ranks" else in_bytes(x)
             line = f"{name:>10} " + " ".join(f"{in_unit(part):>10}" for part in parts)

@@ -212,3 +212,18 @@ def test_an_empty_chart_says_why():
 def test_sizes_that_are_not_finite_are_refused(value):
     with pytest.raises(BadInput, match="not a valid number of bytes"):
         rl.curves(nbytes=value)
+
+
+@pytest.mark.parametrize(
+    ("arguments", "rows"),
+    [
+        ({"nbytes": 1e6, "ranks": [100, 3, 5]}, ["3", "5", "100"]),
+        ({"nbytes": 1e6, "ranks": np.array([1, 5000])}, ["1", "5,000"]),
+        ({"nbytes": 1e6, "ranks": 3}, ["2", "3", "8", "64", "512"]),
+        ({"ranks": [3, 4], "points": [(4, 1e6, 1e-3)]}, ["3", "4"]),
+        ({"against": "bytes", "ranks": 4, "nbytes": range(3000, 9000, 4000)}, ["3 kB", "7 kB"]),
+    ],
+)
+def test_the_table_has_a_row_for_each_value_that_was_given(arguments, rows):
+    lines = rl.curves(rl.Network(1e-6, 1e-10), **arguments).text.splitlines()[2:]
+    assert [line[:10].strip() for line in lines] == rows
