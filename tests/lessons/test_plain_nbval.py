@@ -74,9 +74,18 @@ def sanitized(text):
     return text
 
 
-@pytest.mark.parametrize("text", ["lost process 3", "pid 3", "bits 0x3f800000", "inf at 0x7f800000", "<p>1111</p>"])
+@pytest.mark.parametrize(
+    "text",
+    ["lost process 3", "pid 3", "bits 0x3f800000", "inf at 0x7f800000", "inf at 0x7ff0000000000000", "<p>1111</p>"],
+)
 def test_the_sanitizer_hides_no_result(text):
     assert sanitized(text) == text
+
+
+@pytest.mark.parametrize("address", ["0x7F80E19058C0", "0x104f2a3c0", "0x1a2b3c0", "0x000001F3A2B4C5D0"])
+@pytest.mark.parametrize("text", ["Generator(PCG64) at {}", "[RandomState(MT19937) at {}]", "<File at {} (closed)>"])
+def test_the_sanitizer_hides_the_address_in_any_repr(text, address):
+    assert sanitized(text.format(address)) == text.format("ADDRESS")
 
 
 def test_the_sanitizer_hides_addresses():
