@@ -5,8 +5,9 @@ from collections.abc import Sequence
 
 import numpy as np
 
-from ..runs._precision import percent, typical_error
+from ..runs._precision import typical_error
 from ..trace._array_text import MAX_WHOLE, array_texts
+from ..trace._assessment import percent
 from ..trace._numbers import Array, Sample
 from ..verdicts import BadInput, given
 from ..verdicts.wording import plural

@@ -15,6 +15,8 @@ from ..runs.foreign_code import adapter_advice
 from ..runs.result import Run
 from ..runs.run import run
 from ..trace._array_text import MAX_WHOLE
+from ..trace._assessment import Outputs
+from ..trace._tables import terms_key
 from ..trace.trace import Trace
 from ..verdicts import BadInput, RinglabError
 from ..views.player.player import show
@@ -80,7 +82,7 @@ def command(options):
     if options.output is not None:
         show(result).save(options.output, options.frame, width=options.width)
         print(f"figure saved in {options.output}")
-    return 0 if result.verdict is None and not result._hidden_mistake else 1
+    return int(result._assessment.failed)
 
 
 def _algorithm(text: str) -> str:
@@ -120,7 +122,8 @@ def _run_and_print(options: argparse.Namespace) -> Run:
     if inputs:
         before.append("These random numbers just fit the format. They are sent and added in it, so many sums round.")
         after += error_lines(inputs, result.outputs)
-        if result.verdict is None and not result._hidden_mistake:
+        found = result._assessment
+        if found.outputs is Outputs.RIGHT and not (found.failed or found.overflowed):
             after.append("Rounding can account for this error.")
     steps = _steps(result, options.round, options.state)
     print("\n".join(before), *steps, "\n".join(after), result, sep="\n\n")
@@ -130,7 +133,7 @@ def _run_and_print(options: argparse.Namespace) -> Run:
 def _steps(result: Run, round: int | None, state: bool) -> list[str]:
     if state:
         rounds = range(-1, result.trace.rounds) if round is None else [round]
-        return [*map(result.trace.state, rounds), result.trace._key]
+        return [*map(result.trace.state, rounds), terms_key(result.trace)]
     if round is None and sum(result.messages) > MAX_MESSAGES:
         return ["There are too many messages to list. To see one round, use --round K."]
     return [result.trace.table(round, values=True)]

@@ -7,7 +7,10 @@
     marks.py, tracer.py, probe.py   the dry run, which finds whose numbers each message holds
     recording.py, post_mortem.py              the trace of a run, also of one that failed
     _holdings.py, _recorded.py                whose gradients, and which values, each rank held after each event
-    reference.py, postconditions.py           is it right?
+    _ring_trace.py                            the trace of a large simulated ring, whose events are built on demand
+    reference.py, _dry_run.py, _assess.py     is it right? From the numbers, from the dry run, and the decision
+    postconditions.py, compressed.py          the same for runs that do not promise the exact sum
+    _summary.py, _precision.py                the words for it
 
 How ranks live is the business of `ranks`; what a run looks like, that of `views`.
 """

@@ -28,7 +28,7 @@ def is_contradicted(run: Recorded) -> bool:
         return False
     ranks = [rank for rank, returned in enumerate(logs.returned) if returned.size]
     with np.errstate(all="ignore"):
-        return any(_returns_other_values(run.probe, run.numbers, rank) for rank in ranks)
+        return any(_returns_other_values(run.probe, run.numbers, rank, run.returned(rank)) for rank in ranks)
 
 
 def without_terms(row: Row) -> Row:
@@ -48,14 +48,11 @@ def _has_unequal_weights(probe: Provenance) -> bool:
     return False
 
 
-def _returns_other_values(probe: Provenance, numbers: Numbers, rank: int) -> bool:
-    returned: dict[int, Array] = {}
-    for step in numbers.ranks[rank].steps:
-        returned |= step.changes
+def _returns_other_values(probe: Provenance, numbers: Numbers, rank: int, returned: list[Array]) -> bool:
     for chunk, contents in enumerate(probe.final[rank] or ()):
         if contents is None or any(source != chunk for source, _ in contents):
             continue  # its terms do not claim to be all that it holds
-        values = returned.get(chunk, numbers.ranks[rank].start[chunk]).astype(complex)
+        values = returned[chunk].astype(complex)
         inputs = np.array([one.start[chunk][: len(values)] for one in numbers.ranks]).astype(complex)
         terms = own_terms(contents, chunk)
         weights = np.bincount(np.array(terms, int), minlength=probe.ranks) / max(1, len(terms))

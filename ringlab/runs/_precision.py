@@ -11,7 +11,7 @@ from ..trace._numbers import Array
 from ..trace.source import is_builtin
 from ..verdicts.wording import listed
 from ..wires._value_log import SENT, WIRE_OUT, read
-from ..wires.dtypes import is_float, is_short, short_name
+from ..wires.dtypes import format_of, is_float, is_short, short_name
 from .spec import Outcome, RunSpec
 
 BLOCK = 2**15  # elements that are widened to float64 at a time
@@ -36,27 +36,6 @@ def typical_error(inputs: Sequence[Array], outputs: Sequence[Array], op: str = "
         if not errors.any():
             return 0.0
         return float(errors.max() / size)
-
-
-def percent(share: float) -> str:
-    """Two significant digits, as in "0.038%"."""
-    return np.format_float_positional(100 * share, precision=2, fractional=False, trim="-") + "%"
-
-
-def describe_rounding(inputs: Sequence[Array], outputs: Sequence[Array], op: str) -> str:
-    """Describe outputs that are correct up to rounding. Return "" if some value is not finite."""
-    others = [output for output in outputs[1:] if not np.array_equal(_bytes(output), _bytes(outputs[0]))]
-    error = typical_error(inputs, [outputs[0], *others], op)
-    if math.isnan(error):
-        return ""
-    if not error:
-        return f"every rank holds the {op}"
-    held, worst = f"every rank holds a rounded {op}", ""
-    if any((output != outputs[0]).any() for output in others):  # 0 and -0 differ only in their bytes
-        held, worst = f"ranks hold different roundings of the {op}", " on the worst rank"
-    if math.isinf(error):
-        return f"{held}, but the exact {op} is 0"
-    return f"{held}, typical error {percent(error)}{worst}"
 
 
 def describe_formats(spec: RunSpec, outcome: Outcome) -> list[str]:
@@ -86,6 +65,19 @@ def describe_formats(spec: RunSpec, outcome: Outcome) -> list[str]:
     return [f"{given.name} inputs were {text}, then converted back", advice]
 
 
+def cast_advice(spec: RunSpec, outcome: Outcome) -> str:
+    """Name `accumulate=` if the code sends or returns a narrower format than the run allows for. Otherwise ""."""
+    if not is_float(spec.dtypes.sum) or spec.compressed:
+        return ""
+    used = _sent_formats(spec, outcome) | {array.dtype.name for array in outcome.returned if is_float(array.dtype)}
+    allowed = min(format_of(spec.dtypes.sum).digits, format_of(spec.dtypes.wire).digits)
+    narrower = [name for name in sorted(used) if format_of(name).digits < allowed]
+    if not narrower:
+        return ""
+    name = min(narrower, key=lambda name: format_of(name).digits)
+    return f'the code casts to {name}; to allow for that rounding, pass accumulate="{short_name(name)}"'
+
+
 def _sent_formats(spec: RunSpec, outcome: Outcome) -> set[str]:
     """The floating-point dtypes that rank 0 was recorded sending, if the user's code had a say in them."""
     if not outcome.logs or spec.sampling is None or (is_builtin(spec.function) and not spec.wraps):
@@ -95,10 +87,6 @@ def _sent_formats(spec: RunSpec, outcome: Outcome) -> set[str]:
     wanted = WIRE_OUT if spec.wraps or spec.dtypes.cast else SENT
     arrays = [array for (kind, _, _), message in entries.items() if kind == wanted for array in message]
     return {dtype.name for dtype in {array.head.dtype for array in arrays if array.size} if is_float(dtype)}
-
-
-def _bytes(array: Array) -> Array:
-    return array.ravel().view(np.uint8)
 
 
 def _norm(values: Array) -> float:

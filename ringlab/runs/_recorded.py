@@ -90,7 +90,15 @@ class Recorded:
 
     @functools.cached_property
     def numbers(self) -> Numbers:
-        return _Decoder(self).numbers()
+        return self._decoder.numbers()
+
+    def returned(self, rank: int) -> list[Array]:
+        """The recorded elements of each chunk that a rank returned."""
+        return self._decoder.chunks(self.logs.returned[rank])
+
+    @functools.cached_property
+    def _decoder(self) -> "_Decoder":
+        return _Decoder(self)
 
     @functools.cached_property
     def rank_logs(self) -> list[RankLog]:
@@ -167,7 +175,7 @@ class _Decoder:
             if 0 <= sum(lengths) - self.logs.size < len(usual):
                 yield lengths
 
-    def _chunks(self, sample: Array) -> list[Array]:
+    def chunks(self, sample: Array) -> list[Array]:
         return [sample[where] for where in self.in_sample]
 
     def _unwritten(self) -> set[int]:
@@ -177,7 +185,7 @@ class _Decoder:
         """
         if self.logs.builtin or self.run.probe is None:
             return set()
-        start = [self._chunks(buffer) for buffer in self.logs.buffers]
+        start = [self.chunks(buffer) for buffer in self.logs.buffers]
         if [where.stop - where.start for where in self.in_snapshot] != list(map(len, start[0])):
             return set(range(self.run.nchunks))  # the samples of the buffer miss the edges of these chunks
         expected: set[int] = set()
@@ -207,7 +215,7 @@ class _Decoder:
 
         The dry run cannot see where such a message goes, because a copy of it changes no terms.
         """
-        holdings, returned = self.run.holdings[log.rank], self._chunks(self.logs.returned[log.rank])
+        holdings, returned = self.run.holdings[log.rank], self.chunks(self.logs.returned[log.rank])
         held: dict[int, Terms | None] = dict.fromkeys(range(self.run.nchunks), (log.rank,))
         for place, message in enumerate(holdings.messages[: log.events]):
             for chunk, terms in message.carried():
@@ -251,9 +259,12 @@ class _Decoder:
     def _read_from_buffer(self, log: RankLog) -> History:
         history: History = []
         previous = None
+        sampled = [chunk for chunk, at in enumerate(self.in_sample) if at.stop > at.start]  # few, with many ranks
         for place in range(log.events):
             snapshot = log.snapshot(place)
-            history.append({} if snapshot is previous else dict(enumerate(snapshot[at] for at in self.in_snapshot)))
+            history.append(
+                {} if snapshot is previous else {chunk: snapshot[self.in_snapshot[chunk]] for chunk in sampled}
+            )
             previous = snapshot
         if self.run.probe is not None:
             for update, late in zip(history, self.run.holdings[log.rank].late()):
@@ -269,22 +280,28 @@ class _Decoder:
             snapshot = log.snapshot(place)
             readable = written.keys() - unwritten if snapshot.size else ()
             stored.append({chunk: snapshot[self.in_snapshot[chunk]] for chunk in readable})
-        start, returned = (self._chunks(arrays[log.rank]) for arrays in (self.logs.buffers, self.logs.returned))
+        start, returned = (self.chunks(arrays[log.rank]) for arrays in (self.logs.buffers, self.logs.returned))
         return Evidence(holdings, start, self.parts[log.rank], kept, stored, returned)
 
     def _rank_numbers(self, log: RankLog, history: History, reads_bytes: bool) -> RankNumbers:
         logs, rank = self.logs, log.rank
-        start = self._chunks(logs.buffers[rank])
+        start = self.chunks(logs.buffers[rank])
         held, steps = list(start), []
         for place, update in enumerate(history[: log.events]):
             if place + 1 == log.events and logs.returned[rank].size:
-                update = dict(enumerate(self._chunks(logs.returned[rank])))
+                update = self._at_the_end(held, update, self.run.returned(rank))
             changes = {}
             for chunk, values in update.items():
                 if (values.size or held[chunk].size) and not same_bits(values, held[chunk]):
                     changes[chunk] = held[chunk] = values
             steps.append(Step(*self._message(log, place, reads_bytes), changes))
-        return RankNumbers(self._chunks(logs.inputs[rank]), start, self._chunks(logs.outputs[rank]), steps)
+        return RankNumbers(self.chunks(logs.inputs[rank]), start, self.chunks(logs.outputs[rank]), steps)
+
+    @staticmethod
+    def _at_the_end(held: list[Array], update: Parts, returned: list[Array]) -> Parts:
+        """What a rank returns may be computed from its chunks, so it only stands in for values that are masked."""
+        last = dict(enumerate(held)) | update
+        return {chunk: values if values.size else returned[chunk] for chunk, values in last.items()}
 
     def _message(self, log: RankLog, place: int, reads_bytes: bool) -> tuple[list[Sample], Parts]:
         """Return the `data` and the `parts` of an event, without bytes whose dtype is not confirmed."""

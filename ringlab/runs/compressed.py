@@ -10,7 +10,7 @@ from ..algorithms.chunks import bounds
 from ..verdicts import RinglabError, WrongResult, given
 from ..wires.dtypes import format_of
 from ..wires.network import ROUNDS
-from .postconditions import all_complete
+from ._dry_run import final_counts
 from .probe import pieces_of
 from .sandbox import run_virtual
 
@@ -19,7 +19,8 @@ def judge_compressed(words, verdict, function, buffers, outputs, op, probe):
     """(words, verdict) of a compressed run, given those of a plain one. outputs: what each rank's caller gets."""
     flat = [out.reshape(-1) for out in outputs]
     ranks, size = len(flat), len(buffers[0])
-    if getattr(function, "postcondition", "allreduce") != "allreduce" or all_complete(probe, ranks) is False:
+    counts = final_counts(probe, ranks)
+    if counts and set(counts) != {1}:
         return words, verdict
     if {len(mine) for mine in flat} != {size} or not size:
         return words, verdict

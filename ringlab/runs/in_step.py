@@ -195,6 +195,14 @@ class Steps(Sequence):
         rank = range(self.ranks)[rank]  # IndexError beyond the last one, also where nothing was sent: loops end by it
         return [tuple(_item(field, rank) for field in step) for step in self._steps]
 
+    def entry(self, rank, place):
+        """The same as `steps[rank][place]`, without the rank's other entries."""
+        return tuple(_item(field, rank) for field in self._steps[place])
+
+    def entries(self, place):
+        """The entry at `place` of each rank."""
+        return zip(*map(self._column, self._steps[place]))
+
     def counted(self):
         """(bytes sent, bytes received, sends), each per rank."""
         sent, received = (

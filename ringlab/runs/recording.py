@@ -5,6 +5,9 @@ import functools
 
 import numpy as np
 
+from ..ranks.progress import Progress
+from ..trace._assessment import Assessment
+from ..trace._memory import EVENT_BYTES, need_memory
 from ..trace._numbers import UNKNOWN
 from ..trace.events import Event
 from ..trace.trace import Trace
@@ -31,7 +34,7 @@ def counted(programs, more=()):
     return tuple(zip(*counts, strict=True))
 
 
-def build(probe, programs, more=(), ended=None, logs=None, wrong="", **about):
+def build(probe, programs, more=(), ended=None, logs=None, wrong="", assessment=None, **about):
     """A Trace from recorded programs, with provenance from the probe when it made the same calls.
 
     programs: per rank a list of (kind, peer, line, nbytes, start, end) in program order, kind SEND or RECV.  more: per
@@ -39,6 +42,25 @@ def build(probe, programs, more=(), ended=None, logs=None, wrong="", **about):
     chunks began with at the end. Where adding the values does not lead there, the trace goes without them.
     logs: the `Logs` of the values that the ranks recorded.  wrong: what the run says of its result, if that is wrong.
     """
+    count = sum(map(len, programs))
+    need_memory(count, EVENT_BYTES, "building the trace")
+    with Progress("building the trace", 2 * count, "steps") as progress:
+        trace = _build(probe, programs, more, ended, logs, wrong, about, progress)
+    trace._wrong, trace._assessment = wrong, assessment or Assessment()
+    trace._with_progress = with_progress
+    return trace
+
+
+def with_progress(items, what, unit):
+    """Yield the items of a sequence, with a bar if they take long. The `trace` package cannot show one by itself."""
+    with Progress(what, len(items), unit) as progress:
+        for done, item in enumerate(items):
+            progress.reach(done)
+            yield item
+
+
+def _build(probe, programs, more, ended, logs, wrong, about, progress):
+    """`progress` counts each event twice: when its round is found, and when it is built."""
     missing = sum(beyond.events for beyond in more)
     if missing:
         whole = sum(map(len, programs)) + missing
@@ -52,7 +74,8 @@ def build(probe, programs, more=(), ended=None, logs=None, wrong="", **about):
     if foretold:
         starts, rounds = probe.starts, probe.rounds
     else:
-        starts, rounds = rounds_of(kinds, peers)
+        starts, rounds = rounds_of(kinds, peers, progress.reach)
+    done = sum(map(len, programs))
     built, decode = [], functools.cache(locations.decode)
     holdings = holdings_of(probe) if foretold else []
     chunks: tuple
@@ -67,6 +90,8 @@ def build(probe, programs, more=(), ended=None, logs=None, wrong="", **about):
             event = Event(rank, KINDS[kind], peer, chunks, terms, nbytes, starts[rank][i], decode(line), start, end)
             rows.append((event, changes))
         built.append(rows)
+        done += len(rows)
+        progress.reach(done)
     if missing:
         rounds = 1 + max((event.round for program in built for event, _ in program), default=-1)
     trace = Trace(built, ranks, rounds, **about, nchunks=probe.chunks if foretold else None, missing=missing)
@@ -78,14 +103,13 @@ def build(probe, programs, more=(), ended=None, logs=None, wrong="", **about):
         followed = probe if foretold and trace.provenance else None
         recorded = Recorded(logs, followed, holdings, programs, trace.nchunks)
         if not missing and recorded.omits_elements():
-            return build(None, programs, logs=logs, wrong=wrong, **about)
+            return _build(None, programs, (), None, logs, wrong, about, progress)
         if wrong and not missing and is_contradicted(recorded):
             if not all(event.chunks for event in trace.events):  # the dry run has lost track of the chunks too
-                return build(None, programs, logs=logs, wrong=wrong, **about)
+                return _build(None, programs, (), None, logs, wrong, about, progress)
             built = [list(map(without_terms, rows)) for rows in built]
             trace = Trace(built, ranks, rounds, **(about | {"values": None}), nchunks=probe.chunks)
         trace._attach(recorded, logs.plan.ranks)
-    trace._wrong = wrong
     return trace
 
 
@@ -104,6 +128,14 @@ def _lead_to(trace, ended):
         with np.errstate(all="ignore"):
             found = np.where(counts, counts * values, 0).sum(axis=-1)
     return bool((np.isclose(found, ended, rtol=SEEN, atol=0, equal_nan=True) | ~counts.any(axis=-1)).all())
+
+
+def made_the_calls(probe, programs):
+    """Whether recorded programs made the calls that the probe foretold."""
+    if probe is None:
+        return False
+    kinds, peers = ([[event[i] for event in program] for program in programs] for i in range(2))
+    return made_the_calls_of(probe, kinds, peers)
 
 
 def made_the_calls_of(probe, kinds, peers):

@@ -9,7 +9,9 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from ..algorithms.chunks import REDUCE
-from ..wires.dtypes import format_of, is_float
+from ..wires.dtypes import format_of, is_float, is_short
+
+WIDE = 0.1  # a share of sum|x| beyond which the tolerance is worth narrowing
 
 
 class Reference(NamedTuple):
@@ -17,7 +19,8 @@ class Reference(NamedTuple):
 
     tolerance: how far off an element may be, None for not at all.  spills: where partial sums may be too large, None
     for nowhere.  beyond: where the result itself is.  modulus: what integers may be off by there, when messages cut
-    them; else 0.
+    them; else 0.  one_sign: per element, the share of its weight that the tolerance is if all its terms have one sign,
+    otherwise 0; None if the tolerance is narrow anyway.
     """
 
     values: np.ndarray
@@ -26,6 +29,7 @@ class Reference(NamedTuple):
     spills: np.ndarray | None = None
     beyond: np.ndarray | None = None
     modulus: int = 0
+    one_sign: np.ndarray | None = None
 
     def first_difference(self, mine):
         """Index of the first wrong element of a flat result, or None; None as well when the sizes differ."""
@@ -35,15 +39,17 @@ class Reference(NamedTuple):
             right = (mine == self.values) | ((mine != mine) & (self.values != self.values))
             if self.tolerance is not None:
                 far = np.maximum(mine, self.values) - np.minimum(mine, self.values)  # unsigned numbers have no minus
-                right |= far <= self.tolerance  # the reference is wide, so this is too
+                right |= far <= self._tolerance_for(mine)  # the reference is wide, so this is too
             if self.spills is not None:
                 right |= self.spilled(mine)
         (where,) = np.nonzero(~right)
         return int(where[0]) if len(where) else None
 
-    def holds(self, mine):
-        """Whether a flat result is right."""
-        return mine.shape == self.values.shape and self.first_difference(mine) is None
+    def _tolerance_for(self, mine):
+        """Partial sums of terms with one sign never exceed the result, so a small result has had small roundings."""
+        if self.one_sign is None:
+            return self.tolerance
+        return self.tolerance - self.one_sign * np.maximum(self.weight - np.abs(mine.astype(np.float64)), 0)
 
     def depends(self, mine):
         """Whether a flat result was lost only because of the order in which it was added."""
@@ -61,9 +67,8 @@ class Reference(NamedTuple):
 def reference(buffers, op, wire_dtype):
     """The Reference of reducing the ranks' flat buffers, in messages of `wire_dtype`.
 
-    Integers must be exact; floats may be off by (P - 1) u sum|x| for every order of adding (Higham, Accuracy and
-    Stability of Numerical Algorithms, section 4.2), doubled for the reference's own rounding, and by as much again for
-    the wire's dtype. Give complex numbers as pairs: each part is a sum of its own.
+    Integers must be exact; floats may be off by `rounding_share` of sum|x|. Give complex numbers as pairs: each part is
+    a sum of its own.
     """
     dtype, narrow = buffers[0].dtype, wire_dtype != buffers[0].dtype
     if dtype.kind in "iu":
@@ -77,15 +82,33 @@ def reference(buffers, op, wire_dtype):
         for buffer in buffers[1:]:
             REDUCE[op](total, buffer, out=total)
             weight += np.abs(buffer)
-        share = 4 * len(buffers) * sum(form.u for form in forms)
+        share = rounding_share(len(buffers), {dtype, wire_dtype})
         tolerance = share * weight
+        if op in ("max", "min"):  # an extreme is rounded only once, however often it is sent
+            tolerance = rounding_share(1, {dtype, wire_dtype}) * np.abs(total)
         if narrow:
             tolerance += 4 * len(buffers) * forms[1].smallest
     found = Reference(total, weight, tolerance)
+    if op in ("sum", "mean") and share > WIDE:
+        found = found._replace(one_sign=share * (np.abs(total) == weight))
     limit = min(form.largest for form in forms)
-    if op in ("max", "min") or weight.max(initial=0) < limit / 2:  # not so when a number is NaN
+    if weight.max(initial=0) < limit / 2:  # not so when a number is NaN
         return found
+    if op in ("max", "min"):
+        too_large = np.any([np.abs(buffer.astype(wide)) > limit for buffer in buffers], axis=0)
+        return found._replace(spills=too_large, beyond=too_large)
     return _near_the_limit(found, buffers, limit, share)
+
+
+def rounding_share(ranks, dtypes):
+    """The share of sum|x| by which a sum may be off, if it is added and sent in these floating-point dtypes.
+
+    Each may cost (P - 1) u in any order of adding (Higham, Accuracy and Stability of Numerical Algorithms, section
+    4.2). That is doubled for the terms of higher order, and again for the reference's own rounding, which is
+    negligible beside a format of 16 bits or fewer.
+    """
+    margin = 2 if any(map(is_short, dtypes)) else 4
+    return margin * ranks * sum(format_of(dtype).u for dtype in dtypes)
 
 
 def _near_the_limit(found, buffers, limit, share):

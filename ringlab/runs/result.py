@@ -3,11 +3,13 @@
 from typing import TYPE_CHECKING
 
 from ..ranks.backend import backend_of
+from ..trace._assessment import Assessment
 from ..trace.trace import Trace
 from ..verdicts._spellings import RUN_NAMES, suggests
 from ..verdicts.compat import accepts_old_call, run_arguments
 from ..verdicts.wording import plural
 from . import recording
+from ._ring_trace import RingTrace, is_large_ring
 
 if TYPE_CHECKING:  # Jedi completes the result of a property, but not that of a cached one
     from builtins import property as cached_property
@@ -25,7 +27,9 @@ class Run:
     outputs
         One array per rank, with the shape and dtype of the inputs.
     verdict
-        None if the outputs are correct, otherwise a `WrongResult`. To test the code on other inputs, use `rl.check`.
+        A `WrongResult` if the outputs show that the algorithm is wrong, otherwise None. It judges the algorithm, not
+        the number format: it is None after an overflow or a large rounding error, which `print(run)` reports. To test
+        the code on other inputs, use `rl.check`.
     seconds
         The slowest rank's time in the collective. It is simulated on the virtual wire.
     sent, received, messages
@@ -50,14 +54,13 @@ class Run:
     @cached_property
     def trace(self) -> Trace:
         """Every send and receive, up to 4,096 per rank on a real wire."""
-        trace = recording.build(self._probe, self._programs, self._more, algorithm=self.algorithm, **self._about)
-        trace._hidden_mistake = self._hidden_mistake
-        return trace
+        if not self._more and is_large_ring(self._programs):
+            return RingTrace(self._programs, algorithm=self.algorithm, **self._about)
+        return recording.build(self._probe, self._programs, self._more, algorithm=self.algorithm, **self._about)
 
     @property
-    def _hidden_mistake(self) -> bool:
-        """Whether the code is wrong although its outputs are right."""
-        return self.verdict is None and bool(self._about.get("wrong"))
+    def _assessment(self) -> Assessment:
+        return self._about.get("assessment", Assessment())
 
     @property
     def rounds(self):
@@ -65,7 +68,9 @@ class Run:
         if not self.trace.missing:
             return self.trace.rounds
         counts = [len(mine) + beyond.events for mine, beyond in zip(self._programs, self._more, strict=True)]
-        if not self._made_the_calls() or counts != [len(mine) for mine in self._probe.kinds]:
+        if not recording.made_the_calls(self._probe, self._programs) or counts != [
+            len(mine) for mine in self._probe.kinds
+        ]:
             self.trace.need_whole()
         return self._probe.rounds
 
@@ -76,7 +81,7 @@ class Run:
         text += f"{plural(sum(self.messages), 'message')}, {sum(self.sent)} bytes"
         if self.sent and any(self.messages) and not self._foretold():
             why = "sends something other than whole chunks"
-            if self._probe.followed and not self._made_the_calls():
+            if self._probe.followed and not recording.made_the_calls(self._probe, self._programs):
                 why = "communicates differently for different data"
             return f"{text}, {self.words} (contributions not traced: it {why})"
         return f"{text}, {self.words}"
@@ -90,10 +95,6 @@ class Run:
         if self.network.name:
             return f" ({self.network.name}, {what})"
         return "" if simulated else f" ({what})"
-
-    def _made_the_calls(self):
-        kinds, peers = ([[event[i] for event in program] for program in self._programs] for i in range(2))
-        return recording.made_the_calls_of(self._probe, kinds, peers)
 
     def _foretold(self):
         return self._probe is None or self.trace.provenance

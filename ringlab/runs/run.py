@@ -17,18 +17,17 @@ from ..wires import ENGINES
 from ..wires.choice import AUTO, choose
 from ..wires.network import need, of
 from . import post_mortem
-from ._hidden_mistake import hidden_mistake
-from ._precision import describe_formats
 from ._recorded import Logs
+from ._summary import summarize
 from .arguments import asked_or_of, check_call, check_inputs, check_options, check_size, check_world, resolve
 from .foreign_code import adapter_advice
-from .postconditions import check_promise, judge_outputs, promises_mean
+from .postconditions import check_promise, promise_of, promises_mean
 from .probe import MAX_RANKS, pieces_of, probe_of
 from .real import run_real
 from .result import Run
 from .spec import Outcome, RunSpec
 from .warm import shared_world
-from .wraps import check_compressed, check_rounds, check_wraps, never_struck
+from .wraps import check_compressed, check_rounds, check_wraps
 
 AT_ONCE = 4  # times the inputs that a run holds at least, in buffers, ranks, messages and results; 6 were measured
 _recording = contextvars.ContextVar("recording", default=True)
@@ -147,7 +146,7 @@ def run(
     probe = probe_of(function, ranks, limits)
     outcome = execute(spec, probe)
     result = report(spec, probe, outcome)
-    summed = op in ("sum", "mean") and getattr(function, "postcondition", "allreduce") == "allreduce"
+    summed = op in ("sum", "mean") and promise_of(function) == "allreduce"
     if summed and result.verdict is None:
         explicit = accumulate is not None and getattr(function, "sends_partial_sums", True)
         number_warnings.on_narrow_wire(arrays, outcome.returned[0], dtypes.wire, explicit)
@@ -186,28 +185,18 @@ def report(spec: RunSpec, probe: Provenance | None, outcome: Outcome) -> Run:
     if promises_mean(function) and probe and not probe.followed:
         probe = None  # shares of numbers, which marks cannot follow
     outputs = [result_of(value, spec.inputs[0].shape, dtypes.result, op, spec.ranks) for value in flat]
-    words, verdict = judge_outputs(function, spec.inputs, spec.buffers, flat, op, probe, dtypes.wire, outputs)
-    if spec.compressed:
-        from .compressed import judge_compressed
-
-        words, verdict = judge_compressed(words, verdict, function, spec.buffers, outputs, op, probe)
-    mistake = ""
-    if verdict is None and getattr(function, "postcondition", "allreduce") == "allreduce":
-        mistake = hidden_mistake(probe, op)
-    words = mistake or words
-    lost = number_warnings.on_numbers(spec.inputs, outputs, flat, op, dtypes.sum, dtypes.wire)
-    lost += never_struck(spec.wraps, probe, outcome.programs, backend_of(spec.wire).simulated)
-    lost += describe_formats(spec, outcome)
-    judged = (f"{words} ({'; '.join(lost)})" if lost else words), verdict
+    assessment, words, verdict = summarize(spec, probe, outcome, outputs)
     about = _about(spec) | {"source": source.source_of(function)}
     about["ended"] = _first_values(flat, spec.ranks, pieces_of(function)) if about["values"] else None
     about["logs"] = Logs.of(spec, outcome.logs, flat, outputs)
-    about["wrong"] = judged[0] if isinstance(verdict, WrongResult) else mistake
+    about["assessment"] = assessment
+    if assessment.failed:
+        about["wrong"] = words
     if not backend_of(spec.wire).local and spec.world is not None:
         about["clock_error"] = spec.world.clock_error
     settings = {"wire": spec.wire, "network": spec.network, "dtypes": dtypes, "choice": spec.choice, "about": about}
     name = source.name_of(function)
-    return Run(name, outputs, outcome.programs, probe, judged, outcome.seconds, more=outcome.more, **settings)
+    return Run(name, outputs, outcome.programs, probe, (words, verdict), outcome.seconds, more=outcome.more, **settings)
 
 
 def _about(spec: RunSpec) -> dict:

@@ -41,6 +41,8 @@ def arrival_of(numbers: Numbers, event: Event, place: int, changes: TermChanges,
     unexplained = Arrival(chunks, *samples, "other", "")
     known = min(len(sample.head) for sample in samples)
     if before.size and not known:
+        if _returns_after(record, place) and not _equal(after.head, message[0].head):
+            return unexplained._replace(after=Sample(UNKNOWN, after.size))
         return unexplained
 
     old, came, new = (sample.head[:known] for sample in samples)
@@ -49,6 +51,8 @@ def arrival_of(numbers: Numbers, event: Event, place: int, changes: TermChanges,
         if chunks == event.chunks and None not in changes.values():
             actions &= _fitting_terms(event, changes)
         if len(actions) != 1:
+            if _returns_after(record, place) and not (_equal(new, old) or _equal(new, came)):
+                return unexplained._replace(after=Sample(UNKNOWN, after.size))
             return unexplained
         action, loss = actions.pop(), ""
         if action == "reduce" and op in ("sum", "mean"):
@@ -89,6 +93,11 @@ def _destination(event: Event, step: Step, changes: TermChanges, size: int, size
         if chunks and sum(sizes[chunk] for chunk in chunks) == size:
             return chunks
     return ()
+
+
+def _returns_after(record: RankNumbers, place: int) -> bool:
+    """Whether this is a rank's last event. The values after it include all that the code does before it returns."""
+    return place + 1 == len(record.steps) and any(chunk.size for chunk in record.output)
 
 
 def _held(record: RankNumbers, chunk: int, events: int) -> Array:

@@ -1,12 +1,12 @@
 """The text of `trace.table(values=True)`: one line per message, followed by a key to the notation that it uses."""
 
-from collections import defaultdict, deque
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from ..verdicts.wording import plural
 from ._array_text import array_texts
 from ._arrivals import Arrival, arrival_of, carried, change_in_transit
+from ._messages import Message, MessageIndex, Program
 from ._numbers import Numbers, Step
 from .events import Event, chunk_name
 
@@ -28,17 +28,6 @@ KEY = {
     "masked": '"?": not recorded, or kept outside `chunks` and not confirmed. rl.check can still test the code.',
 }
 
-Program = Sequence[tuple[Event, Sequence[tuple[int, tuple[int, ...] | None]]]]
-
-
-class _Message(NamedTuple):
-    """`sent` and `received` are places in the two ranks' programs. A failed run may lack either."""
-
-    source: int
-    target: int
-    sent: int | None
-    received: int | None
-
 
 class _Line(NamedTuple):
     route: str
@@ -56,17 +45,16 @@ class ValueTable:
         self._programs, self._numbers, self._op, self._pieces, self._phase = programs, numbers, op, pieces, phase
         self._used: set[str] = set()  # entries of KEY
 
-    def paragraphs(self, round: int | None) -> list[str]:
+    def paragraphs(self, messages: MessageIndex, round: int | None) -> list[str]:
         """Return a paragraph for one round or for each, and then the key."""
-        messages = _messages_by_round(self._programs)
-        rounds, limit = sorted(messages), MAX_LINES
+        rounds, limit = list(messages.rounds), MAX_LINES
         skipped: list[int] = []
         if round is not None:
             rounds = [round]
-        elif sum(map(len, messages.values())) > MAX_LINES:
+        elif messages.total > MAX_LINES:
             skipped, limit = rounds[END_ROUNDS:-END_ROUNDS], FIRST_LINES
             del rounds[END_ROUNDS:-END_ROUNDS]
-        paragraphs = [self._round(one, messages[one], limit) for one in rounds]
+        paragraphs = [self._round(one, messages.in_round(one), limit) for one in rounds]
         if skipped:
             advice = "to see one, use round=K (--round K in a terminal)"
             paragraphs.insert(END_ROUNDS, f"... {plural(len(skipped), 'more round')}; {advice}")
@@ -74,7 +62,7 @@ class ValueTable:
             paragraphs.append("\n".join(key))
         return paragraphs
 
-    def _round(self, round: int, messages: list[_Message], limit: int) -> str:
+    def _round(self, round: int, messages: list[Message], limit: int) -> str:
         if not messages:
             return f"round {round}: no messages"
         messages = sorted(messages, key=lambda message: (message.source, message.target))
@@ -89,7 +77,7 @@ class ValueTable:
             texts.append(f"... {plural(len(messages) - limit, 'more message')}")
         return "\n".join([head, *texts])
 
-    def _line(self, message: _Message) -> _Line:
+    def _line(self, message: Message) -> _Line:
         route = f"rank {message.source} -> rank {message.target}"
         sent, received = self._step(message.source, message.sent), self._step(message.target, message.received)
         if message.received is None:
@@ -171,29 +159,10 @@ class ValueTable:
 
     def _overtaken(self, event: Event, place: int) -> str:
         """A rank receives in program order, so its chunk may already include the message of a later round."""
+        if not event.chunks:
+            return ""
         earlier = [one for one, _ in self._programs[event.rank][:place] if one.kind == "recv"]
         rounds = [one.round for one in earlier if one.round > event.round and set(one.chunks) & set(event.chunks)]
         if rounds:
             return f"read after the message of round {max(rounds)}"
         return ""
-
-
-def _messages_by_round(programs: Sequence[Program]) -> dict[int, list[_Message]]:
-    """Pair each receive with its send. Messages between two ranks stay in order."""
-    sends: dict[tuple[int, int, int | None, int], deque[int]] = defaultdict(deque)
-    for rank, program in enumerate(programs):
-        for place, (event, _) in enumerate(program):
-            if event.kind == "send":
-                sends[rank, event.peer, event.call, event.tag].append(place)
-    messages = defaultdict(list)
-    for rank, program in enumerate(programs):
-        for place, (event, _) in enumerate(program):
-            if event.kind == "recv":
-                waiting = sends[event.peer, rank, event.call, event.tag]
-                sent = waiting.popleft() if waiting else None
-                messages[event.round].append(_Message(event.peer, rank, sent, place))
-    for (source, target, _, _), places in sends.items():
-        for place in places:
-            event, _ = programs[source][place]
-            messages[event.round].append(_Message(source, target, place, None))
-    return messages

@@ -23,12 +23,12 @@ def trace_events(trace):
     tracks = _Tracks()
     critical = _critical(trace)
     sends, programs, arrows = [], [], _Arrows()
-    spans = [spans_of(trace, rank) for rank in range(trace.ranks)]
-    for rank, mine in enumerate(spans):
+    spans = [spans_of(trace, rank) for rank in trace._with_progress(range(trace.ranks), "finding the spans", "ranks")]
+    for rank, mine in enumerate(trace._with_progress(spans, "writing the sends", "ranks")):
         sent = [span for span in mine if span.kind == SEND]
         for span, lane in zip(sent, lanes_of(sent), strict=True):
             sends += _send(trace, span, tracks.of(rank, 1 + lane), arrows, critical)
-    for rank, mine in enumerate(spans):
+    for rank, mine in enumerate(trace._with_progress(spans, "writing the receives", "ranks")):
         for span in mine:
             if span.kind != SEND:
                 programs += _received(trace, span, tracks.of(rank, PROGRAM), arrows)

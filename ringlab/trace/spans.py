@@ -44,9 +44,11 @@ def spans_of(trace, rank):
 
 def _unfinished(trace, rank, program):
     """The wait in which the rank of a failed run was left, up to the last event of the run."""
+    waits = [wait for wait in (trace.failure or {}).get("waiting") or () if wait[0] == rank]
+    if not waits:
+        return []
     last = max((event.end for event in trace.events), default=0)
     since = program[-1].end if program else 0
-    waits = [wait for wait in (trace.failure or {}).get("waiting") or () if wait[0] == rank]
     return [
         Span(rank, WAIT, min(since, last), last, _Awaited(rank, peer, () if chunk is None else (chunk,)), done=False)
         for _, peer, chunk in waits

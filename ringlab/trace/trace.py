@@ -1,14 +1,19 @@
-"""The record of a run: a plain list of events, and the tables that are functions of it."""
+"""The record of a run: a plain list of events, and what can be read from it."""
 
+import bisect
 import functools
+import operator
 from typing import Any
 
 from ..verdicts import BadInput, given
 from ..verdicts._spellings import TRACE_NAMES, suggests
 from ..verdicts.door import door
 from ..verdicts.wording import plural
-from . import order
-from .events import chunk_name, slots
+from . import _tables, order
+from ._assessment import Assessment
+from ._memory import INDEX_BYTES, PERFETTO_BYTES, SAVED_BYTES, need_memory
+from ._messages import Totals, index_messages
+from .events import chunk_name
 from .phases import phase_names
 
 
@@ -43,7 +48,7 @@ class Trace:
 
     _recorded: Any = None  # has the attributes `numbers` and `sampled`
     _wrong = ""  # what the run says of its result, if that is wrong
-    _hidden_mistake = False  # whether the code is wrong although its outputs are right
+    _assessment = Assessment()
 
     def __init__(
         self,
@@ -70,6 +75,30 @@ class Trace:
         self.rounds, self.algorithm, self.op = rounds, algorithm, op
         self.values, self.source, self.failure, self.clock = values, source, failure, clock
         self.missing, self.clock_error = missing, clock_error
+
+    @staticmethod
+    def _with_progress(items, what, unit):
+        """Return the items of a long loop. `runs` replaces this by a function that also shows a bar."""
+        return items
+
+    @functools.cached_property
+    def _totals(self):
+        sent = [event.nbytes for event in self.events if event.kind == "send"]
+        return Totals(len(self.events), len(sent), sum(sent))
+
+    def _span_of(self, round):
+        """Where the events of a round are in `events`."""
+        key = operator.attrgetter("round")
+        return slice(bisect.bisect_left(self.events, round, key=key), bisect.bisect_right(self.events, round, key=key))
+
+    def _rows_in(self, round):
+        """The (event, changes) pairs of a round."""
+        span = self._span_of(round)
+        return list(zip(self.events[span], self.changes[span], strict=True))
+
+    def _messages(self):
+        need_memory(self._totals.events, INDEX_BYTES, "the table")
+        return index_messages(self._programs)
 
     def _attach(self, recorded, ranks):
         """Attach the values that the first `ranks` ranks recorded."""
@@ -137,7 +166,7 @@ class Trace:
         raise BadInput(text, advice if count else "only traces of programs that call collectives have any")
 
     def __repr__(self):
-        sends = sum(event.kind == "send" for event in self.events)
+        sends = self._totals.sends
         counts = [plural(*each) for each in ((self.ranks, "rank"), (self.rounds, "round"), (sends, "message"))]
         text = f"trace of {self.algorithm}: {', '.join(counts)}"
         if self._recorded is not None and self._recorded.sampled:
@@ -225,8 +254,9 @@ class Trace:
     def phase(self, round):
         """Return what the receivers do in a round: "adding", "copying", "mixed", or "moving" if no buffer changes."""
         kinds, round = set(), given.whole("round", round, None)
-        for event, changes in zip(self.events, self._effects, strict=True):
-            if event.kind == "recv" and event.round == round and event.terms is not None:
+        span = self._span_of(round)
+        for event, changes in zip(self.events[span], self._effects[span], strict=True):
+            if event.kind == "recv" and event.terms is not None:
                 came = dict(zip(event.chunks, event.terms, strict=True))
                 discarded = self._discarded(event)
                 for chunk, terms in changes:
@@ -291,67 +321,11 @@ class Trace:
             chunk 3 with the inputs of ranks 0 and 3, and a dot for each missing rank. `*` marks a complete chunk,
             `r1x2` means that rank 1 is counted twice, and `?` is unknown. Above 8 ranks, `2 of 9` counts the inputs.
         """
-        if values:
-            return self._value_table(round)
-        if round is None:
-            tables = [self.table(r) for r in range(self.rounds)] or [f"{self!r}: nothing moved"]
-            text = "\n\n".join(tables + ([f"This is {self.lacks}."] if self.missing else []))
-            return _Table(text, self._key)
-        round = self._check("round", round, max(1, self.rounds))
-        phase = self.phase(round)
-        head = f"round {round}, {self.phase_names.get(phase, phase)}" if self.provenance else f"round {round}"
-        rows = {"sends": [""] * self.ranks, "gets": [""] * self.ranks, "then holds": [""] * self.ranks}
-        for event, changes in zip(self.events, self.changes, strict=True):
-            if event.round != round:
-                continue
-            row = rows["sends" if event.kind == "send" else "gets"]
-            text = self._message(event)
-            row[event.rank] = f"{row[event.rank]}; {text}" if row[event.rank] else text
-            if event.kind == "recv" and changes:
-                text = self._parts([c for c, _ in changes], [t for _, t in changes])
-                rows["then holds"][event.rank] = text
-        if not self.provenance:
-            del rows["then holds"]
-        return _Table(_grid(head, [f"rank {rank}" for rank in range(self.ranks)], rows), self._key)
-
-    def _value_table(self, round):
-        from ._value_table import ValueTable
-
         if round is not None:
             round = self._check("round", round, max(1, self.rounds))
-        numbers = self._recorded and self._recorded.numbers
-        table = ValueTable(self._programs, numbers, self.op, self.nchunks // max(1, self.ranks), self._phase_name)
-        paragraphs = table.paragraphs(round) or [f"{self!r}: nothing moved"]
-        if round is None:
-            if self.missing:
-                paragraphs.append(f"This is {self.lacks}.")
-            if self.failure:
-                paragraphs.append(f"The run failed. {self.failure['text']}")
-            elif self.op == "mean":
-                paragraphs.append(f"The outputs are the final sums divided by {self.ranks}.")
-        return _Table("\n\n".join(paragraphs))
-
-    def _phase_name(self, round):
-        """The standard name of a round's phase, or "" if it has none."""
-        if not self.provenance:
-            return ""
-        phase = self.phase(round)
-        if phase == "mixed":
-            return " and ".join(self.phase_names.values())
-        return self.phase_names.get(phase, "")
-
-    @property
-    def _key(self):
-        """How to read the terms in `table` and `state`."""
-        if not (self.provenance and self.events):
-            return ""
-        terms = "Each digit is a rank whose input the chunk contains, and each dot a rank that is missing."
-        if self.ranks > 8:
-            terms = f'"2 of {self.ranks}" counts the ranks whose inputs the chunk contains.'
-        return (
-            f"c0 is chunk 0. {terms}\n"
-            '"*" marks a complete chunk, "r1x2" means that rank 1 is counted twice, and "?" is unknown.'
-        )
+        if values:
+            return _tables.values_table(self, round)
+        return _tables.terms_table(self, round)
 
     def state(self, round):
         """Return a text table of whose data each chunk holds on each rank, in the notation of `table`.
@@ -361,13 +335,7 @@ class Trace:
         round
             The round after which to look, counted from 0, or -1 for the start.
         """
-        held = self.holds(round)
-        head = "at the start" if round < 0 else f"after round {round}"
-        rows = {
-            self.name_of(chunk): [slots(held[rank][chunk], self.ranks) for rank in range(self.ranks)]
-            for chunk in range(self.nchunks)
-        }
-        return _Table(_grid(head, [f"rank {rank}" for rank in range(self.ranks)], rows), self._key)
+        return _tables.state_table(self, round)
 
     def owner(self, chunk):
         """Return the rank that first holds the complete chunk, or None. Raises `BadInput` for an unknown chunk."""
@@ -407,6 +375,7 @@ class Trace:
         """Return the trace as the plain data that `save` writes."""
         from . import _saved_numbers, saved, saved_calls  # the file format loads only when it is needed
 
+        need_memory(self._totals.events, SAVED_BYTES, "saving the trace")
         return {
             "version": saved.VERSION,
             "algorithm": self.algorithm,
@@ -416,14 +385,14 @@ class Trace:
             "rounds": self.rounds,
             "programs": [
                 [[list(event), [[chunk, list(terms or ())] for chunk, terms in changes]] for event, changes in program]
-                for program in self._programs
+                for program in self._with_progress(self._programs, "saving the trace", "ranks")
             ],
             **({"unknown": saved.unknown_changes(self._programs)} if self._has_unknown else {}),
             "values": self.values,
             "source": self.source,
             "failure": self.failure,
             **({"wrong": self._wrong} if self._wrong else {}),
-            **({"hidden_mistake": True} if self._hidden_mistake else {}),
+            **self._assessment.to_data(),
             "clock": self.clock,
             "missing": self.missing,
             "clock_error": self.clock_error,
@@ -441,7 +410,7 @@ class Trace:
             saved_calls.restore_sites(fields["programs"], data["calls"])
         trace = cls(**fields)
         trace._wrong = str(data.get("wrong") or "")
-        trace._hidden_mistake = bool(data.get("hidden_mistake"))
+        trace._assessment = Assessment.from_data(data)
         if data.get("calls") is not None:
             saved_calls.attach(trace, data["calls"])
         if data.get("numbers") is not None:
@@ -460,23 +429,8 @@ class Trace:
         from . import saved
         from .perfetto import trace_events
 
+        need_memory(self._totals.events, PERFETTO_BYTES, "writing the trace for Perfetto")
         saved.write(path, trace_events(self))
-
-    def _message(self, event):
-        if event.terms is None:
-            return f"{event.nbytes} bytes"
-        return self._parts(event.chunks, [terms or None for terms in event.terms])
-
-    def _parts(self, chunks, terms):
-        """'c3 0··3', or 'c0-c3 01··' for several chunks with equal terms, or just their names."""
-        if not len(chunks):
-            return "nothing"
-        if len(chunks) == 1:
-            return f"{self.name_of(chunks[0])} {slots(terms[0], self.ranks)}"
-        consecutive = list(chunks) == list(range(chunks[0], chunks[0] + len(chunks)))
-        names = [self.name_of(chunk) for chunk in chunks]
-        name = f"{names[0]}-{names[-1]}" if consecutive else ",".join(names)
-        return f"{name} {slots(terms[0], self.ranks)}" if len(set(terms)) == 1 else name
 
     def need_provenance(self):
         """Raise `BadInput` unless it is known which ranks' data each message carries."""
@@ -527,50 +481,3 @@ def load(path):
     from . import saved
 
     return Trace.from_dict(saved.read(path))
-
-
-class _Table(str):
-    """Text that a notebook displays as `print` would. In HTML, a wide table scrolls instead of wrapping."""
-
-    _key: str  # shown only in HTML
-
-    def __new__(cls, text, key=""):
-        _register_with_yaml()
-        table = super().__new__(cls, text)
-        table._key = key
-        return table
-
-    def _repr_pretty_(self, printer, cycle):
-        printer.text(str(self))
-
-    def _repr_html_(self):
-        import html
-
-        text = f'<pre tabindex="0" style="white-space:pre;overflow-x:auto;margin:0">{html.escape(self)}</pre>'
-        if self._key:
-            text += f"<p>{html.escape(self._key)} For the numbers, use <code>trace.table(values=True)</code>.</p>"
-        return text
-
-
-@functools.cache
-def _register_with_yaml():
-    """PyYAML refuses to write a subclass of `str` that it has not been told about."""
-    try:
-        from yaml import SafeDumper, representer
-    except ImportError:
-        return
-    for writer in (SafeDumper, representer.SafeRepresenter, representer.Representer):
-        if "yaml_representers" in vars(writer):
-            writer.add_representer(_Table, lambda dumper, table: dumper.represent_str(str(table)))
-
-
-def _grid(head, columns, rows):
-    """A text table with `head` over the row names, without trailing blanks."""
-    names = [head, *rows]
-    width = max(len(name) for name in names)
-    cells = [columns, *rows.values()]
-    widths = [max(len(row[i]) for row in cells) for i in range(len(columns))]
-    lines = []
-    for name, row in zip(names, cells, strict=True):
-        lines.append("   ".join([name.ljust(width), *(c.ljust(w) for c, w in zip(row, widths, strict=True))]).rstrip())
-    return "\n".join(lines)

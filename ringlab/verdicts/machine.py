@@ -98,6 +98,21 @@ def free_memory(root=ROOT):
     return min(left, default=None)
 
 
+def memory_under_ulimit() -> dict[str, int]:
+    """Bytes that this process may still allocate under each limit that is set, by its flag of `ulimit`. Linux only."""
+    pages = read("/proc/self/statm").split()
+    if sys.platform != "linux" or not pages:
+        return {}
+    import resource
+
+    left = {}
+    for flag, kind, used in (("-v", resource.RLIMIT_AS, pages[0]), ("-d", resource.RLIMIT_DATA, pages[5])):
+        limit, _ = resource.getrlimit(kind)
+        if limit != resource.RLIM_INFINITY:
+            left[flag] = max(0, limit - int(used) * resource.getpagesize())
+    return left
+
+
 def pids_left(root=ROOT):
     """Processes and threads that the container may still start; None without a limit."""
     left = [

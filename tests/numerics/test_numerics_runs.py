@@ -75,7 +75,7 @@ def test_the_mean_of_64_times_2000():
         with pytest.warns(LowPrecision):
             run = rl.run("ring", inputs, op="mean", wire="virtual", accumulate="fp16")
     assert np.isinf(run.outputs[9]).all()
-    assert run.words.startswith("ranks agree, 4096 of 4096 chunks complete (float16 overflowed in the sum;")
+    assert run.words.startswith("the outputs overflowed (float16 overflowed in the sum;")
     assert run.verdict is None, "the algorithm is right: it is the format that is too small"
     with pytest.warns(Overflow, match="overflowed on the wire: accumulate= cannot help, use wire_dtype='float32'"):
         run = rl.run("ring", inputs, op="mean", wire="virtual", wire_dtype="fp16")
@@ -292,7 +292,7 @@ def after_the_ring(change):
 
 
 def test_a_complete_sum_that_was_changed_is_called_wrong():
-    run = rl.run(after_the_ring(lambda chunks: [chunk / 2 for chunk in chunks]), ranks=2)
+    run = rl.run(after_the_ring(lambda chunks: [chunk / 3 for chunk in chunks]), ranks=2)
     assert run.verdict is not None
     assert repr(run).endswith("ranks agree on a wrong result")
 

@@ -45,7 +45,8 @@ def test_an_overflow_that_depends_on_the_order_is_no_wrong_result(algorithm, dty
     done, heard = run(inputs, algorithm=algorithm, **options)
     assert done.verdict is None
     lost = not all(np.isfinite(complex(output[0])) for output in done.outputs)
-    assert (Overflow in heard) == (BY_ORDER in repr(done)) == lost
+    short = dtype in ("float16", "bf16") or "wire_dtype" in options
+    assert (Overflow in heard) == done.words.startswith("the outputs overflowed" if short else BY_ORDER) == lost
     assert lost or algorithm != "ring"
     share = 4 if options.get("op") == "mean" else 1
     assert [complex(x) * share for x in done.outputs[2][1:]] == [6, 4, 12, 20]
@@ -70,7 +71,7 @@ def test_nothing_hides_behind_numbers_that_overflow():
 def test_a_sum_that_fits_in_no_order_is_told_and_blames_nobody():
     done, heard = run([np.full(4, 3e38, np.float32)] * 4)
     assert done.verdict is None
-    assert done.words == "ranks agree, 16 of 16 chunks complete (float32 overflowed in the sum)"
+    assert done.words == "the outputs overflowed (float32 overflowed in the sum)"
     assert heard == {Overflow}
     half = run([np.full(4, 3e38, np.float32)] * 4, algorithm=lambda chunks, *_: chunks)[0]
     assert half.verdict is not None, "one that adds nothing hides behind no overflow"

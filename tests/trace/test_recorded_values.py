@@ -161,10 +161,9 @@ def test_a_ring_that_pads_and_cuts_the_buffer_itself():
     assert_replayed(rl.run(ring, inputs, wire="virtual").trace, replay(inputs, cuts=[3, 6, 9])[0])
 
 
-def test_an_average_at_the_end_shows_only_in_the_last_round():
+def test_an_average_that_is_only_returned_is_in_no_round():
     inputs = gradients(3, 7)
     buffers, messages = replay(inputs)
-    buffers[-1] = [total / 3 for total in buffers[-1]]
     assert_replayed(rl.run(styled(ending="mean"), inputs, wire="virtual").trace, buffers, messages)
 
 

@@ -194,7 +194,7 @@ def check_student(name, seed):
     for line in lines_of(trace):
         check_equation(line, dtype, np.dtype("f2") if "half_messages" in name else None)
         if "whole" in students["PROGRAMS"][name][1]:
-            assert line.form not in ("other", "bare") and not trace._hidden_mistake, line.text
+            assert line.form not in ("other", "bare") and not trace._assessment.hidden_mistake, line.text
         if line.form == "bare":
             continue
         receives = [(event.peer, event.round) for event, _ in trace.by_rank(line.target) if event.kind == "recv"]
@@ -277,3 +277,44 @@ def test_the_table_of_contributions_has_a_key_only_in_html():
     for table in (trace.table(), trace.table(0), trace.state(0)):
         for one in (table, copy.deepcopy(table), pickle.loads(pickle.dumps(table))):
             assert "complete chunk" in one._repr_html_() and "complete" not in one
+
+
+def divide_in_place(chunks):
+    for chunk in chunks:
+        chunk /= 3
+    return chunks
+
+
+ENDINGS = {
+    "mean": lambda chunks: [chunk / 3 for chunk in chunks],
+    "flat mean": lambda chunks: np.concatenate(chunks) / 3,
+    "doubled": lambda chunks: [2 * chunk for chunk in chunks],
+    "reversed": lambda chunks: chunks[::-1],
+    "in place": divide_in_place,
+}
+
+
+@pytest.mark.parametrize("on_copy", [False, True])
+@pytest.mark.parametrize("ending", ENDINGS)
+def test_what_the_code_does_after_its_last_message_is_no_step(ending, on_copy):
+    finish = ENDINGS[ending]
+
+    def algorithm(chunks, rank, send, recv):
+        if on_copy:
+            chunks = [chunk.copy() for chunk in chunks]
+        return finish(rl.ring_allreduce(chunks, rank, send, recv))
+
+    inputs = np.array([[1.0, 2, 3], [40, 50, 60], [700, 800, 900]])
+    trace = rl.run(algorithm, inputs, wire="virtual").trace
+    for line, right in zip(lines_of(trace), lines_of(rl.run("ring", inputs, wire="virtual").trace), strict=True):
+        assert all(array in ("?", right.arrays.get(name, right.arrays["new"])) for name, array in line.arrays.items())
+        if not on_copy and ending in ("mean", "flat mean"):
+            assert line.text == right.text
+            assert trace.buffers(3)[0].tolist() == inputs.sum(axis=0).tolist()
+
+
+@pytest.mark.parametrize("round", [None, 0])
+def test_a_note_says_when_only_a_sample_was_recorded(round):
+    for size in (8, 20_000):
+        table = rl.run("ring", size=size, wire="virtual").trace.table(round, values=True)
+        assert ("Only a sample" in table) == (size > 1024)

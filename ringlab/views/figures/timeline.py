@@ -127,9 +127,9 @@ class Timeline(Figure):
 
     @staticmethod
     def _drawable(trace):
-        if trace.ranks > MOST_RANKS or len(trace.events) > MOST_EVENTS:
+        if trace.ranks > MOST_RANKS or trace._totals.events > MOST_EVENTS:
             raise BadInput(
-                f"{trace.ranks} ranks and {len(trace.events)} events are too many for one picture",
+                f"{trace.ranks} ranks and {trace._totals.events} events are too many for one picture",
                 f"draw up to {MOST_RANKS} and {MOST_EVENTS}; run.trace.to_perfetto(file) takes them all",
             )
         return trace

@@ -17,18 +17,10 @@ LISTED = 8  # elements of a chunk
 LONGEST = 44  # letters of the arithmetic in a caption
 MASKED = "The trace cannot see all of this code's sums, so it leaves those out. rl.check can still test the code."
 UNTRACED = "The trace shows this code's values, but cannot tell whose inputs they contain. rl.check can test it."
-HIDDEN = "The numbers look right only because these inputs hide a mistake. Use rl.check to find it."
 
 
 def encode_numbers(trace: Any) -> dict[str, Any]:
     """Return the fields that the recorded numbers add to an encoded run, or replace in it."""
-    fields = _recorded_fields(trace)
-    if trace._hidden_mistake:
-        fields.setdefault("numbers", {})["end"] = HIDDEN
-    return fields
-
-
-def _recorded_fields(trace: Any) -> dict[str, Any]:
     if trace._recorded is None or trace.ranks > NARRATED or not trace.provenance:
         return {}
     numbers: Numbers = trace._recorded.numbers
@@ -217,8 +209,6 @@ class _Encoder:
         return ""
 
     def _end(self) -> str:
-        if self.trace._wrong and any(None in held for held in self.trace.holds(self.trace.rounds - 1)):
-            return f"The result is not the {self.trace.op}."
         for rank in range(self.trace.ranks):
             if any(self.trace._discarded(event) for event, _ in self.trace.by_rank(rank)[-1:]):
                 return f"Rank {rank} does not return the sums that it had."

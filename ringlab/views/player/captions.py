@@ -20,6 +20,7 @@ class Captions:
         self.known, self.adds = run.data["init"] is not None, self.op not in ("max", "min")
         self.neighbours = all(move.dst == (move.src + 1) % run.ranks for move in run.moves)
         self.centred = bool(plan.get("centre"))
+        self.held = run.data.get("held", f"the {self.op}")
 
     def labels(self, scene: Scene) -> Labels:
         run, centre = self.run, self.phase(scene.stop)
@@ -42,7 +43,7 @@ class Captions:
         if kind in ("start", "done") and run.succeeded:
             return (
                 "all-reduce",
-                f"goal: the {self.op} on every rank" if kind == "start" else f"every rank has the {self.op}",
+                f"goal: the {self.op} on every rank" if kind == "start" else f"every rank has {self.held}",
             )
         if kind not in ("turn", "round") or not run.phase(t):
             return "", ""
@@ -281,7 +282,7 @@ class Captions:
         if not run.moves:
             return "Done: nothing had to be sent."
         each = f" × {run.moves[0].nbytes:,} =" if len({move.nbytes for move in run.moves}) == 1 else ","
-        head = f"All-reduce complete: every rank holds the {self.op}. In total" if run.succeeded else "Done:"
+        head = f"All-reduce complete: every rank holds {self.held}. In total" if run.succeeded else "Done:"
         words = f"{head} {messages}{each} {plural(sum(sent), 'byte')}."
         if buffer and len(set(sent)) > 1:
             spread = f"sent {min(sent) / buffer:.4g} to {max(sent) / buffer:.4g} times their buffer"

@@ -4,6 +4,7 @@ import math
 
 from ...algorithms.chunks import bounds
 from ._numbers import FEW, MASKED, encode_numbers
+from ._result import with_result
 
 DRAWN = 64  # ranks; beyond them only counters are shown
 PHASE_LETTERS = {"adding": "a", "copying": "c", "mixed": "m"}  # anything else: "v", moving
@@ -48,8 +49,7 @@ def encode(trace, times=False, size=None):
         **({"missing": trace.missing} if trace.missing else {}),
         **({"unseen": unseen} if unseen else {}),
         **({"masked": MASKED} if trace.provenance and trace._has_unknown else {}),
-        **encode_numbers(trace),
-        **({"wrong": trace._wrong} if trace._wrong else {}),
+        **with_result(trace, encode_numbers(trace)),
     }
 
 
@@ -100,11 +100,10 @@ def _unseen(trace):
 
 def _counters(trace):
     """The data of a run with more ranks than can be drawn: how much was sent, and nothing else."""
-    sends = [event.nbytes for event in trace.events if event.kind == "send"]
     nothing = dict.fromkeys(("init", "values", "source", "failure"))
     empty = {name: [] for name in ("moves", "edits", "terms")}
     about = {"name": str(trace.algorithm), "P": trace.ranks, "C": trace.nchunks, "R": 0, "op": trace.op, "phases": ""}
-    return {**about, **nothing, **empty, "counters": [trace.rounds, len(sends), sum(sends)]}
+    return {**about, **nothing, **empty, "counters": [trace.rounds, trace._totals.sends, trace._totals.nbytes]}
 
 
 def _terms_text(terms):

@@ -20,7 +20,7 @@ from ...algorithms import bugs
 from ...runs.result import Run
 from ...trace.source import source_of
 from ...trace.trace import Trace, trace_of
-from ...verdicts import BadInput, WrongResult, given
+from ...verdicts import BadInput, given
 from ...verdicts.door import door
 from ...verdicts.wording import plural
 from .._heading import title_html, titled
@@ -125,7 +125,10 @@ def show(run_or_trace, ask=None, times=False, beside=None, source=None, *, round
 
 
 class Player(Saveable):
-    """What `show` returns: HTML for a notebook, one fixed line as text."""
+    """The animation that `rl.show` returns. It displays itself in a notebook, and prints as one line.
+
+    The figures of `rl.curves` and `rl.show_drift`, and all charts, have the same `save` method.
+    """
 
     _slide = False
     _title = ""
@@ -136,7 +139,6 @@ class Player(Saveable):
             raise BadInput("rl.show takes one run", "to compare two runs, use rl.show(a, beside=b)")
         self.trace = trace_of(run_or_trace)
         self.beside = None if beside is None else trace_of(beside)
-        self._wrong, self._wrong_beside = _wrong(run_or_trace), _wrong(beside)
         right = isinstance(run_or_trace, Run) and run_or_trace.verdict is None
         self._size = math.prod(run_or_trace.outputs[0].shape) if right else None
         if ask is not None:
@@ -163,12 +165,12 @@ class Player(Saveable):
     @functools.cached_property
     def _runs(self):
         """The one or two runs as the script reads them."""
-        runs = [{**encode(self.trace, self.times, self._size), **self._wrong}]
+        runs = [encode(self.trace, self.times, self._size)]
         if not self.source:
             runs[0]["source"] = None
             (runs[0]["failure"] or {}).pop("code", None)
         if self.beside is not None:
-            runs.append({**encode(self.beside, self.times), **self._wrong_beside, "source": None})
+            runs.append({**encode(self.beside, self.times), "source": None})
         return with_plans(*runs, slide=self._slide)
 
     def options(self):
@@ -256,13 +258,8 @@ def _code(source):
     return "\n".join(text for _, text in source).split('"""')[::2]
 
 
-def _wrong(run):
-    """What a run says of its wrong result, which its messages need not show: a sum may be scaled after the last one."""
-    return {"wrong": run.words} if isinstance(getattr(run, "verdict", None), WrongResult) else {}
-
-
 def _summary(trace):
-    sent = sum(event.kind == "send" for event in trace.events)
+    sent = trace._totals.sends
     name = " ".join(str(trace.algorithm).encode(errors="replace").decode().split())
     text = f"{name}, {plural(trace.ranks, 'rank')}, {plural(trace.rounds, 'round')}, {plural(sent, 'message')}"
     return f"{text}, {trace.lacks}" if trace.missing else text

@@ -8,16 +8,17 @@ from collections import Counter
 
 from ..network import ROUNDS
 from ..record import RECV
-from .ports import Transfers, events_of
+from .ports import FIELDS, Transfers, events_of
 
 
-def rounds_of(kinds, peers):
+def rounds_of(kinds, peers, on_progress=None):
     """(starts per rank and event, rounds) of recorded programs.
 
     kinds, peers: per rank the events in program order, SEND or RECV and the other rank. Receives without a matching
     send (the run broke off) and all that follows on that rank get the last time known.
+    on_progress(count) hears how many events have been replayed.
     """
-    events, now = _replayed(kinds, peers)
+    events, now = _replayed(kinds, peers, on_progress)
     starts = message_starts(events)
     for rank, mine in enumerate(starts):
         mine.extend([mine[-1] if mine else 0] * (len(kinds[rank]) - len(mine)))
@@ -48,7 +49,7 @@ def connected(kinds, peers):
     return done
 
 
-def _replayed(kinds, peers):
+def _replayed(kinds, peers, on_progress=None):
     """(events per rank as on a virtual wire, the time at which each rank stood in the end)."""
     now, logs = [0] * len(kinds), [[] for _ in kinds]
     transfers, sends = Transfers(ROUNDS, now, logs), Counter()
@@ -79,6 +80,8 @@ def _replayed(kinds, peers):
             next(programs[transfers.runnable.popleft()], None)
         else:
             transfers.advance()
+            if on_progress is not None:
+                on_progress(sum(map(len, logs)) // FIELDS)
     return [events_of(log) for log in logs], now
 
 

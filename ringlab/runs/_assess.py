@@ -1,0 +1,231 @@
+"""Decides what is known about the result of an all-reduce. The first rule that applies gives its `Outputs`:
+
+1. An element is further from the exact result than rounding can take it in any order of adding: WRONG.
+2. The dry run shows a mistake: WRONG, unless the outputs look right, in which case the inputs hide the mistake.
+3. Nothing is known about the code, and the format can hide a whole input: UNDECIDED, unless the outputs are exact.
+4. Otherwise: RIGHT, however large the rounding error is.
+
+MEAN takes the place of WRONG and UNDECIDED if the ranks hold the mean. The `Loss` is found independently of all this.
+"""
+
+import dataclasses
+import functools
+from collections.abc import Sequence
+from typing import NamedTuple
+
+import numpy as np
+
+from ..algorithms import ALGORITHMS, bugs
+from ..ranks.number_warnings import SHOWN_OFF
+from ..trace._assessment import Assessment, Code, Loss, Outputs
+from ..trace._numbers import Array
+from ..trace.provenance import Provenance
+from ..trace.source import is_builtin
+from ..wires.dtypes import format_of, is_float, is_short
+from ._dry_run import Findings
+from ._precision import typical_error
+from .recording import made_the_calls
+from .reference import Reference, reference, rounding_share
+from .spec import Outcome, RunSpec
+from .wraps import Placed
+
+MAX_UNSEEN = 0.01  # relative error of an element up to which it may look right, however coarse the format
+FAR = 0.05  # typical error beyond which outputs do not look like the sum, or like the mean
+SAME_MEAN = 1e-5  # typical error up to which outputs are the mean in any format
+
+
+class Difference(NamedTuple):
+    """A rank's first wrong element and its right value. `index` is None if the rank returned too few or too many."""
+
+    rank: int
+    index: int | None = None
+    expected: object = None
+
+
+def assess(
+    spec: RunSpec, probe: Provenance | None, findings: Findings, outcome: Outcome, outputs: Sequence[Array]
+) -> tuple[Assessment, Difference | None]:
+    """Apply the rules. `outputs` are what the caller gets of `outcome.returned`."""
+    results = _Results(spec, outcome.returned, outputs)
+    code = _code(spec, probe, findings, outcome)
+    loss, error = results.loss(findings.finite)
+    found = Assessment(code, Outputs.RIGHT, loss, error, results.agree)
+
+    difference = results.first_difference(results.reference)
+    if difference is not None:
+        found = dataclasses.replace(found, outputs=Outputs.WRONG)
+    elif code is Code.WRONG:
+        difference = results.first_difference(results.strict_reference())
+        if difference is not None or loss not in (Loss.NONE, Loss.ROUNDING) or (error or 0) > FAR:
+            found = dataclasses.replace(found, outputs=Outputs.WRONG)
+    elif code is Code.UNKNOWN and loss is not Loss.NONE and _can_hide_an_input(spec):
+        found = dataclasses.replace(found, outputs=Outputs.UNDECIDED)
+
+    if found.outputs is not Outputs.RIGHT and (mean := _as_mean(found, findings, results)):
+        return mean, difference or results.first_difference(results.strict_reference())
+    return found, difference
+
+
+def lost_values(inputs: Sequence[Array], outputs: Sequence[Array]) -> Array:
+    """Return the infinities and NaNs among the outputs, at the elements where every input is finite."""
+    spoiled = [output.reshape(-1) for output in outputs if not np.isfinite(output).all()]
+    spoiled = [output for output in spoiled if output.size == inputs[0].size]
+    if not spoiled:
+        return np.empty(0)
+    finite = _finite(inputs)
+    return np.concatenate([output[finite & ~np.isfinite(output)] for output in spoiled])
+
+
+class _Results:
+    """The results of a run beside its reference. A rank whose result has the bits of rank 0's is left out."""
+
+    def __init__(self, spec: RunSpec, returned: Sequence[Array], outputs: Sequence[Array]) -> None:
+        self.spec, self.is_short = spec, any(map(is_short, spec.dtypes))
+        self.ranks = [rank for rank, mine in enumerate(returned) if not rank or not _same_bits(mine, returned[0])]
+        self.returned = [returned[rank] for rank in self.ranks]
+        self.outputs = [outputs[rank].reshape(-1) for rank in self.ranks]
+        self.inputs, buffers, wire = spec.inputs, spec.buffers, spec.dtypes.wire
+        self.in_pairs = spec.dtypes.sum.kind == "c" and spec.op in ("sum", "mean")
+        if self.in_pairs:  # each part of a complex number is a sum of its own
+            buffers, self.returned, self.outputs = map(_pairs, (buffers, self.returned, self.outputs))
+            self.inputs, wire = buffers, np.empty(0, wire).real.dtype
+        elif is_short(spec.dtypes.input) and spec.dtypes.sum == np.float32:
+            self.inputs = buffers  # the same values, and faster to convert
+        self.reference = reference(buffers, spec.op, wire)
+        self.sizes_fit = all(mine.shape == self.reference.values.shape for mine in self.returned)
+        self.agree = _all_equal(self.returned)
+        if self.is_short:  # the conversion may round the differences away
+            self.agree = _all_equal(self.outputs)
+
+    def first_difference(self, right: Reference) -> Difference | None:
+        for rank, mine in zip(self.ranks, self.returned):
+            if mine.shape != right.values.shape:
+                return Difference(rank)
+            index = right.first_difference(mine)
+            if index is None:
+                continue
+            if self.in_pairs:
+                return Difference(rank, index // 2, right.values.view(np.result_type(right.values, 1j))[index // 2])
+            return Difference(rank, index, right.values[index])
+        return None
+
+    def strict_reference(self) -> Reference:
+        """The reference for outputs that look right. It allows about two roundings, rather than the worst case."""
+        right = self.reference
+        if right.weight is None:
+            return right
+        share = min(max(2 * _coarsest_unit(self.spec), SHOWN_OFF), MAX_UNSEEN)
+        with np.errstate(all="ignore"):
+            tolerance = share * np.maximum(np.abs(right.values), right.weight / self.spec.ranks)
+        return right._replace(tolerance=tolerance, one_sign=None)
+
+    def loss(self, finite_in_dry_run: bool) -> tuple[Loss, float | None]:
+        """Return what the formats did to the values, and the typical error if it is measured."""
+        right = self.reference
+        if not self.sizes_fit:
+            return Loss.NONE, None
+        if right.modulus and any(map(right.depends, self.returned)):
+            return Loss.CUT, None
+        if (lost := lost_values(self.inputs, self.outputs)).size:
+            return self._overflow(lost, finite_in_dry_run), None
+        error = None
+        if self.is_short:
+            error = self.error(self.spec.op)
+            rounded = error > 0
+        else:
+            rounded = self._visibly_rounded()
+        if rounded:
+            return Loss.ROUNDING, error
+        return Loss.NONE, error
+
+    def error(self, op: str) -> float:
+        """The typical error against the exact `op`, over the elements where every input is finite."""
+        error = typical_error(self.inputs, self.outputs, op)
+        if not np.isnan(error):
+            return error
+        finite = _finite(self.inputs)
+        inputs = [array.reshape(-1)[finite] for array in self.inputs]
+        return typical_error(inputs, [array[finite] for array in self.outputs], op)
+
+    def _overflow(self, lost: Array, finite_in_dry_run: bool) -> Loss:
+        """An overflow gives infinity. It gives NaN only where infinities cancel, or in a format that lacks them."""
+        right = self.reference
+        if right.spills is None:
+            has_8_bits = min(dtype.itemsize for dtype in self.spec.dtypes) == 1
+            if not finite_in_dry_run or not (has_8_bits or np.isinf(lost).any()):
+                return Loss.NONE
+        if not self.is_short and any(map(right.depends, self.returned)):
+            return Loss.OVERFLOW_BY_ORDER
+        return Loss.OVERFLOW
+
+    def _visibly_rounded(self) -> bool:
+        values = self.reference.values
+        if values.dtype.kind != "f" or not values.size:
+            return False
+        if not self.agree:
+            return True
+        with np.errstate(all="ignore"):
+            largest = np.nanmax(np.abs(self.returned[0] - values), initial=0)
+            return bool(largest > SHOWN_OFF * np.nanmax(np.abs(values), initial=0))
+
+
+def _code(spec: RunSpec, probe: Provenance | None, findings: Findings, outcome: Outcome) -> Code:
+    if findings.code is Code.WRONG:
+        return Code.WRONG
+    if not spec.compressed and not all(isinstance(wrap, Placed) for wrap in spec.wraps):
+        return Code.UNKNOWN  # the dry run does not pass through a wrap, which may change the messages
+    function = spec.function
+    if isinstance(function, functools.partial) and function.func in ALGORITHMS.values():
+        function = function.func
+    if is_builtin(function) and function.__module__ != bugs.__name__:
+        return Code.CORRECT
+    if made_the_calls(probe, outcome.programs):
+        return findings.code
+    return Code.UNKNOWN
+
+
+def _can_hide_an_input(spec: RunSpec) -> bool:
+    """Whether the tolerance of a sum in 16 bits or fewer reaches the average size of its inputs."""
+    short = {dtype for dtype in (spec.dtypes.sum, spec.dtypes.wire) if is_short(dtype)}
+    return spec.op in ("sum", "mean") and rounding_share(spec.ranks, short) >= 1 / spec.ranks
+
+
+def _as_mean(found: Assessment, findings: Findings, results: _Results) -> Assessment | None:
+    """Return the assessment of outputs that are the mean rather than the sum, or None if they are not."""
+    spec = results.spec
+    if spec.op != "sum" or spec.ranks == 1 or findings.incomplete or found.overflowed or not results.sizes_fit:
+        return None
+    error = results.error("mean")
+    if error <= min(max(2 * spec.ranks * _coarsest_unit(spec), SAME_MEAN), FAR):
+        return dataclasses.replace(found, outputs=Outputs.MEAN, loss=Loss.NONE, error=None)
+    if findings.averages and results.is_short and np.isfinite(error):
+        return dataclasses.replace(found, outputs=Outputs.MEAN, loss=Loss.ROUNDING, error=error)
+    return None
+
+
+def _coarsest_unit(spec: RunSpec) -> float:
+    """The largest unit roundoff among the formats of a run."""
+    return max((float(format_of(dtype).u) for dtype in spec.dtypes if is_float(dtype)), default=0.0)
+
+
+def _finite(inputs: Sequence[Array]) -> Array:
+    finite = np.ones(inputs[0].size, bool)
+    for array in inputs:
+        finite &= np.isfinite(array).reshape(-1)
+    return finite
+
+
+def _same_bits(one: Array, other: Array) -> bool:
+    if one.dtype != other.dtype or one.dtype.hasobject:
+        return False
+    return np.array_equal(one.ravel().view(np.uint8), other.ravel().view(np.uint8))
+
+
+def _all_equal(arrays: Sequence[Array]) -> bool:
+    return all(np.array_equal(mine, arrays[0], equal_nan=mine.dtype.kind not in "iu") for mine in arrays[1:])
+
+
+def _pairs(vectors: Sequence[Array]) -> list[Array]:
+    """Complex vectors as vectors of their real and imaginary parts, in turn."""
+    kind = np.result_type(*vectors, np.complex64)
+    return [np.ascontiguousarray(vector, kind).view(np.empty(0, kind).real.dtype) for vector in vectors]

@@ -1,0 +1,131 @@
+"""What is known about the result of a run, as data.
+
+`runs._assess` decides it once. The summary, the verdict, the exit code, the table's notes and the player only word it.
+"""
+
+import math
+from dataclasses import dataclass
+from enum import Enum
+from typing import Any
+
+import numpy as np
+
+from ..verdicts import BadInput
+
+USE_CHECK = "cannot tell rounding from a mistake, so use rl.check"
+OVERFLOWED = "the outputs overflowed"
+
+
+class Code(Enum):
+    """What is known about the algorithm, whatever its inputs."""
+
+    CORRECT = "correct"  # it is built in, or the dry run confirms it
+    WRONG = "wrong"  # the dry run shows a mistake
+    UNKNOWN = "unknown"
+
+
+class Outputs(Enum):
+    """How the outputs compare with the exact result."""
+
+    RIGHT = "right"  # apart from the `Loss`
+    UNDECIDED = "undecided"  # their error may come from the format or from the code
+    MEAN = "mean"  # where the sum was asked for
+    WRONG = "wrong"
+
+
+class Loss(Enum):
+    """What the number formats did to the values."""
+
+    NONE = "none"
+    ROUNDING = "rounding"
+    OVERFLOW = "overflow"
+    OVERFLOW_BY_ORDER = "overflow by order"  # the exact sum fits, but a partial sum did not
+    CUT = "cut"  # a partial sum of integers did not fit the messages
+
+
+@dataclass(frozen=True)
+class Assessment:
+    """The result of one run. `error` is its typical error, which is measured only in formats of 16 bits or fewer."""
+
+    code: Code = Code.UNKNOWN
+    outputs: Outputs = Outputs.RIGHT
+    loss: Loss = Loss.NONE
+    error: float | None = None
+    ranks_agree: bool = True
+
+    @property
+    def overflowed(self) -> bool:
+        return self.loss in (Loss.OVERFLOW, Loss.OVERFLOW_BY_ORDER)
+
+    @property
+    def wrong_result(self) -> bool:
+        return self.outputs in (Outputs.MEAN, Outputs.WRONG)
+
+    @property
+    def hidden_mistake(self) -> bool:
+        """Whether the code is wrong although its outputs look right."""
+        return self.code is Code.WRONG and not self.wrong_result
+
+    @property
+    def failed(self) -> bool:
+        """Whether the run shows that the algorithm is wrong."""
+        return self.wrong_result or self.hidden_mistake
+
+    def note(self, op: str) -> str:
+        """Return a closing sentence for a table or a caption, or "" if the ranks hold the result, perhaps rounded."""
+        if self.overflowed:
+            return f"{OVERFLOWED.capitalize()}."
+        if self.hidden_mistake:
+            return "The numbers look right only because these inputs hide a mistake. Use rl.check to find it."
+        if self.outputs is Outputs.MEAN:
+            return "The ranks return the mean, not the sum."
+        if self.outputs is Outputs.WRONG:
+            return f"The result is not the {op}."
+        if self.outputs is Outputs.UNDECIDED:
+            return f"This run {USE_CHECK}."
+        return ""
+
+    def error_text(self, op: str) -> str:
+        """Describe the measured error, as in "typical error 0.038%". Return "" if there is none."""
+        if not self.error:
+            return ""
+        if math.isinf(self.error):
+            return f"but the exact {op} is 0"
+        text = f"typical error {percent(self.error)}"
+        if not self.ranks_agree:
+            text += " on the worst rank"
+        return text
+
+    def to_data(self) -> dict[str, Any]:
+        """Return its fields in a saved trace."""
+        if self == Assessment():
+            return {}
+        kinds = {"code": self.code.value, "outputs": self.outputs.value, "loss": self.loss.value}
+        data: dict[str, Any] = {"assessment": kinds | {"error": self.error, "ranks_agree": self.ranks_agree}}
+        if self.hidden_mistake:
+            data["hidden_mistake"] = True
+        return data
+
+    @classmethod
+    def from_data(cls, data: dict[str, Any]) -> "Assessment":
+        """Read it from a saved trace. Files from ringlab 0.8 or earlier say only whether the run was wrong."""
+        saved = data.get("assessment")
+        if saved is None:
+            if data.get("hidden_mistake"):
+                return cls(Code.WRONG)
+            if data.get("wrong"):
+                return cls(outputs=Outputs.WRONG)
+            return cls()
+        try:
+            error = saved["error"]
+            if error is not None:
+                error = float(error)
+            kinds = Code(saved["code"]), Outputs(saved["outputs"]), Loss(saved["loss"])
+            return cls(*kinds, error, bool(saved["ranks_agree"]))
+        except (KeyError, TypeError, ValueError, OverflowError):
+            raise BadInput("this is not a valid trace: its assessment is damaged") from None
+
+
+def percent(share: float) -> str:
+    """Two significant digits, as in "0.038%"."""
+    return np.format_float_positional(100 * share, precision=2, fractional=False, trim="-") + "%"

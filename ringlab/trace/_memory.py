@@ -1,0 +1,31 @@
+"""Refuses work on every event of a trace before it begins, if it would not fit in memory."""
+
+from ..verdicts import NoResource, given, machine
+
+# Peak bytes per event on 64-bit CPython, rounded down so that nothing is refused which would fit.
+EVENT_BYTES = 400  # to build a trace
+RING_EVENT_BYTES = 160  # to list the events of a ring
+TABLE_BYTES = 60  # for the text of all rounds
+INDEX_BYTES = 60  # to pair the sends with the receives
+SAVED_BYTES = 400
+PERFETTO_BYTES = 1500
+
+
+def need_memory(events: int, bytes_per_event: int, task: str) -> None:
+    """Raise `NoResource`, naming the tighter limit, unless `task` fits in the memory that is left."""
+    needed = events * bytes_per_event
+    if needed <= given.SMALL:
+        return
+    limits = {"this machine has {} free": machine.free_memory()}
+    limits |= {f"`ulimit {flag}` leaves {{}}": left for flag, left in machine.memory_under_ulimit().items()}
+    left, limit = min(((left, text) for text, left in limits.items() if left is not None), default=(needed, ""))
+    if needed > left:
+        raise NoResource(
+            f"{task} needs about {_gigabytes(needed)} of memory for {events:,} events, "
+            f"but {limit.format(_gigabytes(left))}",
+            "use fewer ranks; the totals are in print(run), run.sent and run.seconds",
+        )
+
+
+def _gigabytes(nbytes: int) -> str:
+    return f"{nbytes / 1e9:,.2f} GB"

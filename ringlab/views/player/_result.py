@@ -1,0 +1,40 @@
+"""What the player's last caption says about the result of a run. It reads the trace's `Assessment`."""
+
+from typing import Any
+
+from ...trace._assessment import OVERFLOWED, Outputs
+from ...trace.trace import Trace
+
+
+def with_result(trace: Trace, fields: dict[str, Any]) -> dict[str, Any]:
+    """Add `wrong`, `held` and the closing sentences to the fields of an encoded run."""
+    found = trace._assessment
+    ending = [fields.get("numbers", {}).get("end", "")]
+    if trace._wrong:
+        fields["wrong"] = trace._wrong
+    elif found.overflowed:
+        fields["wrong"] = OVERFLOWED
+    elif found.outputs is Outputs.UNDECIDED:
+        fields["held"] = "an unconfirmed result"
+    elif found.error:
+        fields["held"] = f"a rounded {trace.op}"
+
+    if "wrong" not in fields:
+        ending += [_error_sentence(trace), found.note(trace.op)]
+    elif found.hidden_mistake or _ends_unknown(trace):  # otherwise the contents of the chunks tell the story
+        ending = [found.note(trace.op)]
+    if any(ending):
+        fields.setdefault("numbers", {})["end"] = " ".join(filter(None, ending))
+    return fields
+
+
+def _ends_unknown(trace: Trace) -> bool:
+    """Whether the trace cannot tell whose inputs some chunk contains at the end."""
+    if not trace.provenance:
+        return True
+    return bool(trace._has_unknown) and any(None in held for held in trace.holds(trace.rounds - 1))
+
+
+def _error_sentence(trace: Trace) -> str:
+    text = trace._assessment.error_text(trace.op)
+    return text and f"{text[0].upper()}{text[1:]}."
