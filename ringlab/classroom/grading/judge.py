@@ -17,11 +17,11 @@ from ...runs.warm import shared_world, single_world
 from ...verdicts import NoResource, StartupFailed
 from ...verdicts._best_effort import log_error
 from . import asked, checks, editions, honest, joint_run, statements, submission
-from ._recognition import Evidence
+from ._evidence import Evidence
 from .answer import Version
 from .asked import Exercise, Lesson
 from .assignment import Assignment
-from .marks import NOT_IN_COPY, Mark, short
+from .marks import NOT_IN_COPY, Mark, _as_sentences, short
 from .submission import Notebook
 from .versions import Versions, earlier_stages
 
@@ -43,8 +43,8 @@ def judge(
     graded: set[str] = set()
     recognized = []
     for notebook in notebooks:
-        evidence = Evidence(notebook, known, assignment.lessons)
-        candidates = evidence.candidates(editions.released())
+        evidence = Evidence(notebook, known)
+        candidates = editions._candidates(evidence, known, assignment.lessons)
         if len(candidates) > 1 and any(assignment.counts(one) for lesson in candidates for one in lesson.exercises):
             names = " or ".join(lesson.name for lesson in candidates)
             graded.add("")
@@ -222,7 +222,7 @@ def _compare_with_saved_check(
 
 
 def _mark(exercise: Exercise, share: float, verdict: str, text: str, line: str = "") -> Mark:
-    return Mark(exercise.name, exercise.lesson, round(share, 3), verdict, short(text), line)
+    return Mark(exercise.name, exercise.lesson, round(share, 3), verdict, _as_sentences(text), line)
 
 
 def _line(notebook: Notebook, cell: int, number: int) -> str:

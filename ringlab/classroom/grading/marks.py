@@ -1,10 +1,12 @@
 """The result for one exercise of one file, as a judge process reports it."""
 
+import re
 from typing import NamedTuple
 
 from .cells import printable
 
 MAX_TEXT = 300
+MAX_MESSAGE = 600  # room for a finding, its hint and the cases that passed
 # The work has not been graded, so no grade is exported until the teacher decides.
 UNGRADED = frozenset({"LOOK", "NOT_JUDGED", "UNREADABLE", "TOO_LONG"})
 # Zero points, but the teacher should know.
@@ -37,6 +39,21 @@ class Mark(NamedTuple):
     def ungraded(self) -> bool:
         """Whether the checks did not get to see the work."""
         return self.verdict in UNGRADED or (self.verdict == "KILLED" and not self.exercise)
+
+
+def _as_sentences(text: str) -> str:
+    """Put a message on one line, with punctuation where it had only line breaks."""
+    first, *lines = re.split(r"\n+(?=\S)", text.strip())  # an indented line continues the one before it
+    joined = first.rstrip()
+    for line in lines:
+        if joined.endswith(tuple(".,:;?!")):
+            separator = " "
+        elif line[0].isupper():
+            separator = ". "
+        else:
+            separator = "; "
+        joined += separator + line.rstrip()
+    return short(joined, MAX_MESSAGE)
 
 
 def short(text: object, limit: int = MAX_TEXT) -> str:

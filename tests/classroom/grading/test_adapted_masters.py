@@ -4,13 +4,16 @@ import json
 import random
 import re
 
+import nbclient
+import nbformat
 import pytest
 from bank.handed_in import SETUP, STAR, STAR_CHECK, STAR_STUB, code, lessons, released_copy, rows, save
 
 from ringlab import __main__
-from ringlab.classroom.grading import asked, judge
+from ringlab.classroom.grading import asked, judge, statements
 from ringlab.classroom.grading.assignment import Assignment
-from ringlab.classroom.lab.copies import ROOT
+from ringlab.classroom.lab import masters
+from ringlab.classroom.lab.copies import ROOT, without_outputs
 
 pytestmark = pytest.mark.slow
 FUNCTIONS = {
@@ -87,10 +90,83 @@ def test_scratch_cells_never_change_which_exercises_count(tmp_path, due, seeds):
             copy = save(tmp_path / "in" / f"{file}.ipynb", *solved, *scratch, **metadata)
             assert due(copy, [master], [name]) == expected, seed  # --masters
             assert due(copy, fork, [name]) == expected, seed  # --lesson
-            if file == name or [one.id for one in fork].count(master.id) == 1:
+            if scratch is not much:
                 assert due(copy, fork) == expected, seed
-            elif scratch is not much:  # the code is all there is to go by
+            elif file == name:  # it may now have all of another lesson too
                 assert due(copy, fork) in (expected, {"LOOK"}), seed
+
+
+def follow_the_recipe(rng, lesson):
+    """Copy a lesson, shorten it, and remove and add exercises. Gives the notebook and the removed cells."""
+    notebook = without_outputs(json.loads((ROOT / "notebooks" / f"{lesson.name}.ipynb").read_bytes()))
+    notebook = nbformat.reads(json.dumps(notebook), 4)
+    kept = [one for one in lesson.exercises if rng.random() < 0.7]
+    needed = {step.fingerprint for one in kept for step in one.steps}
+    stubs = {one.id: one in kept for one in lesson.exercises}
+    cut = rng.choice([0, 0, 0.3, 0.6, 0.95])
+    removed = []
+    for cell in [one for one in notebook.cells if one.cell_type == "code"]:
+        is_needed = any(one.fingerprint in needed for one in statements.parse([cell.source])[0])
+        if not stubs.get(cell.id, is_needed or rng.random() >= cut):
+            notebook.cells.remove(cell)
+            removed.append(cell.source)
+    if not kept or rng.random() < 0.5:
+        notebook.cells += map(nbformat.v4.new_code_cell, ["def added(p):\n    return None", "assert added(4) == 6"])
+    return notebook, removed
+
+
+def solved(notebook):
+    """The code cells with other bodies for the functions that return None."""
+    cells = [cell for cell in notebook.cells if cell.cell_type == "code"]
+    return [cell.source.replace("return None", "return 1 + 1") for cell in cells]
+
+
+@pytest.mark.parametrize("rounds", [1, pytest.param(12, marks=pytest.mark.night)])
+@pytest.mark.parametrize("path", sorted(ROOT.glob("notebooks/[0-9t]*.ipynb")), ids=lambda path: path.stem[:4])
+def test_a_homework_is_graded_as_what_was_handed_out(tmp_path, due, monkeypatch, path, rounds):
+    monkeypatch.setattr(nbclient.NotebookClient, "execute", lambda *_, **__: None)
+    parent = next(one for one in lessons() if one.name == path.stem)
+    for seed in range(rounds):
+        rng = random.Random(f"{path.stem} {rounds} {seed}")
+        notebook, removed = follow_the_recipe(rng, parent)
+        name = rng.choice(["homework", "week 3", f"{parent.id}_short", "30_homework"])
+        nbformat.write(notebook, file := tmp_path / f"{name}.ipynb")
+        masters.refresh(file)
+        master = asked.lesson(file)
+        course = [*lessons(), master]
+        expected = {(name, one.answers[0]) for one in master.exercises}
+        differs = {one.answers for one in master.exercises} != {one.answers for one in parent.exercises}
+        allowed = [expected] if differs else [expected, {"LOOK"}]
+        scratch = ["p = 5", "print(p)", *re.findall(r"(?m)^rl\..*check\(.*\)$", "\n".join(removed))]
+        for handed_out in (notebook, nbformat.read(file, 4)):  # before and after refresh
+            for stem in ("ada", name, f"ada_{parent.name}", rng.choice(lessons()).name):
+                cells = [*solved(handed_out), *rng.choice([[], scratch])]
+                copy = save(tmp_path / "in" / f"{stem}.ipynb", *cells, **handed_out.metadata)
+                assert due(copy, [master], [name]) == expected, (seed, stem)
+                assert due(copy, course, [name]) == expected, (seed, stem)
+                assert due(copy, course) in allowed, (seed, stem)
+        original = nbformat.read(path, 4)
+        copy = save(tmp_path / "in" / f"{rng.choice(['ada', name])}.ipynb", *solved(original), **original.metadata)
+        as_before = due(copy, lessons())
+        assert due(copy, course, [parent.name]) == as_before, seed
+        assert due(copy, course) in ([as_before] if differs else [as_before, {"LOOK"}]), seed
+
+
+@pytest.mark.parametrize(
+    ("added", "answer", "master"),
+    [
+        (["def new(p): pass", "assert new(1)"], ["def new(p) return p", "assert new(1)"], "homework"),
+        (["def new(p): pass", "assert new(1)"], ["new = lambda p: p"], "homework"),
+        (["assert door(9, 1) == 16"], [], None),
+        (["a = 1", "b = 2", "c = 3", "def new(p): pass", "assert new(1)"], ["a = 1", "b = 2", "c = 3"], None),
+    ],
+    ids=["syntax error", "lambda", "only a hidden test differs", "the added exercise was deleted"],
+)
+def test_without_an_assignment_doubt_goes_to_review(tmp_path, due, added, answer, master):
+    name, cells = shipped("02")
+    homework = asked.lesson(save(tmp_path / "homework.ipynb", *cells, *added, ringlab={"lesson": "homework"}))
+    copy = save(tmp_path / "in" / f"{name}.ipynb", *cells, *answer, ringlab={"lesson": "02"})
+    assert due(copy, [*lessons(), homework]) == ({(master, "door"), (master, "new")} if master else {"LOOK"})
 
 
 def test_earlier_releases_apply_to_a_renamed_lesson_but_not_to_an_edited_one(tmp_path, due):
