@@ -225,7 +225,9 @@ def _partial_credit(failed: Result, run: Callable[..., Result], milestones: Mapp
         passed.pop()
     if not passed:
         return failed
-    return failed._replace(share=len(passed) / len(milestones), text=f"{failed.text} (right for {', '.join(passed)})")
+    finding, newline, hint = failed.text.partition("\n")
+    text = f"{finding} (right for {', '.join(passed)}){newline}{hint}"
+    return failed._replace(share=len(passed) / len(milestones), text=text)
 
 
 def _is_masters_mistake(error: BaseException) -> bool:

@@ -13,7 +13,7 @@ import ringlab as rl
 from ringlab.classroom.grading import checks, judge, tables
 from ringlab.classroom.grading.assignment import Assignment
 from ringlab.classroom.grading.gradebook import Entry, Grade, Lateness
-from ringlab.classroom.grading.marks import Mark
+from ringlab.classroom.grading.marks import Mark, _as_sentences
 from ringlab.classroom.grading.roster import Student
 
 pytestmark = pytest.mark.slow
@@ -103,6 +103,26 @@ def test_a_hard_coded_answer_keeps_its_marks_and_is_flagged_with_the_case(tmp_pa
     assert tuple(map(int, re.search(r"door\((\d+), (\d+)\)", mark.note).groups())) not in table
 
 
+def test_a_finding_its_hint_and_the_partial_credit_are_separate_sentences(tmp_path):
+    as_server_only = "def door(p, k): return 2 * (p - 1) / k"
+    assert re.search(r"one server\)\. [A-Z].*\.$", graded(tmp_path, "star", as_server_only).text)
+    one_phase = "def cost(p, nbytes, alpha, beta): return (p - 1) * (alpha + beta * nbytes / p)"
+    assert re.search(r"1260 seconds\. [A-Z].*\.$", graded(tmp_path, "cost", one_phase).text)
+
+
+@pytest.mark.parametrize(
+    ("text", "line"),
+    [
+        ("it gave 3\nIs it rounded?\nTry 4.", "it gave 3. Is it rounded? Try 4."),
+        ("rank 0 waits\nrank 2 at line 6\n", "rank 0 waits; rank 2 at line 6"),
+        ("\nnot equal:\n\n[[1 2]\n [3 4]]", "not equal: [[1 2] [3 4]]"),
+        ("", ""),
+    ],
+)
+def test_line_breaks_become_punctuation(text, line):
+    assert judge._mark(EXERCISES["cost"], 0, "WRONG", text).text == line
+
+
 def test_a_flag_reaches_the_teacher_and_not_the_student():
     mark = Mark("star", "02", 1.0, "PASSED", note="fails on door(12, 3)", flagged=True)
     grade = Grade(Student("ada"), [Entry("ada.ipynb", mark, Lateness(), points=1, of=1)])
@@ -139,7 +159,7 @@ def test_an_exception_in_one_milestone_leaves_the_credit_for_the_next(tmp_path):
     ],
 )
 def test_the_grader_names_no_cause_that_fits_only_one_milestone(name, source, tmp_path, without_reports):
-    assert " ".join(in_lesson(name, source).text.split()).endswith(graded(tmp_path, name, source).text)
+    assert _as_sentences(in_lesson(name, source).text).endswith(graded(tmp_path, name, source).text)
 
 
 # The lesson's check warns of exactly those uses of ringlab's algorithms for which the grader gives nothing.
