@@ -6,7 +6,8 @@
     python3 lab.py --wheels DIR       the same without network, from a folder of wheels
     python3 lab.py wheels DIR         make such a folder, on a machine with network, same system, same Python
     python3 lab.py test               run the quick tests (--full: all that CI runs; --night: long ones too)
-    python3 lab.py install EXTRA      add optional packages: torch (the PyTorch lesson), media (PNG, GIF, MP4) or mpi
+    python3 lab.py install EXTRA      add optional packages: torch (the PyTorch lesson), media (PNG, GIF, MP4), mpi,
+                                      docs (to build the manual) or test (all that the tests need)
     python3 lab.py doctor             say whether this machine is ready, and if not, exactly why
     python3 lab.py refresh [LESSON]   run the lessons in notebooks/ again and save their outputs
     python3 lab.py screenshots [DIR]  pictures of each lesson, in light and dark
@@ -28,6 +29,7 @@ import io
 import json
 import os
 import re
+import shlex
 import shutil
 import signal
 import subprocess
@@ -51,6 +53,19 @@ NO_NETWORK = re.compile(
     "|getaddrinfo failed|Max retries exceeded"
 )
 NO_SPACE = re.compile(r"No space left on device|Disk quota exceeded|not enough space on the disk|\[Errno (28|122)\]")
+
+# Where an installed command names its Python. pip goes through sh if the path is long or has a space. On Windows, the
+# line stands between a launcher program and a zip file.
+SCRIPT_HEAD = re.compile(b"\\A#!(?:/bin/sh\n'''exec' ([^\n]+) \"\\$0\" \"\\$@\"\n' '''|([^\n]+))(?=\n)")
+LAUNCHER_LINE = re.compile(b'#!("?(?:[A-Za-z]:|\\\\)\\\\[^\r\n"]+"?)(?=[\r\n]+PK)')
+OUR_PYTHON = re.compile(b"(.*[/\\\\][.]?venv[/\\\\](?:bin|Scripts))[/\\\\](python[\\w.]*)$")
+WRITE_ACTIVATION_SCRIPTS = """
+import os, sys, venv
+builder = venv.EnvBuilder(prompt=".venv")
+context = builder.ensure_directories(os.path.realpath(sys.argv[1]))  # it refuses a link
+context.env_dir = sys.argv[1]
+builder.setup_scripts(context)
+"""
 
 
 class Stop(Exception):
@@ -214,15 +229,22 @@ def wanted():
     return "%s %s" % (digest.hexdigest(), HERE)
 
 
+def stored_stamp(venv):
+    """What the stamp in `venv` says, or {} if it has none."""
+    try:
+        with io.open(stamp_path(venv), encoding="utf-8") as file:
+            return json.load(file)
+    except (EnvironmentError, ValueError):
+        return {}
+
+
 def read_stamp():
     """What a complete .venv is made of, and its extras ("", "test"). {} for one that must be made anew.
 
     That is one which was never completed, or whose Python is gone, too old, or another one now, without our packages.
     """
-    try:
-        with io.open(stamp_path(VENV), encoding="utf-8") as file:
-            stamp = json.load(file)
-    except (EnvironmentError, ValueError):
+    stamp = stored_stamp(VENV)
+    if not stamp:
         return {}
     works = answers(venv_python(), "import pip, sys; sys.exit(sys.version_info[:2] < %r)" % (NEEDS,))
     return stamp if works else {}
@@ -245,7 +267,7 @@ def ensure(extra, wheels):
         stamp = read_stamp()
         installed = set(stamp.get("extras", ()))
         has_extra = set(extra.split(",")) <= installed.union(["quick"] if "test" in installed else [])
-        if has_extra and stamp["made_of"] == wanted():
+        if has_extra and stamp["made_of"] == wanted() and not stale_commands(VENV):
             return
         if os.access(VENV if stamp else HERE, os.W_OK):
             set_up(extra, wheels, stamp)
@@ -297,6 +319,8 @@ def set_up(extra, wheels, stamp):
     if not stamp:
         print("Setting up the lab in .venv, once%s." % ("" if wheels else ": 80 MB to fetch, a minute or less"))
         make_venv()
+    elif stale_commands(VENV):
+        print("This folder was moved or copied; adjusting .venv to its new place.")
     elif stamp["made_of"] == wanted():
         print("Adding optional packages to .venv: %s." % extra)
     else:
@@ -311,10 +335,14 @@ def set_up(extra, wheels, stamp):
         )
     target = ".[%s]" % ",".join(names) if names else "."
     install(["--no-build-isolation", "-e", target], wheels, "Fetching the packages")
+    relocate()
     compile_some()
     with io.open(stamp_path(VENV) + ".tmp", "w", encoding="utf-8") as file:
         file.write("%s" % json.dumps({"made_of": wanted(), "extras": [""] + names}))
     os.replace(stamp_path(VENV) + ".tmp", stamp_path(VENV))
+    lost = set(stored_stamp(ASIDE).get("extras", ())).intersection(extras()) - set(names)
+    if lost:
+        print("The old .venv had more packages. To add them: python3 lab.py install %s" % " ".join(sorted(lost)))
     if is_ours(ASIDE):
         shutil.rmtree(ASIDE, ignore_errors=True)
     print("Ready after %.0f s." % (time.time() - started))
@@ -503,6 +531,76 @@ def full_disk():
         "The disk is full: the lab needs %d MB beside lab.py and %d MB are free." % (DISK // 10**6, free),
         "free some space (or move this folder to a larger disk) and run lab.py again.",
     )
+
+
+# ---- a moved or copied folder ------------------------------------------------------------------------------
+
+
+def stale_commands(venv):
+    """The commands in `venv` that would start the Python of another folder. `ringlab doctor` asks this too."""
+    folder = os.path.join(venv, "Scripts" if os.name == "nt" else "bin")
+    stale = []
+    for name in sorted(os.listdir(folder)):
+        path = os.path.join(folder, name)
+        if os.path.islink(path) or not os.path.isfile(path) or not os.access(path, os.R_OK):
+            continue
+        with open(path, "rb") as file:
+            python = find_python(file.read(200000))[1]  # a launcher has 110 kB
+        if python and not is_same_folder(python.group(1), folder):
+            stale.append(path)
+    return stale
+
+
+def find_python(command):
+    """(the match of the line that names a command's Python, the match of OUR_PYTHON in it). Either may be None."""
+    line = LAUNCHER_LINE.search(command) if command.startswith(b"MZ") else SCRIPT_HEAD.match(command)
+    if not line:
+        return None, None
+    path = line.group(line.lastindex).strip(b"\"'").replace(b"'\"'\"'", b"'")
+    return line, OUR_PYTHON.match(path)
+
+
+def is_same_folder(one, other):
+    try:
+        return os.path.samefile(one, other)
+    except EnvironmentError:
+        return False
+
+
+def relocate():
+    """Make the commands and the activation scripts in .venv name this folder. That needs no network.
+
+    The commands come last, since they are what tells the next start that something is left to do.
+    """
+    stale = stale_commands(VENV)
+    if not stale:
+        return
+    folder = os.path.dirname(venv_python())
+    for name in os.listdir(folder):
+        if name.lower() in ("activate", "activate.bat", "activate.csh", "activate.fish", "activate.ps1"):
+            os.remove(os.path.join(folder, name))  # a copy may share the file with its original, by a hard link
+    if subprocess.call([venv_python(), "-I", "-c", WRITE_ACTIVATION_SCRIPTS, VENV]) != 0:
+        raise Stop("The activation scripts in .venv could not be written.", "delete .venv, and run lab.py again.")
+    for path in stale:
+        with open(path, "rb") as file:
+            command = file.read()
+        with open(path + ".tmp", "wb") as file:
+            file.write(with_python_from(folder, command))
+        shutil.copymode(path, path + ".tmp")
+        os.replace(path + ".tmp", path)
+
+
+def with_python_from(folder, command):
+    """The bytes of a command, changed so that it starts the Python in `folder`."""
+    line, old = find_python(command)
+    python = os.path.join(folder, os.fsdecode(old.group(2)))
+    if command.startswith(b"MZ"):
+        new = '#!"%s"' % python
+    elif re.search(r"\s", python) or len(os.fsencode(python)) > 120:
+        new = "#!/bin/sh\n'''exec' %s \"$0\" \"$@\"\n' '''" % shlex.quote(python)
+    else:
+        new = "#!" + python
+    return command[: line.start()] + os.fsencode(new) + command[line.end() :]
 
 
 # ---- handing over ------------------------------------------------------------------------------------------

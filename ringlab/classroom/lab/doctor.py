@@ -8,10 +8,13 @@ import contextlib
 import importlib.metadata
 import os
 import re
+import runpy
 import subprocess
 import sys
+from pathlib import Path
 from typing import NamedTuple
 
+from ringlab.classroom.lab.copies import ROOT
 from ringlab.verdicts import machine, shadows
 
 SECONDS = 60  # for the self-test: four Pythons must start, perhaps on a crowded classroom server
@@ -44,6 +47,7 @@ def examine(self_test=True):
     findings = [
         python(),
         packages(),
+        *_commands(),
         widgets(),
         pytorch(),
         names(),
@@ -92,6 +96,21 @@ def packages(wanted=None):
     if wrong:
         return Finding("bad", "packages", "; ".join(wrong), todo)
     return Finding("ok", "packages", f"all {len(needed)}, in their ranges")
+
+
+def _commands() -> list[Finding]:
+    """Whether the commands in lab.py's .venv belong to it. There is no finding for any other environment."""
+    # In a copied folder, `.venv/bin/ringlab` starts the original's Python, and only its own path shows the copy.
+    environments = [Path(sys.prefix), Path(sys.argv[0]).absolute().parent.parent]
+    ours = [one for one in environments if (one / "ringlab.json").is_file()]
+    if not ours or not (ROOT / "lab.py").is_file():
+        return []
+    stale_commands = runpy.run_path(str(ROOT / "lab.py"))["stale_commands"]
+    for environment in ours:
+        if stale := stale_commands(str(environment)):
+            says = f"{len(stale)} in {environment} start the Python of another folder: this one was moved or copied"
+            return [Finding("bad", "commands", says, f"type in {environment.parent}: {machine.lab_command()} doctor")]
+    return [Finding("ok", "commands", f"all in {ours[0]} belong to it")]
 
 
 def widgets():
