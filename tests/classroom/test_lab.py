@@ -17,6 +17,7 @@ import venv
 from pathlib import Path
 
 import pytest
+from traitlets.config.loader import KVArgParseConfigLoader
 
 from ringlab.classroom.lab import start
 
@@ -348,6 +349,15 @@ def test_half_a_pip_is_no_pip(made):
     assert not (packages(made) / "pip.py").exists()
 
 
+@pytest.mark.slow
+def test_a_new_venv_names_the_extras_that_the_old_one_had(made, tmp_path, capsys):
+    shutil.copy(ROOT / "pyproject.toml", tmp_path)
+    made.ensure("media,torch", None)
+    Path(made.venv_python()).unlink()
+    made.ensure("", None)
+    assert "lab.py install media torch" in capsys.readouterr().out
+
+
 @pytest.mark.parametrize("name", [".venv", ".venv.tmp"])
 def test_a_folder_that_lab_py_did_not_make_is_left_alone(made, tmp_path, name):
     """Such as the .venv of `uv venv`."""
@@ -509,6 +519,8 @@ def test_the_help_names_every_command(lab, capsys):
     said = capsys.readouterr().out
     words = ("test", "tour", "explore", "doctor", "refresh", "wheels", "screenshots", "--wheels")
     assert all(f"lab.py {word}" in said for word in words)
+    extras = said.partition("install EXTRA")[2].partition("lab.py")[0]
+    assert all(name in extras for name in ("torch", "media", "mpi", "docs", "test"))
 
 
 def test_a_reader_who_has_seen_enough_gets_no_traceback():
@@ -561,6 +573,17 @@ def taken():
         other.bind(("127.0.0.1", 0))
         other.listen()
         yield other.getsockname()[1]
+
+
+@pytest.mark.parametrize(("words", "opened"), [(["tour"], "tour.ipynb"), ([], "00_start_here.ipynb")])
+def test_the_lab_opens_the_tour_on_request(monkeypatch, tmp_path, words, opened):
+    def serve(argv, folder):
+        config = KVArgParseConfigLoader(argv, aliases={"port": "ServerApp.port"}).load_config()
+        return config.LabApp.get("default_url", start.settings(folder)["LabApp"]["default_url"])
+
+    monkeypatch.setenv("RINGLAB_LESSONS", str(tmp_path))
+    monkeypatch.setattr(start, "serve", serve)
+    assert start.command(types.SimpleNamespace(jupyterlab=[*words, "--port=0"])) == f"/lab/tree/{opened}"
 
 
 def test_a_busy_port(taken, spoken, monkeypatch, tmp_path):

@@ -76,7 +76,7 @@ def grade():
 def lab():
     with socket.create_server(("127.0.0.1", 0)) as free:
         port = free.getsockname()[1]
-    command = [*RINGLAB, "lab", "--no-browser", "--port", str(port)]
+    command = [*RINGLAB, "lab", "tour", "--no-browser", "--port", str(port)]
     with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True) as server:
         watchdog = threading.Timer(TIMEOUT, server.kill)
         watchdog.start()
@@ -90,6 +90,7 @@ def lab():
 
             assert b"jupyter-config-data" in request("lab")
             assert json.loads(request("api/contents/00_start_here.ipynb"))["content"]["cells"]
+            assert json.loads(request("api/contents/tour.ipynb"))["content"]["cells"]
             assert "python3" in json.loads(request("api/kernelspecs"))["kernelspecs"]
             request("api/shutdown", b"")
             server.communicate()

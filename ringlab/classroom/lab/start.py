@@ -19,13 +19,15 @@ from pathlib import Path
 from urllib.parse import quote
 
 from ringlab.classroom.lab import _kernel, copies
+from ringlab.classroom.lab._tour import TOUR
 from ringlab.verdicts import machine
 from ringlab.verdicts.atomic_write import atomic_write
 
 PORT = 8888
-_HELP = f"""usage: ringlab lab [OPTION ...]
+_HELP = f"""usage: ringlab lab [tour] [OPTION ...]
 
 Start JupyterLab with your copies of ringlab's lessons, at the one you last worked on.
+`ringlab lab tour` opens the tour instead: the ring's steps, cost and drift in one notebook.
 Missing copies are made first, and your work is never overwritten. Stop it with Ctrl-C.
 
 The copies are in {copies.FOLDER}/ in a clone, and otherwise in ~/{copies.AT_HOME}.
@@ -41,12 +43,14 @@ _SHORTCUT = re.compile(r"--LabApp\.default_url=/lab/tree/((?:explorer|tour)\.ipy
 
 def add_arguments(parser):
     parser.prefix_chars = "\0"  # so that options are taken as words too: they are JupyterLab's
-    parser.add_argument("jupyterlab", nargs="*", help="options passed on to JupyterLab, such as --port 9000")
+    parser.add_argument("jupyterlab", nargs="*", help="`tour` opens the tour; options such as --port go to JupyterLab")
 
 
 def command(options):
     """Make the missing copies and run JupyterLab until Ctrl-C. Gives the exit code."""
     argv = options.jupyterlab
+    if argv[:1] == [TOUR]:
+        argv = [f"--LabApp.default_url=/lab/tree/{TOUR}.ipynb", *argv[1:]]
     if {"-h", "--help"}.intersection(argv):
         print(_HELP)
         return 0
