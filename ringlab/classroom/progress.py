@@ -21,7 +21,7 @@ from . import ledger
 from ._cells import nodes_in
 from .answering import orders
 from .lab import copies
-from .lab._tour import exercise_id
+from .lab._tour import TOUR, exercise_id
 from .lab.core_path import is_core
 from .question_ids import guesses_by_id, question_id, released
 
@@ -57,7 +57,7 @@ class Asked(NamedTuple):
     def codes(self):
         """Per question, what a class calls it: its id if that looks like 03-2, otherwise its position."""
         return tuple(
-            key if re.fullmatch(r"\d\d[a-z]?-\d\d?", key) else f"{self.number}-{place}"
+            key if re.fullmatch(rf"(\d\d[a-z]?|{TOUR})-\d\d?", key) else f"{self.number}-{place}"
             for place, key in enumerate(self.keys, 1)
         )
 
@@ -145,13 +145,17 @@ def progress(*, electives=True):
 def lessons(retired=False):
     """The register of the masters, or of the notebooks that lie here.
 
-    retired: include the questions that only older copies of the lessons ask.
+    retired: include all else that a class may answer, which is the tour and the questions that only older copies ask.
     """
     try:
-        found = register(copies.masters_folder())
+        folder = copies.masters_folder()
     except FileNotFoundError:
-        found = register(Path.cwd())
-    return _with_retired(found) if retired else found
+        folder = Path.cwd()
+    found = register(folder)
+    if not retired:
+        return found
+    found += map(asked_in, folder.glob(f"{TOUR}.ipynb"))
+    return _with_retired(found)
 
 
 def _with_retired(current):

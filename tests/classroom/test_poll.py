@@ -11,6 +11,7 @@ import pytest
 import ringlab as rl
 from ringlab.__main__ import main
 from ringlab.classroom import jsonfiles, ledger, predicting, progress
+from ringlab.classroom.lab import copies
 from ringlab.classroom.poll import codes, command, gathering, sending, showing
 from ringlab.verdicts import BadInput
 
@@ -266,6 +267,23 @@ def test_the_questions_of_the_course_have_codes():
     found = [labels for one in asked for labels in one.choices]
     assert max(map(len, found)) <= len(codes.LETTERS)
     assert sum(not labels for labels in found) <= 3
+
+
+def test_the_tour_is_polled_like_a_lesson(learner, capsys):
+    tour = progress.asked_in(copies.masters_folder() / "tour.ipynb")
+    question, labels, name = tour.questions[0], tour.choices[0], tour.ids[0]
+    rl.join_class(folder := learner("ann"))
+    asked = rl.predict(question, list(labels), id=name)
+    asked.guess = labels[1]
+    assert sending.settled(30) and asked.code == f"{name}B"
+    (folder / "chat.txt").write_text(f"Ben: {name.title()}b\nCy: {name} A\nDi: what a detour-1A")
+    lessons = progress.lessons(retired=True)
+    votes = gathering.counted(gathering.gather(folder, lessons), question, labels)
+    assert list(votes.values())[:2] == [1, 2]
+    for options in ([], ["--question", name]):
+        assert main(["class", str(folder), *options]) == 0
+        assert f"The tour, question {name[-1]}\n{question}" in capsys.readouterr().out
+    assert tour not in progress.lessons()
 
 
 def test_a_number_has_a_code_and_many_are_counted_in_bins():

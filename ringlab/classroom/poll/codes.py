@@ -6,18 +6,19 @@ from typing import NamedTuple
 from ...verdicts import BadInput
 from ...verdicts.wording import listed
 from ..answering import number_in
+from ..lab._tour import TOUR
 
 LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWX"  # 24: the orders of four things
 DASH = "[-\u2010-\u2015\u2212]"  # many programs make a longer one of it
 CODE = re.compile(
-    rf"(\d\d?[a-z]?)\s*{DASH}\s*(\d\d?)(?:[\s:(]*([A-X])|\s*=\s*(\S{{1,20}}))",
+    rf"(\d\d?[a-z]?|{TOUR})\s*{DASH}\s*(\d\d?)(?:[\s:(]*([A-X])|\s*=\s*(\S{{1,20}}))",
     re.IGNORECASE | re.ASCII,
 )
 LIKE_ONE = re.compile(
     rf"""(?<![\w-])(?:
-        \d+[a-z]?{DASH}\d+(?:[a-z]+(?![\w-])|=\S+)  # 03-1B, and 03-1BB, of which is said that it is wrong
+        (?:\d+[a-z]?|{TOUR}){DASH}\d+(?:[a-z]+(?![\w-])|=\S+)  # 03-1B, and 03-1BB, of which is said that it is wrong
         | (?<!\d[:./])  # in "10:05 - 7B: 03-1A" a time and a name come first
-          \d\d?[a-z]?[ \t]*{DASH}[ \t]*\d\d?  # 03 - 1 B, 03-1: b
+          (?:\d\d?[a-z]?|{TOUR})[ \t]*{DASH}[ \t]*\d\d?  # 03 - 1 B, 03-1: b
           (?:[ \t]*=[ \t]*\S+ | [ \t:(]*(?!(?-i:a)[ \t]+[a-z])[a-x](?![\w-]))  # not the a of "see 03-1 a bit later"
     )""",
     re.IGNORECASE | re.ASCII | re.VERBOSE,

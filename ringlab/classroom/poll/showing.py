@@ -8,6 +8,7 @@ from html import escape
 from typing import NamedTuple
 
 from ...verdicts.wording import plural
+from ..lab._tour import TOUR
 from .codes import LETTERS
 from .gathering import counted
 
@@ -51,7 +52,7 @@ def view(gathered, lessons, question):
     for asked in lessons:
         if question in asked.questions:
             place = asked.questions.index(question)
-            title, labels = "Lesson " + asked.codes[place].replace("-", ", question "), asked.choices[place]
+            title, labels = _title(asked.codes[place]), asked.choices[place]
     votes = counted(gathered, question, labels)
     bars = [
         Bar(LETTERS[labels.index(label)] if label in labels[: len(LETTERS)] else "", label, count)
@@ -61,6 +62,13 @@ def view(gathered, lessons, question):
     if gathered.seats or not gathered.guesses:  # who reads out codes sits in no folder
         summary += f", {len(gathered.seats)} in the class"
     return View(title, question or "", bars, _places(gathered.seats, lessons), summary, gathered.left_out)
+
+
+def _title(code: str) -> str:
+    lesson, _, number = code.rpartition("-")
+    if lesson == TOUR:
+        return f"The tour, question {number}"
+    return f"Lesson {lesson}, question {number}"
 
 
 def _places(seats, lessons):
