@@ -1,14 +1,32 @@
 """An answer that was correct in a release stays correct, so an exercise cannot change its meaning unnoticed."""
 
+import runpy
 import tomllib
 from pathlib import Path
 
 import pytest
 
+import ringlab as rl
 from ringlab.classroom.grading import editions
 
 ANSWERS = tomllib.loads(Path(__file__).with_name("answers.toml").read_text(encoding="utf-8"))
 IMPORTS = "import itertools, math, threading\nimport ml_dtypes, numpy as np, ringlab as rl\n"
+
+
+def test_this_version_is_recorded():
+    release = {"0.8.0": "7055a18"}.get(rl.__version__, rl.__version__)  # until 0.8.0, records are named after commits
+    assert release in {lesson.release for lesson in editions.released()}, "run tools/record_release.py"
+
+
+def test_recording_a_release_adds_it_to_the_newest_answers_only():
+    with_release = runpy.run_path(str(Path(__file__).parents[2] / "tools" / "record_release.py"))["with_release"]
+    before = '[[a]]\nreleases = ["1"]\n[[a]]\nreleases = ["2"]\n[[old]]\nreleases = ["2"]\n[[new]]\nreleases = []\n'
+    after = with_release(before, "3", {"a", "new"})
+    found = {name: [one["releases"] for one in entries] for name, entries in tomllib.loads(after).items()}
+    assert found == {"a": [["1"], ["2", "3"]], "old": [["2"]], "new": [["3"]]}
+    assert with_release(after, "3", {"a", "new"}) == after
+    with pytest.raises(SystemExit, match="unanswered"):
+        with_release(before, "3", {"unanswered"})
 
 
 def test_every_released_exercise_has_a_frozen_answer():

@@ -26,7 +26,7 @@ RELEASES = Path(__file__).with_name("releases")
 # The two releases disagree on the order of these parameters. A signature shows one order, so the other is called below.
 TRANSLATED = {("e6c237d", "Run"), ("e6c237d", "training.Training")}
 since_d6fdc88 = pytest.mark.parametrize(
-    "release", ["d6fdc88", "2b18e07", "8efe893", "2847247", "b69fc29", "08e7208", "f5e67cd", "7bf1308"], indirect=True
+    "release", sorted(path.parent.name for path in RELEASES.glob("*/training")), indirect=True
 )
 
 
