@@ -48,37 +48,53 @@ def edit(stub, test):
     del cells[start : sections[sections.index(start) + 1]]
     place = next(place for place, cell in enumerate(cells) if cell.source.startswith("def contributors("))
     new = nbformat.v4.new_code_cell
-    cells[place : place + 1] = new(stub), new(test, metadata={"tags": ["raises-exception"]})
+    cells[place : place + 1] = new(stub), new(test)
     nbformat.write(notebook, MASTER)
 
 
-def hand_in(student, rounds):
+def solve(path, rounds):
     notebook = nbformat.read(MASTER, as_version=4)
     for cell in notebook.cells:
-        assert not cell.get("outputs")
         if cell.source.startswith("def my_ring("):
             cell.source = RING + cell.source.splitlines()[-1]
         elif cell.source.startswith("def rounds("):
             cell.source = cell.source.replace("None", rounds)
     notebook.cells.append(nbformat.v4.new_code_cell("p = 5\nprint(rounds(p))"))  # the deleted section had p = 5
-    Path("submissions").mkdir(exist_ok=True)
-    nbformat.write(notebook, f"submissions/{student}.ipynb")
+    Path(path).parent.mkdir(exist_ok=True)
+    nbformat.write(notebook, path)
+
+
+def run_all_cells(path, *options):
+    assert run(f"jupyter nbconvert --to notebook --execute --inplace {path} {' '.join(options)}").returncode == 0
+
+
+def a_test_that_needs_a_deleted_cell_is_caught(check, stub):
+    master = nbformat.read(MASTER, as_version=4)
+    cells = [stub, "assert rounds(RANKS) == 6"]
+    nbformat.write(nbformat.v4.new_notebook(cells=list(map(nbformat.v4.new_code_cell, cells))), MASTER)
+    done = run(check.removeprefix("$ ").splitlines()[0])
+    assert done.returncode == 1 and "RANKS" in done.stdout
+    nbformat.write(master, MASTER)
 
 
 def main():
-    copy, execute, check, clear, grade = re.findall(r"```console\n(.*?)```", RECIPE, re.S)
+    copy, check, clear, grade = re.findall(r"```console\n(.*?)```", RECIPE, re.S)
     os.environ["PATH"] = os.pathsep.join([os.path.dirname(sys.executable), os.environ["PATH"]])
     os.environ["JUPYTER_PREFER_ENV_PATH"] = "1"
     os.environ["RINGLAB_LESSONS"] = os.getcwd()  # all three as in the lab's terminal
     subprocess.run([sys.executable, "-m", "ringlab", "new-copy"], check=True, stdout=subprocess.DEVNULL)
     Path(follow(copy).strip()).rename(MASTER)
-    edit(*re.findall(r"```python\n(.*?)```", RECIPE, re.S))
-    follow(execute)
+    stub, test = re.findall(r"```python\n(.*?)```", RECIPE, re.S)
+    edit(stub, test)
+    solve("solution.ipynb", "2 * (p - 1)")
+    run_all_cells("solution.ipynb")
     follow(check)
-    shutil.copy("checked.ipynb", MASTER)  # as if the teacher had run it while editing
+    a_test_that_needs_a_deleted_cell_is_caught(check, stub)
+    run_all_cells(MASTER, "--allow-errors")  # as if the teacher had run it while editing
     follow(clear)
-    hand_in("ada", "2 * (p - 1)")
-    hand_in("bob", "p - 1")
+    assert not any(cell.get("outputs") for cell in nbformat.read(MASTER, as_version=4).cells)
+    solve("submissions/ada.ipynb", "2 * (p - 1)")
+    solve("submissions/bob.ipynb", "p - 1")
     follow(grade)
 
 
