@@ -35,10 +35,10 @@ SAME_MEAN = 1e-5  # typical error up to which outputs are the mean in any format
 
 
 class Difference(NamedTuple):
-    """A rank's first wrong element and its right value. `index` is None if the rank returned too few or too many."""
+    """A rank's first wrong element and its right value. `element` is None if the rank returned too few or too many."""
 
     rank: int
-    index: int | None = None
+    element: int | None = None
     expected: object = None
 
 
@@ -91,7 +91,7 @@ class _Results:
             self.inputs, wire = buffers, np.empty(0, wire).real.dtype
         elif is_short(spec.dtypes.input) and spec.dtypes.sum == np.float32:
             self.inputs = buffers  # the same values, and faster to convert
-        self.reference = reference(buffers, spec.op, wire)
+        self.reference: Reference = reference(buffers, spec.op, wire)
         self.sizes_fit = all(mine.shape == self.reference.values.shape for mine in self.returned)
         self.agree = _all_equal(self.returned)
         if self.is_short:  # the conversion may round the differences away

@@ -51,7 +51,8 @@ def arrival_of(numbers: Numbers, event: Event, place: int, changes: TermChanges,
         if chunks == event.chunks and None not in changes.values():
             actions &= _fitting_terms(event, changes)
         if len(actions) != 1:
-            if _returns_after(record, place) and not (_equal(new, old) or _equal(new, came)):
+            changed_more = bool(step.changes.keys() - set(chunks))  # as a final division does
+            if _returns_after(record, place) and changed_more and not _equal(new, came):
                 return unexplained._replace(after=Sample(UNKNOWN, after.size))
             return unexplained
         action, loss = actions.pop(), ""

@@ -2,13 +2,13 @@
 
 from ..verdicts import NoResource, given, machine
 
-# Peak bytes per event on 64-bit CPython, rounded down so that nothing is refused which would fit.
-EVENT_BYTES = 400  # to build a trace
-RING_EVENT_BYTES = 160  # to list the events of a ring
-TABLE_BYTES = 60  # for the text of all rounds
-INDEX_BYTES = 60  # to pair the sends with the receives
-SAVED_BYTES = 400
-PERFETTO_BYTES = 1500
+# Peak bytes per event, as measured on 64-bit CPython and rounded down, so that nothing is refused which would fit.
+EVENT_BYTES = 360  # to build a trace
+RING_EVENT_BYTES = 180  # to list the events of a ring
+TABLE_BYTES = 40  # for the text of all rounds, or to pair the sends with the receives
+DICT_BYTES = 340
+SAVED_BYTES = 460
+PERFETTO_BYTES = 1900
 
 
 def need_memory(events: int, bytes_per_event: int, task: str) -> None:

@@ -11,7 +11,7 @@ from ..verdicts.door import door
 from ..verdicts.wording import plural
 from . import _tables, order
 from ._assessment import Assessment
-from ._memory import INDEX_BYTES, PERFETTO_BYTES, SAVED_BYTES, need_memory
+from ._memory import DICT_BYTES, PERFETTO_BYTES, SAVED_BYTES, TABLE_BYTES, need_memory
 from ._messages import Totals, index_messages
 from .events import chunk_name
 from .phases import phase_names
@@ -97,7 +97,7 @@ class Trace:
         return list(zip(self.events[span], self.changes[span], strict=True))
 
     def _messages(self):
-        need_memory(self._totals.events, INDEX_BYTES, "the table")
+        need_memory(self._totals.events, TABLE_BYTES, "the table")
         return index_messages(self._programs)
 
     def _attach(self, recorded, ranks):
@@ -375,7 +375,7 @@ class Trace:
         """Return the trace as the plain data that `save` writes."""
         from . import _saved_numbers, saved, saved_calls  # the file format loads only when it is needed
 
-        need_memory(self._totals.events, SAVED_BYTES, "saving the trace")
+        need_memory(self._totals.events, DICT_BYTES, "converting the trace")
         return {
             "version": saved.VERSION,
             "algorithm": self.algorithm,
@@ -385,7 +385,7 @@ class Trace:
             "rounds": self.rounds,
             "programs": [
                 [[list(event), [[chunk, list(terms or ())] for chunk, terms in changes]] for event, changes in program]
-                for program in self._with_progress(self._programs, "saving the trace", "ranks")
+                for program in self._with_progress(self._programs, "converting the trace", "ranks")
             ],
             **({"unknown": saved.unknown_changes(self._programs)} if self._has_unknown else {}),
             "values": self.values,
@@ -422,6 +422,7 @@ class Trace:
         """Write the trace as JSON; `rl.load(path)` reads it."""
         from . import saved
 
+        need_memory(self._totals.events, SAVED_BYTES, "saving the trace")
         saved.write(path, self.to_dict())
 
     def to_perfetto(self, path):

@@ -289,9 +289,9 @@ BUGS = [
     ),
     Bug(
         "a changed sum is called complete",
-        "runs/postconditions.py",
-        "(wrong and set(counts) == {1})",
-        "False",
+        "runs/_summary.py",
+        "counts is None or set(counts) == {1}",
+        "counts is None",
         "numerics/test_numerics_runs.py::test_a_complete_sum_that_was_changed_is_called_wrong",
     ),
     Bug(
@@ -1600,9 +1600,9 @@ BUGS = [
     ),
     Bug(
         "ranks that rounded differently are said to hold the sum",
-        "runs/postconditions.py",
-        "return _rounded(flat, right.values, op) or words, None",
-        "return words, None",
+        "runs/_assess.py",
+        "rounded = self._visibly_rounded()",
+        "rounded = False",
         "runs/test_reference.py::test_a_right_sum_that_lost_its_small_terms_is_called_rounded",
     ),
     Bug(
@@ -1695,8 +1695,8 @@ BUGS = [
     Bug(
         "a lesson made from another one is taken for that",
         "classroom/grading/_recognition.py",
-        ", lesson.name in self._assigned])",
-        "])",
+        "candidates = _assigned(candidates, assigned)",
+        "pass",
         "classroom/grading/test_reading.py::test_a_lesson_that_was_made_from_another_one_is_told_from_it",
     ),
     # jobs of MPI

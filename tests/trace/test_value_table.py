@@ -313,6 +313,10 @@ def test_what_the_code_does_after_its_last_message_is_no_step(ending, on_copy):
             assert trace.buffers(3)[0].tolist() == inputs.sum(axis=0).tolist()
 
 
+def test_the_last_step_of_gossip_is_shown():
+    assert "?" not in rl.run(rl.exponential_gossip, wire="virtual").trace.table(values=True)
+
+
 @pytest.mark.parametrize("round", [None, 0])
 def test_a_note_says_when_only_a_sample_was_recorded(round):
     for size in (8, 20_000):
