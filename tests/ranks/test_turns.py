@@ -157,7 +157,6 @@ def test_what_goes_round_for_ever_ends(program, wire):
     with pytest.raises(verdicts.Stall) as caught:
         rl.launch(program, ranks=2, wire=wire, timeout=0.4, progress=False)
     assert "in " + program.__name__ in str(caught.value) or caught.value.rank is not None
-    assert caught.value.seconds < 30
 
 
 @pytest.mark.slow

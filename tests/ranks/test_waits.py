@@ -101,8 +101,7 @@ def rank_1_returns_early(chunks, rank, send, recv):
 
 def verdict_of(function, **options):
     with pytest.raises(verdicts.Deadlock) as caught:
-        rl.run(function, timeout=60, **options)
-    assert caught.value.seconds is None or caught.value.seconds < 30, "found by the state, not by the timeout"
+        rl.run(function, timeout=verdicts.given.LONGEST, **options)  # only the ranks' states can end it
     return caught.value
 
 

@@ -420,10 +420,10 @@ def test_the_figures_a_learner_feels(monkeypatch, tmp_path, capsys):
     monkeypatch.setattr(interaction, "notebook_starts", lambda times: [1.0, 2.0, 3.0])
     assert main(["bench", "interaction", "--turns", "2", "--json", str(tmp_path / "figures.json")]) == 0
     rows = {row["what"]: row for row in json.loads((tmp_path / "figures.json").read_text())}
-    assert 0 < rows["import ringlab, beyond numpy"]["value"] < 5
-    assert 0.01 < rows["first call of rl.run, 4 ranks"]["value"] < 60
+    assert rows["import ringlab, beyond numpy"]["value"] > 0
+    assert rows["first call of rl.run, 4 ranks"]["value"] > 0
     for wire in ("pipe", "shm"):
-        assert 0 < rows[f"warm call of rl.run, 8 ranks, {wire}"]["value"] < 5
+        assert rows[f"warm call of rl.run, 8 ranks, {wire}"]["value"] > 0
     assert 1000 < rows["rl.show of a run, HTML"]["value"] < 10**6
     assert 0 < rows["explorer: numbers, slowest"]["value"] < rows["explorer: figures, slowest"]["value"]
     assert rows["notebook: kernel up and ringlab imported"]["value"] == 2

@@ -1,6 +1,5 @@
 """Networks: fields that cannot be are named, every override costs what it says, presets say where they are from."""
 
-import time
 from fractions import Fraction
 
 import numpy as np
@@ -269,13 +268,13 @@ def test_an_emulated_rank_has_one_port_each_way():
     def all_to_root(comm):
         if comm.rank:
             return comm.send(comm.rank, 0)
-        begin = time.perf_counter()
-        return [comm.recv(3), comm.recv(2), comm.recv(1)], time.perf_counter() - begin
+        return [comm.recv(3), comm.recv(2), comm.recv(1)]
 
-    network = rl.Network(0.05)
-    got, seconds = rl.launch(all_to_root, network=network)[0]
-    assert got == [3, 2, 1]
-    assert seconds >= 0.1, "they come one after the other, whoever sent them"
+    run = rl.launch(all_to_root, network=rl.Network(0.05))
+    assert run[0] == [3, 2, 1]
+    first_sent = min(event.start for event in run.trace.events if event.kind == "send")
+    last_received = max(event.end for event in run.trace.events if event.kind == "recv")
+    assert last_received - first_sent >= 0.999 * 3 * 0.05, "they come one after the other, whoever sent them"
 
 
 def test_messages_of_every_kind_are_delayed_and_arrive_as_they_are():
