@@ -321,7 +321,7 @@ def test_the_best_bucket_count_is_the_square_root_rule(ranks, best, ms):
     assert round(1e3 * times[best]) == ms
 
 
-def test_the_timeline_hatches_only_what_computation_does_not_cover():
+def test_the_timeline_outlines_only_what_computation_does_not_cover():
     log = [("backward", 0, 10, 11), ("backward", 1, 11, 12), ("all-reduce", 0, 11, 12.5), ("all-reduce", 1, 12.5, 13)]
     blocking = [("backward", 0, 0, 1), ("all-reduce", 0, 1, 3), ("backward", 1, 3, 4)]
     _, hidden, exposed = rl.overlap.gantt({"async": log, "<b>": blocking}).data

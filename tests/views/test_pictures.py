@@ -115,7 +115,7 @@ def test_a_long_title_and_subtitle_wrap_whole_and_leave_the_plot_its_height(word
     head = long.layout["title"]
     for text in (head["text"], head["subtitle"]["text"]):
         lines = [unescape(line) for line in text.split("<br>")]
-        assert max(map(len, lines)) <= 58 and "".join(lines).replace(" ", "") == words.replace(" ", "")
+        assert max(map(len, lines)) <= 76 and "".join(lines).replace(" ", "") == words.replace(" ", "")
     assert len({one.layout["height"] - one.layout["margin"]["t"] for one in (short, long)}) == 1
     for kind in "tu":
         lines = [one.text for one in drawn(long).iter(f"{SVG}text") if one.get("class") == kind]

@@ -148,3 +148,10 @@ def test_a_chart_with_a_display_id_is_updated_in_place():
     with run_kernel() as client:
         client.execute_interactive(code, output_hook=messages.append, timeout=120)
     assert [one["msg_type"] for one in messages if "data" in one["content"]] == ["display_data", "update_display_data"]
+
+
+def test_a_label_below_a_line_of_full_height_stands_at_its_foot():
+    marks = {"top": 1, "foot": (2, "below left")}
+    _, top, foot = rl.plot(lines={"y": [0, 50, 100]}, ylim=(0, 100), vlines=marks).data
+    assert foot["y"][1] < 5 and top["y"][1] > 90
+    assert foot["textposition"] == "top left"

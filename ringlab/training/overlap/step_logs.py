@@ -10,7 +10,7 @@ Entry = tuple[str, int, float, float]
 
 
 def gantt(logs: Mapping[str, Sequence[Entry]], *, title: str | None = None) -> Figure:
-    """Draw several schedules of a training step on one time axis, with exposed communication hatched.
+    """Draw several schedules of a training step on one time axis, with exposed communication outlined.
 
     Parameters
     ----------

@@ -50,10 +50,8 @@ class LaneTimeline(CallTimeline):
     def _row_pixels(self) -> int:
         return 52 if len(self._labels) <= 8 else 24
 
-    def _layout(self, heading: str, labels: list[dict[str, Any]]) -> dict[str, Any]:
-        look = super()._layout(heading, labels)
-        look["yaxis"] |= {"tickvals": list(self._ranks), "ticktext": [literal(label) for label in self._labels]}
-        return look
+    def _row_labels(self) -> dict[float, str]:
+        return {row: literal(label) for row, label in enumerate(self._labels)}
 
 
 def _summary(trace: Trace, rank: int, row: int) -> list[Bar]:

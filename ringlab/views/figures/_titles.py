@@ -12,8 +12,8 @@ from .._heading import title_html as title_html
 from .._heading import titled as titled
 from .escaping import literal
 
-# Plotly does not wrap text, so lines are broken for a notebook of 430 pixels in a wide font.
-TITLE_LETTERS, SUBTITLE_LETTERS = 46, 58
+# Plotly does not wrap text, so lines are broken for a wide font in the 620 pixels that a chart keeps (plotly.css).
+TITLE_LETTERS, SUBTITLE_LETTERS = 60, 76
 TITLE_LINE, SUBTITLE_LINE = 20, 17  # pixels
 
 

@@ -16,8 +16,8 @@ from .figures import Figure, layout, literal, micro_sign
 from .series import Look, looks
 
 MAX_RANKS, MAX_BARS, MAX_LISTED = 128, 20_000, 200
-WIDTH = 860  # pixels; fixed, because labels are fitted to their bars in advance. A narrower window scrolls.
-LETTERS = 105  # that fit across the plot
+# In pixels. The chart takes the notebook's width, but labels are fitted to their bars in advance, for a small laptop.
+FITTED_WIDTH, MARGINS, LETTER = 700, 30, 6.8
 DARK = "#1b1b1f"
 WAITING = Look(GREY, 1)  # a receive is mostly a wait
 _LOOKS = {"recv": WAITING, "waiting": WAITING, "sending": Look(ORANGE, 0), "receiving": Look(ORANGE, 1)}
@@ -124,6 +124,7 @@ class CallTimeline(Figure):
         hover: dict[str, Any] = {"type": "scatter", "mode": "none", "hoverinfo": "text", "showlegend": False}
         hover |= {"x": [], "y": [], "text": []}
         labels, width = [], self._x(self._last) or 1
+        letters = (FITTED_WIDTH - MARGINS) / LETTER - max(map(len, self._row_labels().values()))
         placed = self._placed()
         kinds = list(dict.fromkeys((bar.compute, bar.series) for bar, _, _ in placed))
         for (compute, name), look in zip(kinds, looks([name for _, name in kinds]), strict=True):
@@ -135,7 +136,7 @@ class CallTimeline(Figure):
             boxes["y"] += [top, top, bottom, bottom, top, None]
             for key, value in (("x", x), ("y", y), ("text", f"{literal(bar.words)}<br>{micro_sign(self._when(bar))}")):
                 hover[key].append(value)
-            text = _fitted(bar.name, LETTERS * (right - left) / width)
+            text = _fitted(bar.name, letters * (right - left) / width)
             if text and (bottom - top) * self._row_pixels >= 13:
                 font = {"color": DARK, "size": 12}
                 labels.append({"x": x, "y": y, "text": literal(text), "showarrow": False, "font": font})
@@ -146,19 +147,24 @@ class CallTimeline(Figure):
         ranks = len(self._ranks)
         return 90 if ranks < self.trace.ranks else 60 if ranks <= 4 else 44 if ranks <= 8 else 18
 
+    def _row_labels(self) -> dict[float, str]:
+        """Return the labels of the vertical axis, by position."""
+        if len(self._ranks) > 8:
+            return {rank: f"rank {rank}" for rank in self._ranks}
+        rows = ((-0.21, "rank {} compute"), (0.21, "communication"))
+        return {round(rank + shift, 2): text.format(rank) for rank in self._ranks for shift, text in rows}
+
     def _layout(self, heading: str, labels: list[dict[str, Any]]) -> dict[str, Any]:
-        ranks = self._ranks
-        ticks: dict[float, str] = {rank: f"rank {rank}" for rank in ranks}
-        if len(ranks) <= 8:
-            rows = ((-0.21, "rank {} compute"), (0.21, "communication"))
-            ticks = {round(rank + shift, 2): text.format(rank) for rank in ranks for shift, text in rows}
+        ranks, ticks = self._ranks, self._row_labels()
         more = 0 if self._divide is None else 0.25  # of a row, for the labels of hidden and exposed communication
         y: dict[str, Any] = {"range": [ranks.stop - 0.5 + more, ranks.start - 0.5], "zeroline": False}
         y |= {"showgrid": False, "ticks": "", "tickvals": list(ticks), "ticktext": list(ticks.values())}
         x = {**figures.title(f"{self.clock} ({self.unit[0]})"), "fixedrange": False, "zeroline": False}
         x["range"] = [0, 1.01 * self._x(self._last) or 1]
+        if self._divide is not None:  # room for the label "exposed" to the right of the line
+            x["range"][1] = max(x["range"][1], round(1.18 * self._x(self._divide), 4))
         look = layout(heading, x, y, hovermode="closest", hoverdistance=-1, annotations=labels, showlegend=True)
-        return {**look, "width": WIDTH, "height": 150 + round(self._row_pixels * (len(ranks) + more))}
+        return {**look, "height": 150 + round(self._row_pixels * (len(ranks) + more))}
 
 
 def _bars(trace: Trace) -> list[Bar]:

@@ -1,4 +1,4 @@
-"""Backward and all-reduces on one axis of time: a step that ran, or the model's, with what nothing hides hatched."""
+"""Backward and all-reduces on one axis of time: a step that ran, or the model's, with what nothing hides outlined."""
 
 from ...verdicts.units import in_mib
 from ...verdicts.wording import plural
@@ -12,11 +12,7 @@ BACKWARD, HIDDEN, EXPOSED = KINDS = ("backward", "hidden all-reduce", "exposed a
 LOOKS: dict = {
     BACKWARD: {"color": COMPUTING, "line": {"color": "#ffffff", "width": 1}},
     HIDDEN: {"color": REDUCING, "line": {"color": "#ffffff", "width": 1}},
-    EXPOSED: {
-        "color": "#ffffff",
-        "pattern": {"shape": "/", "fgcolor": REDUCING, "bgcolor": "#ffffff", "size": 8, "solidity": 0.3},
-        "line": {"color": PHASES["all_reduce"], "width": 2},
-    },
+    EXPOSED: {"color": tint(PHASES["all_reduce"], 0.1), "line": {"color": PHASES["all_reduce"], "width": 2}},
 }
 
 
@@ -121,7 +117,7 @@ def _layout(head, lanes, time, height):
         "height": height,
         "barmode": "overlay",
         "bargap": 0.15,
-        "uniformtext": {"mode": "hide", "minsize": 9},  # better no number than one that nobody can read
+        "uniformtext": {"mode": "hide", "minsize": 12},  # better no number than one that nobody can read
     }
 
 

@@ -62,7 +62,7 @@ def _hops(trace, chunk):
 
 
 def _picture(trace, chunk, hops, description):
-    column = max(62, SLOT * trace.ranks + 16)
+    column = max(56, SLOT * trace.ranks + 16)
     width, end = column * trace.ranks, max((hop[0] for hop in hops), default=0) + 1
     x = [column * (rank + 0.5) for rank in range(trace.ranks)]
     parts = []

@@ -348,6 +348,8 @@ def _vertical(label: Any, at: float, ys: list[float], side: str, row: int, xaxis
         side += " left" if across > 0.5 else " right"
     level, share = ("top", 0.0) if "above" in side else ("bottom", 1.0) if "below" in side else ("middle", 0.5)
     heights = [low, high - (high - low) * (share if ys else 0.01 + len(lines) * (0.03 + 0.07 * (row % 3))), high]
+    if "below" in side and not ys:  # a line of full height has nothing below it, so the label stands at its foot
+        level, heights[1] = "top", low + 0.02 * (high - low)
     text = ["", "<br>".join(f" {literal(line)} " for line in lines), ""]
     look: Spec = {"mode": "lines+text", "line": {"color": INK, "width": 1.2, "dash": "dot"}}
     if ys:  # an arrowhead points away from the point before it, so the line goes up and back down

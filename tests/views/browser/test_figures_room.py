@@ -10,7 +10,8 @@ from ringlab.views.figures.figures import MIME
 
 pytestmark = pytest.mark.browser
 
-NARROW = 430  # pixels: less than a window of 1440 leaves at 150 % zoom, with the file browser open
+NARROW = 620  # pixels: in a narrower notebook, a chart keeps this width and scrolls (plotly.css)
+LAPTOP = 760  # pixels: less than JupyterLab leaves for an output in a window of 1280, with the file browser open
 
 # Draws a figure in a box of that width, gives the texts that are cut off, and the pairs that lie on each other.
 # Neighbours on one axis are left out: where they have no room plotly turns them, and their boxes still touch.
@@ -46,9 +47,25 @@ def page(show):
 def test_every_text_of_a_figure_has_room(page):
     figures = outputs(MIME)
     assert len(figures) >= 30
-    for width in (NARROW, 1000):
+    for width in (NARROW, LAPTOP, 1000):
         crowded = {where: page.evaluate(CROWDED, [figure, width]) for where, figure in figures}
         assert (width, {where: found for where, found in crowded.items() if found}) == (width, {})
+
+
+def test_no_chart_of_any_lesson_fixes_a_width_that_a_laptop_lacks():
+    assert [where for where, figure in outputs(MIME) if figure["layout"].get("width", 0) > LAPTOP] == []
+
+
+def test_no_other_figure_of_any_lesson_is_wider_than_a_laptops_notebook_or_wraps(show):
+    figures = [(where, html) for where, html in outputs("text/html") if "<img" in html]
+    assert len(figures) >= 80
+    boxes = "".join(f'<section title="{where}" style="width:{LAPTOP}px">{html}</section>' for where, html in figures)
+    page = show(html=boxes).page
+    misfits = """(boxes) => boxes.filter((box) => {
+      const rows = new Set([...box.querySelectorAll("div > figure")].map((panel) => panel.offsetTop));
+      return box.scrollWidth > box.clientWidth || rows.size > 1;
+    }).map((box) => box.title)"""
+    assert page.locator("main > section").evaluate_all(misfits) == []
 
 
 def test_texts_without_room_are_found(page):

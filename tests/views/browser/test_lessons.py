@@ -8,6 +8,9 @@ from ringlab.classroom.lab.core_path import is_core
 MASTERS = sorted(path.stem for path in (harness.ROOT / "notebooks").glob("[0-9]*.ipynb"))
 LESSONS = [name if is_core(name) else pytest.param(name, marks=pytest.mark.night) for name in MASTERS] + ["tour"]
 FIRST = "00_start_here"
+LAPTOP = {"width": 1280, "height": 720}
+TOO_WIDE = """[...cell.querySelectorAll(".jp-OutputArea :is(.main-svg, img, figure, [data-clicker], [data-steps])")]
+    .some((figure) => figure.getBoundingClientRect().right > cell.getBoundingClientRect().right)"""
 
 pytestmark = pytest.mark.browser
 
@@ -15,7 +18,7 @@ pytestmark = pytest.mark.browser
 @pytest.fixture(scope="class")
 def lab(browser, server):
     """One JupyterLab for all lessons, as a learner has: loading it takes longer than most of them run."""
-    with harness.page_of(browser, server) as page:
+    with harness.page_of(browser, server, viewport=LAPTOP) as page:
         harness.Lesson(page, server, FIRST).open().close()
         yield page
 
@@ -39,6 +42,7 @@ class TestInOneLab:
         opened.run_all()
         assert opened.cells_in_red() == opened.red(), [opened.text_of(number) for number in opened.cells_in_red()]
         assert opened.cells_run() == opened.code()
+        assert opened.numbers(TOO_WIDE) == []
         # By now all that comes by itself has come: no news, no question, neither in a dialog nor in a corner.
         assert opened.page.locator(".jp-Dialog").count() == 0
         assert opened.page.locator(".Toastify__toast, .jp-toastContainer li").count() == 0
