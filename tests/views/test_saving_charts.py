@@ -1,6 +1,9 @@
 """Every chart and diagram can be saved, and every chart converts to a Plotly figure."""
 
+import base64
 import functools
+import re
+from collections import Counter
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -10,6 +13,7 @@ import pytest
 
 import ringlab as rl
 from ringlab.timing.measuring import from_times
+from ringlab.views.figures.still_image import still_image
 
 SVG = "{http://www.w3.org/2000/svg}"
 TITLE = "<b> & more"
@@ -79,6 +83,27 @@ def test_a_figure_saves_with_its_text_and_converts(name, tmp_path):
         assert root.findtext(f"{SVG}text") == TITLE
     if name in CHARTS:
         assert len(go.Figure(figure.data, figure.layout).data) == len(figure.data)
+
+
+@pytest.mark.parametrize("ranks", [2, 8, 16, 40])
+def test_saved_bars_keep_every_value_and_every_name(ranks, tmp_path):
+    network = rl.Network(1e-6, 1e-10, links={(0, 1): (1e-6, 1e-8)})
+    chart = rl.busy_links(rl.run("ring", ranks=ranks, size=2**14, wire="virtual", network=network))
+    chart.save(tmp_path / "a.svg")
+    drawn = Counter(node.text for node in ElementTree.parse(tmp_path / "a.svg").iter(f"{SVG}text"))
+    (bars,) = chart.data
+    assert Counter([*bars["text"], *bars["x"]]) - drawn == Counter()
+
+
+@pytest.mark.parametrize("orientation", ["v", "h"])
+def test_a_label_without_room_in_its_bar_stands_beyond_the_tip(orientation):
+    names, values = ["a", "b", "c"], [100, 1, -1]
+    x, y = (names, values) if orientation == "v" else (values, names)
+    figure = go.Figure(go.Bar(x=x, y=y, text=["long", "up", "down"], orientation=orientation))
+    encoded = re.search(r'base64,([^"]+)', still_image(figure, "bars"))[1]
+    texts = ElementTree.fromstring(base64.b64decode(encoded)).iter(f"{SVG}text")
+    places = {node.text: -float(node.get("y")) if orientation == "v" else float(node.get("x")) for node in texts}
+    assert places["down"] < places["up"] < places["long"]
 
 
 @pytest.mark.parametrize(

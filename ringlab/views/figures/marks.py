@@ -202,8 +202,8 @@ def bars(trace, x: Scale, y: Scale, patterns, piled, gap=0.2, seat=(0, 1)):
     marker, count = trace["marker"], len(trace["x"] if flat else trace["y"])
     colours, texts = each(marker["color"], count), each(trace.get("text"), count)
     edge = stroke(marker["line"]) if marker.get("line") else ""
-    looks, parts = {}, []
-    for (place, begin, end), colour, text in zip(bar_ends(trace, piled), colours, texts):
+    looks, parts, positions = {}, [], each(trace.get("textposition", "auto"), count)
+    for (place, begin, end), colour, text, position in zip(bar_ends(trace, piled), colours, texts, positions):
         low, high = sorted((along.at(begin), along.at(end)))
         side = across.at(place) + wide * (seat[0] - seat[1] / 2)
         if flat:
@@ -211,14 +211,33 @@ def bars(trace, x: Scale, y: Scale, patterns, piled, gap=0.2, seat=(0, 1)):
         else:
             path = f"M{short(side)} {short(low)}h{short(wide)}v{short(high - low)}h{short(-wide)}z"
         looks[colour] = looks.get(colour, "") + path
-        if text and high - low > 7 * len(str(text)):
-            middle = ((low + high) / 2, side + wide / 2 + 4) if flat else (side + wide / 2, (low + high) / 2 + 4)
-            parts.append(label(*middle, text, "middle"))
+        if text not in (None, "") and position != "none":
+            parts.append(_bar_label(text, position, along.at(begin), along.at(end), side + wide / 2, wide, flat))
     drawn = [
         f'<path fill="{patterns.fill(colour, marker.get("pattern"))}"{edge} d="{path}"/>'
         for colour, path in looks.items()
     ]
     return "".join(drawn + parts)
+
+
+def _bar_label(text, position, base, tip, centre, wide, flat):
+    """A bar's text, placed as by Plotly: "auto" is inside if there is room, and otherwise beyond the bar's tip.
+
+    `base` and `tip` are pixels along the bar, `centre` and `wide` across it.
+    """
+    length = 7 * len(str(text))
+    fits = abs(tip - base) > (length if flat else 14)
+    if position == "inside" and not fits:
+        return ""
+    inside = fits and position != "outside"
+    if flat:
+        if inside:
+            return label((base + tip) / 2, centre + 4, text, "middle")
+        return label(tip + 4, centre + 4, text) if tip >= base else label(tip - 4, centre + 4, text, "end")
+    smaller = f' style="font-size:{short(12 * wide / length)}px"' if length > wide else ""
+    if inside:
+        return label(centre, (base + tip) / 2 + 4, text, "middle", smaller)
+    return label(centre, tip - 5 if tip <= base else tip + 14, text, "middle", smaller)
 
 
 def heat(trace, x: Scale, y: Scale):

@@ -205,6 +205,12 @@ class _Picture:
         apart = abs(ticks[1][0] - ticks[0][0]) if len(ticks) > 1 else wide
         every = max(1, -int(-wide // max(apart, 1))) if x.names or len(ticks) > 12 else 1
         parts, last = [], -wide
+        if every > 1 and x.names and not isinstance(x.names[0], tuple) and apart >= 10:  # turn them, as Plotly does
+            for at, text in ticks:
+                turned = f' transform="translate({at + 4:.1f} {bottom + 6:.1f}) rotate(-90)"'
+                parts.append(label(0, 0, text, "end", turned))
+            self.height += round(wide) - 12
+            bottom, ticks = bottom + wide - 12, []
         for at, text in ticks[::every]:
             if at - last >= (len(str(text)) + 1) * LETTER:  # numbers close together: the first ones speak
                 parts.append(label(at, bottom + 16, text, "middle"))
