@@ -7,7 +7,7 @@ import math
 from itertools import pairwise
 
 import pytest
-from lesson_definitions import definitions
+from lesson_definitions import assign, definitions
 
 import ringlab as rl
 from ringlab.legacy.exercises import threshold
@@ -21,6 +21,18 @@ FREE = {"nbytes": 1e9, "network": rl.Network(alpha=0, beta=1 / 50e9), "wire": "m
 def test_32_times_the_gpus_give_12_5_times():
     assert round(efficiencies()[256][0], 1) == 12.5
     assert round(100 * efficiencies()[256][1], 1) == 39.1
+
+
+def test_a_cost_per_added_gpu_describes_the_benchmark_and_the_bandwidth_term_cannot():
+    lesson = assign(definitions("11"), "11", "gpus", "per_gpu", "efficiency", "slope", "fitted")
+    assert lesson.efficiency == pytest.approx([each for _, each in efficiencies().values()], abs=1e-4)
+    assert lesson.fitted == pytest.approx(lesson.efficiency, abs=0.08)
+    few, many = rl.scaling.sweep("weak", (8, 256), compute=1e-9, **FREE)  # nothing but the bandwidth term
+    assert many.step / few.step == pytest.approx(1.14, abs=0.005)
+    for kind, network in (("weak", rl.Network(1e-3, 0)), ("strong", FREE["network"])):
+        rows = rl.scaling.sweep(kind, (8, 16, 256), compute=0.8, **{**FREE, "network": network})
+        first, second, last = (1 / row.efficiency for row in rows)
+        assert (last - first) / 248 == pytest.approx((second - first) / 8)
 
 
 def convolution(inputs, outputs, size):

@@ -38,6 +38,14 @@ def test_momentum_hurts_top_k_and_no_remedy_reaches_the_tuned_baseline(lesson):
 
 
 @pytest.mark.slow
+def test_with_momentum_int8_keeps_up_and_one_bit_suffers_from_its_feedback(lesson):
+    baseline = best_loss(lesson, lesson.uncompressed, [2.5, 4], momentum=0.9)
+    assert best_loss(lesson, lesson.int8, [2.5, 4], momentum=0.9) == pytest.approx(baseline, rel=0.15)
+    without = best_loss(lesson, lesson.one_bit, [2.5, 4, 6], momentum=0.9, feedback=False)
+    assert 1.5 * baseline < without < best_loss(lesson, lesson.one_bit, [0.2, 0.35, 0.6, 1], momentum=0.9) / 1.5
+
+
+@pytest.mark.slow
 def test_tuned_powersgd_approaches_the_baseline_as_it_gets_more_columns(lesson):
     def loss(columns, rate):
         return np.mean([lesson.powersgd(lesson.OneRank(), columns, rate, seed) for seed in (6, 7)])
