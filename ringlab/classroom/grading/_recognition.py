@@ -58,13 +58,16 @@ def _by_other_code(evidence: Evidence, master: Lesson, rival: Lesson) -> bool:
 
 
 def _as_pasted_in(evidence: Evidence, master: Lesson, rival: Lesson) -> bool:
-    """Whether the notebook is a copy of `rival` by its id or file name, which `master` cannot have inherited."""
-    if evidence.has_label_of(master) or not evidence.has_label_of(rival) or not evidence.resembles(rival):
+    """Whether the id or the file name says that the notebook began as `rival`, of which `master` is no adaptation."""
+    by_id = evidence.has_id_of(rival) and not evidence.has_id_of(master)
+    if not by_id and not evidence.has_name_of(rival):
         return False
-    if master.shipped_as and not rival.shipped_as:
+    if not evidence.resembles(rival) or not _functions(rival) <= evidence.defined:
+        return False
+    if master.shipped_as:  # an unedited lesson is nobody's adaptation
         return True
-    in_common = rival.fingerprints & master.fingerprints & evidence.code
-    return 2 * len(in_common) < len(rival.fingerprints & evidence.code)
+    from_rival = rival.fingerprints & evidence.code
+    return 2 * len(from_rival & master.fingerprints) < len(from_rival)
 
 
 def _favours(found: Set[str], own: Set[str], over: Set[str]) -> bool:

@@ -49,7 +49,7 @@ def _candidates(evidence: Evidence, current: Sequence[Lesson], assigned: Collect
     """Return the edition that a notebook is a copy of; several if that is ambiguous, and none if it is none."""
     unedited = _unedited(current)
     names = {lesson.name for lesson in unedited.values()}
-    masters = [lesson for lesson in current if lesson.name not in names]
+    masters = [dataclasses.replace(lesson, shipped_as="") for lesson in current if lesson.name not in names]
     if unedited:
         masters.insert(0, _closest(evidence, _editions_of(evidence, unedited), assigned))
     if _is_of_dropped_lesson(evidence, current, unedited.keys()):  # it may share an exercise with another lesson

@@ -146,7 +146,7 @@ def test_a_homework_is_graded_as_what_was_handed_out(tmp_path, due, monkeypatch,
                 assert due(copy, course, [name]) == expected, (seed, stem)
                 assert due(copy, course) in allowed, (seed, stem)
         original = nbformat.read(path, 4)
-        copy = save(tmp_path / "in" / f"{rng.choice(['ada', name])}.ipynb", *solved(original), **original.metadata)
+        copy = save(tmp_path / "in" / "ada.ipynb", *solved(original), **original.metadata)
         as_before = due(copy, lessons())
         assert due(copy, course, [parent.name]) == as_before, seed
         assert due(copy, course) in ([as_before] if differs else [as_before, {"LOOK"}]), seed
@@ -167,6 +167,23 @@ def test_without_an_assignment_doubt_goes_to_review(tmp_path, due, added, answer
     homework = asked.lesson(save(tmp_path / "homework.ipynb", *cells, *added, ringlab={"lesson": "homework"}))
     copy = save(tmp_path / "in" / f"{name}.ipynb", *cells, *answer, ringlab={"lesson": "02"})
     assert due(copy, [*lessons(), homework]) == ({(master, "door"), (master, "new")} if master else {"LOOK"})
+
+
+def test_a_whole_lesson_under_the_name_of_its_shortened_form_goes_to_review(tmp_path, due):
+    """It may be a copy of the lesson, or of the homework with the removed exercise pasted back in."""
+    name, cells = shipped("06")
+    shortened = [cell for cell in cells if "def torus_cost(" not in cell["source"]]
+    course = [*lessons(), asked.lesson(save(tmp_path / "homework.ipynb", *shortened, ringlab={"lesson": "06"}))]
+    assert due(save(tmp_path / "in/ada_homework.ipynb", *cells, ringlab={"lesson": "06"}), course) == {"LOOK"}
+    found = due(save(tmp_path / "in/ada.ipynb", *cells, ringlab={"lesson": "06"}), course)
+    assert found == {(name, function) for function in FUNCTIONS["06"]}
+
+
+@pytest.mark.parametrize(("lesson_id", "found"), [("translated", {("translated", "door")}), ("02", {"LOOK"})])
+def test_a_translation_is_known_only_by_an_id_of_its_own(tmp_path, due, lesson_id, found):
+    cells = shipped("02")[1]
+    translated = asked.lesson(save(tmp_path / "translated.ipynb", *cells, ringlab={"lesson": "translated"}))
+    assert due(save(tmp_path / "ada.ipynb", *cells, ringlab={"lesson": lesson_id}), [*lessons(), translated]) == found
 
 
 def test_earlier_releases_apply_to_a_renamed_lesson_but_not_to_an_edited_one(tmp_path, due):
