@@ -58,7 +58,7 @@ def assess(
         difference = results.first_difference(results.strict_reference())
         if difference is not None or loss not in (Loss.NONE, Loss.ROUNDING) or (error or 0) > FAR:
             found = dataclasses.replace(found, outputs=Outputs.WRONG)
-    elif code is Code.UNKNOWN and loss is not Loss.NONE and _can_hide_an_input(spec):
+    elif code is Code.UNKNOWN and _can_hide_an_input(spec, loss):
         found = dataclasses.replace(found, outputs=Outputs.UNDECIDED)
 
     if found.outputs is not Outputs.RIGHT and (mean := _as_mean(found, findings, results)):
@@ -184,10 +184,14 @@ def _code(spec: RunSpec, probe: Provenance | None, findings: Findings, outcome: 
     return Code.UNKNOWN
 
 
-def _can_hide_an_input(spec: RunSpec) -> bool:
-    """Whether the tolerance of a sum in 16 bits or fewer reaches the average size of its inputs."""
+def _can_hide_an_input(spec: RunSpec, loss: Loss) -> bool:
+    """Whether a format of 16 bits or fewer overflowed, or rounded with a tolerance as large as an average input."""
     short = {dtype for dtype in (spec.dtypes.sum, spec.dtypes.wire) if is_short(dtype)}
-    return spec.op in ("sum", "mean") and rounding_share(spec.ranks, short) >= 1 / spec.ranks
+    if loss is Loss.OVERFLOW:
+        return bool(short)
+    if loss is Loss.ROUNDING and spec.op in ("sum", "mean"):
+        return bool(rounding_share(spec.ranks, short) >= 1 / spec.ranks)
+    return False
 
 
 def _as_mean(found: Assessment, findings: Findings, results: _Results) -> Assessment | None:

@@ -135,6 +135,11 @@ def test_an_overflow_comes_first_in_every_collective(algorithm, form):
     assert run.words.startswith("the outputs overflowed") and "hold" not in run.words
 
 
+@pytest.mark.parametrize("op", ["sum", "max"])
+def test_an_overflow_of_untraced_code_points_to_the_checker(op):
+    check("sends leftwards", 65, "e4m3", "large", op, "wire_dtype")
+
+
 def test_an_overflow_in_the_conversion_of_wide_outputs():
     run = rl.run("ring", np.full((2, 2), 3e38, np.float32), accumulate="fp64", wire="virtual")
     assert run.words.startswith("the outputs overflowed") and run.verdict is None
