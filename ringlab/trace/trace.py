@@ -249,7 +249,12 @@ class Trace:
             advice = "rl.run records them; programs, checks and files from ringlab 0.5 or earlier have none"
             raise BadInput("this trace has no recorded values", advice)
         numbers = self._recorded.numbers
-        return [numbers.buffer(numbers.held(rank, program, round)) for rank, program in enumerate(self._programs)]
+        recorded = range(len(numbers.ranks))
+        buffers = [numbers.buffer(numbers.held(rank, self._programs[rank], round)) for rank in recorded]
+        if len(recorded) < self.ranks:  # the other ranks are all masked alike
+            masked = numbers.buffer(numbers.held(len(recorded), (), round))
+            buffers += [masked.copy() for _ in range(len(recorded), self.ranks)]
+        return buffers
 
     def phase(self, round):
         """Return what the receivers do in a round: "adding", "copying", "mixed", or "moving" if no buffer changes."""

@@ -79,6 +79,13 @@ def test_the_player_and_one_round_need_few_events(large, monkeypatch):
     assert len(made) < 10 * 1024
 
 
+def test_the_buffers_of_ranks_that_recorded_nothing_are_masked(large):
+    buffers = large.trace.buffers(0)
+    assert len(buffers) == 1024 and buffers[1][0] == 2 and buffers[-1].mask.all()
+    buffers[-1][0] = 7
+    assert buffers[-2].mask.all()
+
+
 def test_what_would_not_fit_is_refused_before_it_begins(large, monkeypatch, tmp_path):
     monkeypatch.setattr(machine, "free_memory", lambda: 10**8)
     monkeypatch.setattr(_ring_trace, "Event", None)
