@@ -105,7 +105,7 @@ def section(entry: Entry, level: int) -> Iterator[str]:
     if callable(entry.value) and not only_returned:
         yield docstrings.signature(entry.name, entry.value)
     yield from linked(list(docstrings.blocks(entry.docstring, names_in_examples(entry))), entry)
-    if len(entry.members) > 3:
+    if len(entry.members) > 6:
         yield summary_table("Member", list(entry.members))
     for member in entry.members:
         yield from section(member, level + 1)

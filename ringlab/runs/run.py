@@ -63,8 +63,8 @@ def run(
     algorithm
         A function `f(chunks, rank, send, recv)`, a name from `rl.ALGORITHMS`, or "auto" to choose by the cost model.
     inputs
-        One array or tensor per rank, all of one shape and dtype. They are not modified. By default rank r holds 10**r.
-        Plain lists may mix integers and floats.
+        One array or tensor per rank, all of one shape and dtype. They are not modified. By default rank r holds 10^r,
+        or 1 if there are over 300 ranks. Plain lists may mix integers and floats.
     ranks, size
         The number of ranks (4) and of elements per rank (8), if there are no `inputs`.
     wire
@@ -74,12 +74,14 @@ def run(
         "sum", "mean", "max" or "min".
     network
         A `Network`, or a name such as "400G". The virtual wire simulates it; the others emulate its delays.
+        Without one, the virtual wire's time counts rounds.
     eager
         Sends of more than this many bytes block until they are received. With 0, all sends block.
     timeout
         Seconds that a rank may go without sending or receiving while others wait for it.
     wraps
-        Injected faults, compressors and other wrappers of `(send, recv)`.
+        A list of wrappers of `(send, recv)`: faults such as `rl.faults.crash`, or compressors such as
+        `rl.compression.top_k`.
     wire_dtype
         The dtype of the messages. By default, that of the sums.
     accumulate
@@ -95,6 +97,11 @@ def run(
         For wire="mpi", a hostfile or a list of hosts.
     engines
         An ipyparallel client whose engines were started by MPI, to use as the ranks.
+
+    Returns
+    -------
+    Run
+        The outputs, the bytes sent, the time and the trace.
 
     Examples
     --------

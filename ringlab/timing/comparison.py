@@ -62,7 +62,7 @@ class Comparison:
 
     @property
     def fastest(self):
-        """The algorithm with the fewest virtual seconds; the first of equals."""
+        """The name of the algorithm with the shortest simulated time. A tie goes to the first."""
         return min(self.rows, key=lambda row: row.seconds).algorithm
 
     def __getitem__(self, algorithm):
@@ -96,7 +96,7 @@ class Comparison:
         return "\n".join([f"{plural(self.ranks, 'rank')}, S = {in_bytes(self.nbytes)} each", *lines])
 
     def figure(self):
-        """Bars of time: what the messages cost, and what the bytes cost."""
+        """Draw each algorithm's latency and bandwidth terms as bars."""
         return bars(self)
 
 
@@ -230,6 +230,11 @@ def winners(
         A cell is drawn as a tie if the runner-up is slower by less than this fraction. 0 always names a winner.
     title
         The title of the figure. What follows a newline replaces the subtitle.
+
+    Returns
+    -------
+    A figure
+        It displays itself in a notebook, and has `save`, as a `Player` does.
 
     Raises
     ------

@@ -170,7 +170,13 @@ def busiest_port(algorithm, p, nbytes, ports=None, **options):
 
 
 class Bounds(NamedTuple):
-    """Lower bounds, in seconds, on any all-reduce by point-to-point messages with one interface per rank."""
+    """Lower bounds, in seconds, on any all-reduce by point-to-point messages with one interface per rank.
+
+    Attributes
+    ----------
+    latency, bandwidth, compute
+        The bounds on the time spent on messages, on bytes and on additions.
+    """
 
     latency: Any
     bandwidth: Any
@@ -193,7 +199,7 @@ def lower_bounds(p, nbytes, alpha=None, beta=None, gamma: float | Fraction = 0, 
 
 @door
 def crossover(nbytes, alpha=None, beta=None, *, network=None):
-    """P*: the number of ranks at which a ring's latency term equals its bandwidth term.
+    """The number of ranks at which a ring's latency term equals its bandwidth term.
 
     For the size at which one algorithm overtakes another, see `switch_point`.
 

@@ -75,6 +75,11 @@ def curves(
         a point to drag and three sliders. "compare" adds the tree and the star, and a menu of real links; it needs
         gamma = 0. By default, all that apply are offered as tabs, starting with "curves".
 
+    Returns
+    -------
+    A figure
+        It displays itself in a notebook, prints as a table, and has `save`, as a `Player` does.
+
     Examples
     --------
     >>> from ringlab import Network

@@ -36,10 +36,16 @@ class Point(NamedTuple):
 
 @dataclass(frozen=True, eq=True, repr=False)
 class Measured(Network):
-    """A Network with `points`, and the `fits` (of "message" and "add") that its alpha, beta and gamma are from.
+    """A `Network` whose alpha, beta and gamma were fitted to this machine.
 
-    wire, ranks, cores: what was measured, with how many ranks at once on how many cores. It holds for that many ranks:
-    where they share cores, each message waits its turn, and that is in alpha and beta.
+    It holds for the number of ranks that were measured, because ranks that share cores wait for each other.
+
+    Attributes
+    ----------
+    wire, ranks, cores
+        The transport, and how many ranks ran on how many cores.
+    points, fits
+        The measurements, and the lines fitted to those of "message" and of "add".
     """
 
     points: tuple = ()
@@ -52,7 +58,7 @@ class Measured(Network):
 
     @property
     def intervals(self):
-        """{"alpha": (low, high), ...}: 95 %, in seconds, seconds per byte and seconds per byte added."""
+        """The 95% intervals of alpha, beta and gamma, as `{"alpha": (low, high), ...}`."""
         return {name: self.fits[what].intervals[i] for name, (what, i) in NAMES.items()}
 
     def but(self, **changes):
@@ -86,7 +92,7 @@ class Measured(Network):
         return "\n".join(lines)
 
     def table(self):
-        """Text: every point, what the fit says there, and the residual."""
+        """Return a text table of each measurement beside the fitted value."""
         lines = [f"{'':<8} {'bytes':>10} {'fastest us':>12} {'median us':>12} {'fit us':>12} {'fit/measured':>13}"]
         for what in ("message", "add"):
             start, slope = self.fits[what].values

@@ -95,7 +95,7 @@ class Log:
         return "\n".join([*lines, *(f"note: {note}" for note in self.notes[:SHOWN])])
 
     def table(self) -> str:
-        """Text: size, time, algbw and busbw, in the units of nccl-tests (microseconds, GB/s)."""
+        """Return a text table of size, time, algbw and busbw, in the units of nccl-tests (microseconds, GB/s)."""
         lines = [f"{'bytes':>14} {'time us':>11} {'algbw':>8} {'busbw':>8}"]
         for row in self.rows:
             bus = cost.busbw(self.collective, self.ranks, row.nbytes, row.seconds)
@@ -109,14 +109,14 @@ class Log:
             raise BadInput(f"{self.name} is about {self.collective}", "give a log of all_reduce_perf")
 
     def fit(self, algorithm: str = "ring", relative: bool = True) -> Fit:
-        """The `fitting.Fit` (alpha, beta) of an all-reduce by `algorithm` that would have taken these times."""
+        """Fit alpha and beta to these times, using the plain cost formula of `algorithm`."""
         self.need_allreduce()
         used = [row for row in self.rows if row.nbytes]
         fit: Fit = fit_allreduce(algorithm, self.ranks, [r.nbytes for r in used], [r.seconds for r in used], relative)
         return fit
 
     def network(self, algorithm: str = "ring") -> Network:
-        """A Network with the alpha and beta of `fit`; adding is in beta."""
+        """Return a `Network` with the alpha and beta of `fit`. Its beta includes the time of the additions."""
         alpha, beta = self.fit(algorithm).values
         algorithm = builtin_name(algorithm) or algorithm
         return Network(alpha, beta, source=f"fitted to {self.name}, {self.ranks} ranks, as if by {algorithm}")

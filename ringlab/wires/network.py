@@ -74,6 +74,8 @@ class Network:
         Outages, as `(link or rank, start, end)`. An end of None is permanent.
     jitter, seed
         Each message takes up to this fraction longer, reproducibly for a given seed.
+    name, source
+        A label for summaries and figures, and where the numbers come from.
 
     Examples
     --------

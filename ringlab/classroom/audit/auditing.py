@@ -128,6 +128,12 @@ def audit(claim, algorithm="ring", tries=100, seed=0):
     seed
         The seed for their sizes and networks.
 
+    Returns
+    -------
+    Audit
+        True if no run refutes the claim, as is its `stands`. `tried` counts the runs, and `run` is the smallest
+        counterexample, or None.
+
     Examples
     --------
     >>> audit("messages == 2*P*(P-1)").stands

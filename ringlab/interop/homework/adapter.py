@@ -49,6 +49,11 @@ def from_torch(
     scalar_chunks
         Use inputs with exactly one element per rank, as some assignments do. This allows up to 8 ranks.
 
+    Returns
+    -------
+    A function
+        An algorithm `f(chunks, rank, send, recv)`, to pass to `rl.run` or `rl.check`.
+
     Raises
     ------
     BadInput
@@ -81,6 +86,11 @@ def from_mpi4py(
         Check only lengths that are multiples of the number of ranks, if the assignment allows that assumption.
     scalar_chunks
         Use inputs with exactly one element per rank, as some assignments do. This allows up to 8 ranks.
+
+    Returns
+    -------
+    A function
+        An algorithm `f(chunks, rank, send, recv)`, to pass to `rl.run` or `rl.check`.
 
     Raises
     ------

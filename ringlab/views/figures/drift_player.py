@@ -63,6 +63,11 @@ def show_drift(
     dtype
         The format of the sums: "fp16", "bf16", "fp8" (E4M3) or "e5m2"; or "fp32", which is shown beside fp16.
 
+    Returns
+    -------
+    A figure
+        It displays itself in a notebook, prints as a table of errors, and has `save`, as a `Player` does.
+
     Raises
     ------
     BadInput
