@@ -88,9 +88,9 @@ def test_links_work_in_a_learners_folder_and_lead_to_the_next_lesson(path):
 
 
 @each_lesson
-def test_the_readme_gives_the_same_estimated_time(path):
+def test_the_list_of_lessons_gives_the_same_estimated_time(path):
     minutes = re.search(r"Estimated time\D*(\d+)", text(path, "markdown"))[1]
-    assert re.search(rf"{path.name}.*\b{minutes}\b", (ROOT / "README.md").read_text(encoding="utf-8"))
+    assert re.search(rf"{path.name}.*\b{minutes}\b", (ROOT / "docs" / "lessons.md").read_text(encoding="utf-8"))
 
 
 def test_the_course_uses_few_library_names():
