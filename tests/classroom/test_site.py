@@ -221,9 +221,9 @@ def test_the_core_path_is_marked(course):
     assert marks == ["Core path lesson 1 of 1", "Elective"]
 
 
-def test_the_readme_lists_no_core_lesson_as_an_elective():
-    readme = (copies.ROOT / "README.md").read_text(encoding="utf-8")
-    core, electives = (readme.partition(f"### {name}")[2].partition("\n##")[0] for name in ("Core path", "Electives"))
+def test_the_manual_lists_no_core_lesson_as_an_elective():
+    manual = (copies.ROOT / "docs" / "lessons.md").read_text(encoding="utf-8")
+    core, electives = (manual.partition(f"## {name}")[2].partition("\n##")[0] for name in ("Core path", "Electives"))
     assert set() < set(re.findall(r"^\| \[(\w+) ·", core, re.M)) <= set(CORE_PATH)
     assert not set(re.findall(r"^\| \[(\w+) ·", electives, re.M)) & set(CORE_PATH)
 
