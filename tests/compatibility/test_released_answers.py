@@ -14,8 +14,8 @@ IMPORTS = "import itertools, math, threading\nimport ml_dtypes, numpy as np, rin
 
 
 def test_this_version_is_recorded():
-    release = {"0.8.0": "7055a18"}.get(rl.__version__, rl.__version__)  # until 0.8.0, records are named after commits
-    assert release in {lesson.release for lesson in editions.released()}, "run tools/record_release.py"
+
+    assert rl.__version__ in {lesson.release for lesson in editions.released()}, "run tools/record_release.py"
 
 
 def test_recording_a_release_adds_it_to_the_newest_answers_only():
