@@ -13,6 +13,8 @@ from ..wires.dtypes import format_of
 def worst_bound(terms, dtype):
     """The worst-case error bound (n - 1) u for any order and any data: one rounding per addition, all the same way.
 
+    Here and in the other bounds, `terms` is the number n of terms, and u is the unit roundoff of `dtype`.
+
     >>> worst_bound(257, "bfloat16")
     1.0
     """
@@ -29,11 +31,11 @@ def typical_bound(terms, dtype):
 
 
 def tree_bound(terms, dtype):
-    """The error bound ceil(log2 n) u of pairwise summation, as done by a tree and by recursive doubling or halving."""
+    """The error bound ceil(log2 n) u of pairwise summation of n = `terms` numbers, as done by a tree."""
     return (given.whole("terms", terms) - 1).bit_length() * format_of(dtype).u
 
 
 def kahan_bound(terms, dtype):
-    """The error bound 2 u + n u**2 of compensated summation, which hardly depends on the number of terms n."""
+    """The error bound 2 u + n u**2 of compensated summation, which hardly depends on the number n of `terms`."""
     u, terms = format_of(dtype).u, given.whole("terms", terms)
     return 2 * u + terms * u * u

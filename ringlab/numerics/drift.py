@@ -64,9 +64,15 @@ class _CountedRow(Row):
 class Drift(NamedTuple):
     """Backward errors of all-reduces, as `rows` over `n` elements. Prints their root mean square.
 
-    A row has `algorithm`, `dtype`, `p`, `rms` and `largest`. For your own data, its `counts` has the `overflows` among
-    all `sums`, and the `underflows` among all nonzero `inputs`. `data` is "uniform", "normal" or "your". The last is
-    followed by the lines that are printed below the table.
+    Attributes
+    ----------
+    rows
+        Each has `algorithm`, `dtype`, `p`, `rms` and `largest`. For your own data, its `counts` has the `overflows`
+        among all `sums`, and the `underflows` among all nonzero `inputs`.
+    n, seed
+        The elements per rank, and the seed of the data or the sample.
+    data
+        "uniform" or "normal". For your own data, a text that starts with "your" and has the table's notes.
     """
 
     rows: tuple

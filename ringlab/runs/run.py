@@ -91,8 +91,8 @@ def run(
     world
         A `World` whose processes do the run. Its size and wire become the defaults.
     deadline
-        Seconds for the whole run. The default, 3 * `timeout` (an hour if `timeout` is 60 or more), applies only to code
-        that sends more messages than it did in the dry run.
+        Seconds for the whole run. By default there is no limit, unless the code sends more messages than it did in a
+        simulated dry run. The limit is then 3 * `timeout`, or an hour if `timeout` is 60 or more.
     hosts
         For wire="mpi", a hostfile or a list of hosts.
     engines

@@ -261,7 +261,10 @@ def switch_point(few, many, p, alpha=None, beta=None, *, network=None, **options
 
 @door
 def fastest(p, nbytes, alpha=None, beta=None, gamma: float | Fraction = 0, names=RIVALS, *, network=None):
-    """Return the name of the fastest algorithm among `names`. A tie goes to the first."""
+    """Return the name of the fastest algorithm among `names`. A tie goes to the first.
+
+    The other arguments are those of `cost`.
+    """
     names = [algorithm_name(name, _FORMS) for name in given.several("names", names, "algorithms")]
     times = [seconds(name, p, nbytes, alpha, beta, gamma, network=network) for name in names]
     least = (1 + 1e-12) * min(times)  # equals may differ in their last digits

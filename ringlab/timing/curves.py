@@ -63,7 +63,7 @@ def curves(
     nbytes
         The same for the buffer size per rank, in bytes.
     points
-        Measurements to draw over the model: a list of ``(ranks, nbytes, seconds)``, a checked `Forecast`, or a log
+        Measurements to draw over the model: a list of ``(ranks, nbytes, seconds)``, a checked forecast, or a log
         from `read_nccl`. The result of `measure`, or its `points`, times single messages and additions. These are
         drawn against their size instead, over the network's alpha + beta * m and gamma * m, whatever the ranks.
     algorithm

@@ -100,7 +100,7 @@ class Mismatch(RinglabError):
 
 
 class WrongResult(RinglabError):
-    """An algorithm returned something other than its chunks. `run.verdict` is one too, if the sum is wrong."""
+    """Raised if an algorithm returns no usable buffer. `run.verdict` is one too, if the sum is wrong."""
 
     verdict = "WRONG_RESULT"
 

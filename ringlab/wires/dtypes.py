@@ -105,6 +105,9 @@ def is_short(dtype):
 def format_of(dtype):
     """Return the `Format` of a floating-point dtype, or of a complex dtype's parts. Others raise `BadInput`.
 
+    It has the `bits` of a number, the `digits` of its significand, the unit roundoff `u`, and the positive numbers
+    `largest`, `smallest_normal` and `smallest`.
+
     >>> format_of("fp16").u == 2**-11, format_of("bf16").digits
     (True, 8)
     """
