@@ -262,5 +262,13 @@ def test_results_that_differ_in_precision_do_not_look_the_same():
 
 @pytest.mark.slow
 def test_a_result_that_is_not_chunks_is_not_shown_as_a_bare_type():
-    source, _ = assembled(CALLS[0], "chunks = [one.mean() for one in chunks]", "call slip")
+    source, _ = assembled(CALLS[0], "chunks = [str(one) for one in chunks]", "call slip")
     assert "something other than the chunks (list)" in repr(rl.check(define(source), what="mean", ranks=4))
+
+
+@pytest.mark.slow
+def test_a_list_of_too_few_numbers_is_shown_with_its_values():
+    source, _ = assembled(CALLS[0], "chunks = [one.mean() for one in chunks]", "call slip")
+    report = repr(rl.check(define(source), what="mean", ranks=4))
+    expected, actual = re.findall(r"(?m)^(?:Expected|Your) result.*?: (.*)", report)
+    assert (expected.count("277.75"), actual.count("1111")) == (8, 4)

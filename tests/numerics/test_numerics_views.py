@@ -185,7 +185,7 @@ def test_a_click_on_the_map_shows_the_tree_of_that_element(inputs):
     points = type("Points", (), {"xs": [9], "ys": [2]})()
     for clicked in top.data[0]._click_callbacks:
         clicked(top.data[0], points, None)
-    assert below.layout.title.text == "pass_around_allreduce:<br>summation order of element 9"
+    assert below.layout.title.text.replace("<br>", " ") == "pass_around_allreduce: summation order of element 9"
     drawn = rl.sum_tree(around, 9, rank=2, inputs=inputs)
     assert list(below.data[2].text) == drawn.data[2]["text"]
     assert list(below.data[2].text) != rl.sum_tree(around, 9, rank=1, inputs=inputs).data[2]["text"]
