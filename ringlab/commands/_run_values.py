@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 import numpy as np
 
-from ..runs._precision import typical_error
+from ..runs._error import typical_error
 from ..trace._array_text import MAX_WHOLE, array_texts
 from ..trace._assessment import percent
 from ..trace._numbers import Array, Sample

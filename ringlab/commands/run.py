@@ -3,13 +3,11 @@
 import argparse
 import os
 import shlex
-import warnings
 from collections.abc import Callable
 
 from ..algorithms import ALGORITHMS
 from ..backends.mpi import mpi_group, mpiexec
 from ..ranks.backend import backend_of
-from ..ranks.remarks import LowPrecision
 from ..runs.arguments import check_count, example_inputs
 from ..runs.foreign_code import adapter_advice
 from ..runs.result import Run
@@ -111,8 +109,7 @@ def _run_and_print(options: argparse.Namespace) -> Run:
     if dtype is not None:
         inputs = rounding_inputs(dtype, ranks, options.size)
     try:
-        with warnings.catch_warnings(action="ignore", category=LowPrecision):  # rounding is what --dtype is for
-            result = run(function, inputs, ranks, options.size, options.wire, accumulate=dtype, hosts=options.hosts)
+        result = run(function, inputs, ranks, options.size, options.wire, hosts=options.hosts, dtype=dtype)
     except RinglabError as error:
         if error.trace is not None and error.trace.events:
             print(error.trace.table(values=True), end="\n\n", flush=True)

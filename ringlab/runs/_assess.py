@@ -23,7 +23,7 @@ from ..trace.provenance import Provenance
 from ..trace.source import is_builtin
 from ..wires.dtypes import format_of, is_float, is_short
 from ._dry_run import Findings
-from ._precision import typical_error
+from ._error import all_finite, typical_error
 from .recording import made_the_calls
 from .reference import Reference, reference, rounding_share
 from .spec import Outcome, RunSpec
@@ -50,6 +50,8 @@ def assess(
     code = _code(spec, probe, findings, outcome)
     loss, error = results.loss(findings.finite)
     found = Assessment(code, Outputs.RIGHT, loss, error, results.agree)
+    if results.sizes_fit:
+        found = dataclasses.replace(found, measured=error or results.error(spec.op))
 
     difference = results.first_difference(results.reference)
     if difference is not None:
@@ -72,7 +74,7 @@ def lost_values(inputs: Sequence[Array], outputs: Sequence[Array]) -> Array:
     spoiled = [output for output in spoiled if output.size == inputs[0].size]
     if not spoiled:
         return np.empty(0)
-    finite = _finite(inputs)
+    finite = all_finite(inputs)
     return np.concatenate([output[finite & ~np.isfinite(output)] for output in spoiled])
 
 
@@ -140,12 +142,7 @@ class _Results:
 
     def error(self, op: str) -> float:
         """The typical error against the exact `op`, over the elements where every input is finite."""
-        error = typical_error(self.inputs, self.outputs, op)
-        if not np.isnan(error):
-            return error
-        finite = _finite(self.inputs)
-        inputs = [array.reshape(-1)[finite] for array in self.inputs]
-        return typical_error(inputs, [array[finite] for array in self.outputs], op)
+        return typical_error(self.inputs, self.outputs, op)
 
     def _overflow(self, lost: Array, finite_in_dry_run: bool) -> Loss:
         """An overflow gives infinity. It gives NaN only where infinities cancel, or in a format that lacks them."""
@@ -210,13 +207,6 @@ def _as_mean(found: Assessment, findings: Findings, results: _Results) -> Assess
 def _coarsest_unit(spec: RunSpec) -> float:
     """The largest unit roundoff among the formats of a run."""
     return max((float(format_of(dtype).u) for dtype in spec.dtypes if is_float(dtype)), default=0.0)
-
-
-def _finite(inputs: Sequence[Array]) -> Array:
-    finite = np.ones(inputs[0].size, bool)
-    for array in inputs:
-        finite &= np.isfinite(array).reshape(-1)
-    return finite
 
 
 def _same_bits(one: Array, other: Array) -> bool:

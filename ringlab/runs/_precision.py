@@ -1,41 +1,10 @@
-"""What the summary of a run in 16 or 8 bits says: its typical error, and the formats of its messages and sums."""
+"""What the summary of a run in 16 or 8 bits says: the formats of its messages and sums."""
 
-import functools
-import math
-from collections.abc import Sequence
-
-import numpy as np
-
-from ..algorithms.chunks import REDUCE
-from ..trace._numbers import Array
 from ..trace.source import is_builtin
 from ..verdicts.wording import listed
 from ..wires._value_log import SENT, WIRE_OUT, read
 from ..wires.dtypes import format_of, is_float, is_short, short_name
 from .spec import Outcome, RunSpec
-
-BLOCK = 2**15  # elements that are widened to float64 at a time
-
-
-def typical_error(inputs: Sequence[Array], outputs: Sequence[Array], op: str = "sum") -> float:
-    """Return the largest norm(output - exact) / norm(exact) among the outputs.
-
-    It is NaN if some value is not finite, and infinite if the exact result is zero and an output is not.
-    """
-    inputs = [array.reshape(-1) for array in inputs]
-    outputs = [array.reshape(-1) for array in outputs]
-    size, errors = 0.0, np.zeros(len(outputs))
-    with np.errstate(all="ignore"):
-        for begin in range(0, inputs[0].size, BLOCK):
-            block = slice(begin, begin + BLOCK)
-            exact = functools.reduce(REDUCE[op], (array[block].astype(np.float64) for array in inputs))
-            if op == "mean":
-                exact /= len(inputs)
-            size = math.hypot(size, _norm(exact))
-            errors = np.hypot(errors, [_norm(array[block].astype(np.float64) - exact) for array in outputs])
-        if not errors.any():
-            return 0.0
-        return float(errors.max() / size)
 
 
 def describe_formats(spec: RunSpec, outcome: Outcome) -> list[str]:
@@ -56,7 +25,7 @@ def describe_formats(spec: RunSpec, outcome: Outcome) -> list[str]:
         return [text]
     arguments = []
     if sums.itemsize > given.itemsize:
-        arguments.append(f'accumulate="{short_name(given)}"')
+        arguments.append(f'{spec.sum_argument}="{short_name(given)}"')
     if wire.itemsize > given.itemsize and wire != sums:
         arguments.append(f'wire_dtype="{short_name(given)}"')
     if not arguments:
@@ -75,7 +44,7 @@ def cast_advice(spec: RunSpec, outcome: Outcome) -> str:
     if not narrower:
         return ""
     name = min(narrower, key=lambda name: format_of(name).digits)
-    return f'the code casts to {name}; to allow for that rounding, pass accumulate="{short_name(name)}"'
+    return f'the code casts to {name}; to allow for that rounding, pass {spec.sum_argument}="{short_name(name)}"'
 
 
 def _sent_formats(spec: RunSpec, outcome: Outcome) -> set[str]:
@@ -87,9 +56,3 @@ def _sent_formats(spec: RunSpec, outcome: Outcome) -> set[str]:
     wanted = WIRE_OUT if spec.wraps or spec.dtypes.cast else SENT
     arrays = [array for (kind, _, _), message in entries.items() if kind == wanted for array in message]
     return {dtype.name for dtype in {array.head.dtype for array in arrays if array.size} if is_float(dtype)}
-
-
-def _norm(values: Array) -> float:
-    """Scaled, so that no square underflows. It is NaN if a value is not finite."""
-    scale = np.abs(values).max() or 1.0
-    return float(scale * np.sqrt(np.square(values / scale).sum()))

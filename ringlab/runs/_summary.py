@@ -60,7 +60,8 @@ def _of_allreduce(spec: RunSpec, probe: Provenance | None, outcome: Outcome, out
     judged = judge_compressed(words, verdict, spec.function, spec.buffers, outputs, spec.op, probe)
     if judged == (words, verdict):
         return Summary(assessment, words, verdict)
-    return _with_own_rules(assessment.code, assessment.overflowed, *judged)
+    own = _with_own_rules(assessment.code, assessment.overflowed, *judged)
+    return own._replace(assessment=dataclasses.replace(own.assessment, measured=assessment.measured))
 
 
 def _of_other_collective(

@@ -25,7 +25,8 @@ class Run:
     Attributes
     ----------
     outputs
-        One array per rank, with the shape and dtype of the inputs.
+        One array per rank, with the shape and dtype of the inputs. Integers are the exception: their mean is float64,
+        and their sum is widened to a wider `dtype` or `accumulate`.
     verdict
         A `WrongResult` if the outputs show that the algorithm is wrong, otherwise None. It judges the algorithm, not
         the number format: it is None after an overflow or a large rounding error, which `print(run)` reports. To test
@@ -57,6 +58,23 @@ class Run:
         if not self._more and is_large_ring(self._programs):
             return RingTrace(self._programs, algorithm=self.algorithm, **self._about)
         return recording.build(self._probe, self._programs, self._more, algorithm=self.algorithm, **self._about)
+
+    @property
+    def error(self) -> float:
+        """The typical error, `norm(output - exact) / norm(exact)`, on the rank where it is largest.
+
+        `exact` is the sum, or other `op`, of the inputs as you passed them, to the precision of float64. The error
+        thus includes their conversion to `dtype`, any compression, and any mistake in the code. It is measured during
+        the run, so changing the inputs or outputs later does not affect it.
+
+        It is infinite after an overflow. If the exact result is all zeros, it is 0 for outputs of zeros, and otherwise
+        infinite. Elements where an input is infinite or NaN are left out. Outputs of the wrong length give NaN.
+
+        Gossip is compared with the mean. A reduce or reduce-scatter is measured on the ranks that hold the result, and
+        a broadcast or all-gather against the values that it copies. These four give NaN if they are wrong, or if there
+        is no dry run, as on more than 64 ranks.
+        """
+        return self._assessment.measured
 
     @property
     def _assessment(self) -> Assessment:

@@ -8,7 +8,7 @@ import numpy as np
 from ..algorithms.chunks import bounds
 from ..ranks import number_warnings
 from ..ranks.backend import backend_of
-from ..ranks.reduction import Dtypes, accumulate_dtype, buffer_of, check_fit, check_op, result_of
+from ..ranks.reduction import Dtypes, accumulate_dtype, buffer_of, check_fit, check_op, result_of, same_kind
 from ..trace import source
 from ..trace.provenance import Provenance
 from ..verdicts import BadInput, RinglabError, WrongResult, given
@@ -52,6 +52,8 @@ def run(
     deadline=None,
     hosts=None,
     engines=None,
+    *,
+    dtype=None,
 ) -> Run:
     """Run one all-reduce and return a `Run` with its outputs and trace.
 
@@ -91,23 +93,32 @@ def run(
     world
         A `World` whose processes do the run. Its size and wire become the defaults.
     deadline
-        Seconds for the whole run. By default there is no limit, unless the code sends more messages than it did in a
-        simulated dry run. The limit is then 3 * `timeout`, or an hour if `timeout` is 60 or more.
+        Seconds for the whole run. By default, only code that seems to send without end is stopped; see
+        "Reliability and security" in the manual.
     hosts
         For wire="mpi", a hostfile or a list of hosts.
     engines
         An ipyparallel client whose engines were started by MPI, to use as the ranks.
+    dtype
+        The format in which to send and add, such as "fp16" or "bf16"; `run.error` is the resulting error. It gives the
+        same bits as `accumulate`, without the warning that sums will round. An overflow still warns. To send in one
+        format and add in another, use `wire_dtype` and `accumulate` instead.
 
     Returns
     -------
     Run
-        The outputs, the bytes sent, the time and the trace.
+        The outputs, their error, the bytes sent, the time and the trace.
 
     Examples
     --------
     >>> run("ring", [[1, 2], [10, 20]], wire="virtual").outputs[0]
     array([11, 22])
     """
+    if dtype is not None and (accumulate is not None or wire_dtype is not None):
+        raise BadInput(
+            "dtype= cannot be combined with accumulate= or wire_dtype=",
+            "use dtype= alone to send and add in one format, or accumulate= with wire_dtype= for two formats",
+        )
     auto = isinstance(algorithm, str) and algorithm == AUTO
     function = resolve("ring" if auto else algorithm)
     if not source.is_builtin(function) and (advice := adapter_advice(function)):
@@ -136,10 +147,13 @@ def run(
         world = world or shared_world(ranks, wire, hosts)
     wraps = check_wraps(wraps, ranks)
     given.room(AT_ONCE * ranks * arrays[0].nbytes, f"{ranks} ranks with {arrays[0].nbytes / 1e6:,.0f} MB each")
+    sum_argument = "accumulate"
+    if dtype is not None:
+        sum_argument, accumulate = "dtype", same_kind(arrays[0].dtype, dtype, "dtype")
     dtypes = Dtypes.of(arrays[0].dtype, op, accumulate, wire_dtype)
-    for chosen, argument in ((dtypes.sum, "accumulate"), (dtypes.wire, "wire_dtype")):
+    for chosen, argument in ((dtypes.sum, sum_argument), (dtypes.wire, "wire_dtype")):
         check_fit(arrays, chosen, argument, op)
-    if op in ("sum", "mean"):
+    if op in ("sum", "mean") and dtype is None:
         number_warnings.on_options(dtypes.sum, accumulate_dtype(arrays[0].dtype, op))
     choice = _choice(ranks, arrays[0].size * dtypes.wire.itemsize, backend, network) if auto else None
     function = choice.function if choice else function
@@ -148,8 +162,10 @@ def run(
     spec = RunSpec(
         function, arrays, buffers, dtypes, wire, limits, op, wraps, adopt, network, eager, world, views, choice, lossy
     )
+    record = None
     if _recording.get():
-        spec = dataclasses.replace(spec, record=(buffers[0].size, ranks, pieces_of(function)))
+        record = buffers[0].size, ranks, pieces_of(function)
+    spec = dataclasses.replace(spec, record=record, sum_argument=sum_argument)
     probe = probe_of(function, ranks, limits)
     outcome = execute(spec, probe)
     result = report(spec, probe, outcome)

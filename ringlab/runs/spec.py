@@ -34,6 +34,7 @@ class RunSpec:
     choice: Choice | None = None  # made by algorithm="auto"
     compressed: bool = False
     record: tuple[int, int, int] | None = None  # the arguments of `sampling`, if the ranks are to record their values
+    sum_argument: str = "accumulate"  # or "dtype": how the caller names the format of the sums, for advice
 
     @property
     def sampling(self) -> Sampling | None:

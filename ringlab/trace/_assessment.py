@@ -4,7 +4,7 @@
 """
 
 import math
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import Enum
 from typing import Any
 
@@ -52,6 +52,7 @@ class Assessment:
     loss: Loss = Loss.NONE
     error: float | None = None
     ranks_agree: bool = True
+    measured: float = field(default=math.nan, compare=False)  # `Run.error`, which is not saved
 
     @property
     def overflowed(self) -> bool:

@@ -38,10 +38,11 @@ _KEYWORDS = {
 # Keywords that need more than a new name. The advice applies to a function that has the argument in the inner key.
 _KEYWORD_ADVICE = {
     "dtype datatype precision format fp16 half acc_dtype reduce_dtype comm_dtype": {
+        "adopt": 'dtype="fp16" sends and adds in that format; wire_dtype="fp16" only sends in it',
         "accumulate": 'accumulate="fp16" sends and adds in that format; wire_dtype="fp16" only sends in it',
         "wire_dtype": "wire_dtype= sets the format of the messages",
         "program": 'choose the format in the program, as in comm.allreduce(x, accumulate="fp16")',
-        "same_bits": 'to try one format, use rl.run(f, accumulate="fp16")',
+        "same_bits": 'to try one format, use rl.run(f, dtype="fp16")',
         "nbytes": "nbytes= is the number of elements times their size: 2 bytes for fp16, 4 for fp32",
     },
     "n": {
@@ -112,7 +113,7 @@ PACKAGE_NAMES = {
     "init init_process_group spawn comm_world mpi distributed dist": "rl.launch(program, ranks=4)",
     "destroy_process_group finalize": "rl.close()",
     "reduce_op sum avg mean max min": 'op="sum", "mean", "max" or "min"',
-    "float16 fp16 half bfloat16 bf16 float32 fp32 float64 fp64": 'a name or a NumPy dtype, as in accumulate="fp16"',
+    "float16 fp16 half bfloat16 bf16 float32 fp32 float64 fp64": 'a name or a NumPy dtype, as in dtype="fp16"',
     "simulate": 'rl.run("ring", wire="virtual", network="400G")',
     "animate visualize": "rl.show(run)",
     "drift plot_drift": "rl.show_drift() or rl.drift_curves()",
@@ -135,7 +136,7 @@ RUN_NAMES = {
     "world_size": "run.ranks",
     "dtype": "run.accumulate for the sums, or run.wire_dtype for the messages",
     "ok correct": "run.verdict, which is None if the outputs are correct",
-    "error drift": "rl.show_drift(inputs) for the rounding error, or run.verdict for a wrong result",
+    "errors drift typical_error relative_error": "run.error for the rounding error, or run.verdict for a wrong result",
     "table history log": "run.trace.table(values=True)",
     "show plot animate": "rl.show(run)",
     "save": 'run.trace.save("run.json"), or rl.show(run).save("run.html") for the animation',

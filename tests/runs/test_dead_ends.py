@@ -31,7 +31,7 @@ def test_the_number_of_ranks(function, keyword, ours):
 @pytest.mark.parametrize(
     ("call", "advice"),
     [
-        (lambda: run(dtype=np.float16), 'accumulate="fp16"'),
+        (lambda: run(half=True), 'dtype="fp16" sends'),
         (lambda: run(tensors=[X]), "mean inputs="),
         (lambda: run(backend="gloo"), "mean wire="),
         (lambda: run(op="AVG"), 'op="mean"'),

@@ -11,7 +11,7 @@ from ._cost import cost_of, ports_of_rounds, stand_in, stand_in_network
 from ._runs import MAX_SIMULATED, example
 from ._setting import Algorithm, Setting
 
-RUN = "rl.run(algorithm, list(x.astype(dtype)), wire='virtual', accumulate=dtype)"
+RUN = "rl.run(algorithm, list(x.astype(dtype)), wire='virtual', dtype=dtype)"
 
 
 def _algorithm(algorithm: Algorithm) -> str:
@@ -72,7 +72,7 @@ def code_of(setting: Setting, answers: dict[str, Answer]) -> str:
 def _drift_lines(setting: Setting) -> list[str]:
     lines = _gradients.code_lines(setting.ranks, setting.dtype)
     if setting.nbytes < 4 * setting.size:
-        lines.append("# Also try adding in fp32: accumulate='fp32', wire_dtype=dtype.")
+        lines.append("# Also try adding in fp32: replace dtype=dtype with accumulate='fp32', wire_dtype=dtype.")
     if setting.ranks > 4 * MAX_SIMULATED:
         lines.append("# Simulating every message of so many ranks can be slow.")
     return [
@@ -105,6 +105,6 @@ def _cost_lines(setting: Setting) -> list[str]:
         f"scale = {scale:.10g}  # parameters per simulated element; beta is multiplied by it",
         f"network = {_network(stand_in_network(setting))}",
         f"inputs = [np.zeros({size}, dtype)] * ranks",
-        f"run = rl.run(algorithm, inputs, wire='virtual', accumulate=dtype, network=network{_wraps(setting)})",
+        f"run = rl.run(algorithm, inputs, wire='virtual', dtype=dtype, network=network{_wraps(setting)})",
         f"rounds, sent, seconds = {rounds}, scale * max({workers}), float(run.seconds)",
     ]

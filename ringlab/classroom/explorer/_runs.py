@@ -43,7 +43,7 @@ class Attempt(NamedTuple):
 
 
 def attempt(algorithm: Algorithm, inputs: list[Array] | None, ranks: int, **options: Any) -> Attempt:
-    """`rl.run` with its output captured, and without its warnings about low precision, which is the subject here."""
+    """`rl.run` with its output captured, and without its warnings: the explorer reports an overflow itself."""
     printed = io.StringIO()
     outcome: Run | RinglabError
     with (
@@ -72,7 +72,7 @@ def simulate(algorithm: Algorithm, inputs: Array, **options: Any) -> Attempt:
     """Sum the rows of `inputs` in their own format on simulated ranks."""
     if len(inputs) > MAX_SIMULATED:
         raise BadInput(f"This needs a simulation, which the explorer runs on up to {MAX_SIMULATED} ranks.")
-    return attempt(algorithm, list(inputs), len(inputs), wire="virtual", accumulate=inputs.dtype, **options)
+    return attempt(algorithm, list(inputs), len(inputs), wire="virtual", dtype=inputs.dtype, **options)
 
 
 @functools.lru_cache(16)

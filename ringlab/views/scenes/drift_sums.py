@@ -50,8 +50,8 @@ def traced(function: Any, ranks: int, check: Array | None = None, forms: Sequenc
         return Traced(name, function, reduction)
     for form, start in itertools.product(forms, range(0, check.shape[1], CHECKED_AT_ONCE)):
         inputs = in_format(check[:, start : start + CHECKED_AT_ONCE], form)
-        with warnings.catch_warnings(action="ignore"):  # rounding and overflow are the subject
-            outputs = np.array(run(function, list(np.tile(inputs, chunks)), accumulate=form).outputs)
+        with warnings.catch_warnings(action="ignore"):  # the figure shows an overflow itself
+            outputs = np.array(run(function, list(np.tile(inputs, chunks)), dtype=form).outputs)
         real, replayed = outputs[:, : inputs.shape[1]], replay(reduction, inputs).outputs
         if not np.array_equal(real.astype(np.float32), replayed.astype(np.float32), equal_nan=True):
             raise BadInput(
