@@ -94,8 +94,22 @@ def free_memory(root=ROOT):
             ("memory.max", "memory.current"),
             ("memory.limit_in_bytes", "memory.usage_in_bytes"),
         ):
-            left += remaining(folder, limit, used)
+            left += remaining(folder, limit, used, _file_cache(folder))
     return min(left, default=None)
+
+
+def _file_cache(folder: Path) -> int:
+    """Bytes of cached files in a cgroup and its descendants. They count as used, but Linux frees them on demand.
+
+    The counters "file" and "cache" would include shared memory, which is on neither of the two lists read here.
+    In version 1, only the "total_" counters include descendants. See "memory.stat" in the kernel's cgroup guides.
+    """
+    counters = {}
+    for line in read(folder / "memory.stat").splitlines():
+        name, _, value = line.partition(" ")
+        if value.isdecimal():
+            counters[name] = int(value)
+    return sum(counters.get(f"total_{name}", counters.get(name, 0)) for name in ("active_file", "inactive_file"))
 
 
 def memory_under_ulimit() -> dict[str, int]:
@@ -156,10 +170,13 @@ def cgroup_folders(controller, root=ROOT):
     return list(dict.fromkeys(folders))
 
 
-def remaining(folder, limit, used):
+def remaining(folder, limit, used, reclaimable=0):
     """[limit less what is used], never below 0, of one cgroup folder; [] where no limit stands."""
     most, now = read(folder / limit).strip(), read(folder / used).strip()
-    return [max(0, int(most) - int(now))] if most.isdigit() and now.isdigit() else []
+    if not (most.isdigit() and now.isdigit()):
+        return []
+    held = max(0, int(now) - reclaimable)  # the two counters are not read at the same moment
+    return [max(0, int(most) - held)]
 
 
 def read(path):

@@ -1,5 +1,6 @@
 """What a container grants, read from cgroup files laid out as Docker, Kubernetes, systemd and old kernels lay them."""
 
+import itertools
 import os
 
 import pytest
@@ -126,6 +127,45 @@ MEMINFO = {"proc/meminfo": "MemTotal:  4000000 kB\nMemAvailable:  2000000 kB"}
     ],
 )
 def test_how_much_memory_is_free(lay, files, left):
+    assert machine.free_memory(lay(files)) == left
+
+
+def memory_cgroup(version, path, limit, programs=0, cache=0, shared=0):
+    """The files of a cgroup whose memory is all used by its descendants, as the kernel documents them."""
+    used = programs + cache + shared
+    lists = {"active_anon": programs, "inactive_anon": shared, "active_file": cache // 4}
+    lists["inactive_file"] = cache - cache // 4
+    if version == 2:
+        folder, files = TOP + path, {"max": limit, "current": used}
+        counters = {"anon": programs, "file": cache + shared, "shmem": shared} | lists
+    else:
+        folder, files = TOP + "memory/" + path, {"limit_in_bytes": limit, "usage_in_bytes": used}
+        totals = {"rss": programs, "cache": cache + shared, "shmem": shared} | lists
+        counters = dict.fromkeys(totals, 0) | {f"total_{name}": value for name, value in totals.items()}
+    files["stat"] = "\n".join(f"{name} {value}" for name, value in counters.items())
+    member = {"proc/self/cgroup": {1: "4:memory:/hub/student", 2: "0::/hub/student"}[version]}
+    return member | {f"{folder}/memory.{name}": str(value) for name, value in files.items()}
+
+
+@pytest.mark.parametrize("version", [1, 2])
+@pytest.mark.parametrize("path", ["", "hub", "hub/student"])
+def test_cached_files_are_free_memory_and_shared_memory_is_not(lay, version, path):
+    for programs, cache, shared in itertools.product([250, 1000], [0, 700], [0, 300]):
+        files = memory_cgroup(version, path, 1000, programs, cache, shared)
+        assert machine.free_memory(lay(MEMINFO | files)) == max(0, 1000 - programs - shared)
+
+
+@pytest.mark.parametrize("version", [1, 2])
+@pytest.mark.parametrize(("others", "left"), [(0, 800), (1500, 300)])
+def test_each_limit_is_compared_with_the_cache_of_its_own_cgroup(lay, version, others, left):
+    own = memory_cgroup(version, "hub/student", 1000, programs=200, cache=100)
+    parent = memory_cgroup(version, "hub", 2000, programs=200 + others, cache=300)
+    assert machine.free_memory(lay(own | parent)) == left
+
+
+@pytest.mark.parametrize(("stat", "left"), [("\nactive_file\na b c\ninactive_file -5", 100), ("active_file 950", 1000)])
+def test_damaged_or_outdated_counters_never_give_more_than_the_limit(lay, stat, left):
+    files = memory_cgroup(2, "hub", 1000, programs=900) | {TOP + "hub/memory.stat": stat}
     assert machine.free_memory(lay(files)) == left
 
 
