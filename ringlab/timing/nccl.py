@@ -293,8 +293,13 @@ def _placement(log: Log) -> str:
 
 
 def _no_measurement(name: str, bad: list[BadLine]) -> BadInput:
-    reasons = [_bad_line(*one) for one in bad[:2]] or ["no table rows were found; check whether the job ran that far"]
-    return BadInput(f"{name} has no measurement in it", *reasons)
+    reasons = [_bad_line(*one) for one in bad[:2]]
+    return BadInput(
+        f"{name} has no measurement in it",
+        *reasons,
+        "expected a table from nccl-tests, rccl-tests or an OSU benchmark, as text, JSON or comma-separated CSV",
+        "to plot times of your own, use rl.curves(points=[(ranks, bytes, seconds), ...])",
+    )
 
 
 def _bad_line(number: int, line: str, reason: str) -> str:

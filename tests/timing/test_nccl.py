@@ -197,3 +197,12 @@ def test_two_fits_of_the_a100_and_their_residuals():
     assert log.rows[worst].nbytes == 2**20 and relative.residuals[worst] < 0
     rising = [round(100 * r) for r in relative.residuals]
     assert rising == [29, 21, 11, -5, -25, -36, -27, -10, -6, -29, -21, -10, -12, -6, 7, 9, 10, 11, 11, 12]
+
+
+@pytest.mark.parametrize("table", ["ranks,bytes,seconds\n8,1024,0.001\n", "size;type;time;busbw\n1024;float;9,5;0,2\n"])
+def test_a_table_in_another_format_gets_the_known_formats_and_a_way_to_plot_it(tmp_path, table):
+    (tmp_path / "mine.csv").write_text(table)
+    with pytest.raises(BadInput) as error:
+        rl.read_nccl(tmp_path / "mine.csv")
+    for fact in ("nccl-tests", "rccl-tests", "OSU", "comma", "rl.curves(points="):
+        assert fact in str(error.value)
