@@ -35,11 +35,11 @@ jobs:
       - run: >-
           ringlab export --colab "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" -o build/colab --book build/site
           --published "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/tree/colab-edition/colab"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: colab
           path: build/colab
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: build/site
 
@@ -60,7 +60,7 @@ jobs:
             git switch --orphan colab-edition
           fi
           git rm -rq --ignore-unmatch colab
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with:
           name: colab
           path: colab
@@ -85,4 +85,4 @@ jobs:
       url: ${{ steps.publish.outputs.page_url }}
     steps:
       - id: publish
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

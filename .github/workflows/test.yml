@@ -45,7 +45,7 @@ jobs:
           --junitxml=build/test-reports/checks.xml
       - name: Keep the tests' durations
         if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: durations-checks
           path: build/test-reports
@@ -74,7 +74,7 @@ jobs:
       - run: python lab.py test
       - name: Keep the tests' durations
         if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: durations-${{ matrix.os }}-${{ matrix.python }}
           path: build/test-reports
