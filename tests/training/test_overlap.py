@@ -4,6 +4,7 @@ Times are compared only where they must be in this order whatever the machine do
 """
 
 import threading
+import time
 from dataclasses import replace
 from itertools import pairwise
 from types import SimpleNamespace
@@ -16,7 +17,7 @@ import ringlab as rl
 from ringlab.legacy.overlap import devices, one_step, reducers
 from ringlab.training import handwritten, model
 from ringlab.training.buckets import plan
-from ringlab.verdicts import BadInput, Mismatch, RankException
+from ringlab.verdicts import BadInput, Mismatch, RankException, machine
 
 FOUR = plan([1000] * 4, cap=4000, first=4000)
 QUICK = one_step.Waits(0.04)
@@ -25,8 +26,28 @@ LINKS = rl.Network(alpha=5e-4, beta=1e-7)
 
 @pytest.fixture(scope="module")
 def threaded():
-    """One step with a communication thread, over emulated links."""
-    return one_step.step(FOUR, device=one_step.Waits(0.2), network=LINKS)
+    """One step over emulated links. Events make bucket 0 travel while bucket 1 is computed, under any load."""
+
+    class Device(one_step.Waits):
+        def prepare(self, *args):
+            for bucket, gradient in enumerate(super().prepare(*args)):
+                if bucket == 1:
+                    Reducer.computing.set()
+                    Reducer.reduced.wait()
+                yield gradient
+
+    class Reducer(reducers.REDUCERS["thread"]):
+        def __init__(self, comm):
+            Reducer.computing, Reducer.reduced = threading.Event(), threading.Event()
+
+            def allreduce(array, **options):
+                Reducer.computing.wait()
+                comm.allreduce(array, **options)
+                Reducer.reduced.set()
+
+            super().__init__(SimpleNamespace(allreduce=allreduce))
+
+    return replace(one_step.step(FOUR, by=Reducer, device=Device(0.2), network=LINKS), by="thread")
 
 
 # -- what runs -------------------------------------------------------------------------------------------------
@@ -306,12 +327,18 @@ def test_a_comparison_says_how_much_shorter_the_thread_made_the_step(monkeypatch
         assert compared.gain_in_words().split("\n")[0] == f"the thread made the step {words}"
 
 
-def test_a_thread_saves_no_processor_time_where_numpy_computes():
-    buckets = plan(SMALL.shapes, cap=8000, first=2000)
-    threaded, afterwards = (one_step.step(buckets, by=by, device=SMALL) for by in ("thread", "afterwards"))
-    assert threaded.cpu > 0.5 * afterwards.cpu
-    for step in (threaded, afterwards):
-        assert 0 < step.least <= 1.1 * step.seconds, "cores cannot do more than they can"
+@pytest.mark.parametrize("by", ["thread", "afterwards"])
+def test_a_thread_saves_none_of_the_processor_time_of_the_backward_pass(by):
+    class Busy(one_step.Waits):
+        def prepare(self, *args):
+            end = time.process_time() + 0.02
+            while time.process_time() < end:
+                pass
+            yield from super().prepare(*args)
+
+    step = one_step.step(FOUR, 2, by, Busy(0))
+    assert step.cpu >= 2 * 0.02
+    assert step.least == step.cpu / machine.cpus()
 
 
 def test_a_comparison_of_other_ways_says_no_more_than_it_knows():
