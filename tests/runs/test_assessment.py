@@ -232,7 +232,9 @@ def test_the_last_caption_gives_the_error_or_the_overflow(follow, tmp_path):
         for trace in (run.trace, rl.load(tmp_path / "trace.json")):
             caption = last_caption(trace, follow)
             assert "holds the sum" not in caption
-            if scale == 1:
+            if scale == 1 and follow is not None:
+                assert "4096, 4.5 below" in caption
+            elif scale == 1:
                 assert f"Typical error {100 * error_of(run, uneven.sum(axis=0)):.2g}%" in caption
             else:
                 assert "overflowed" in caption

@@ -2,14 +2,15 @@
 
 import functools
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 import numpy as np
 
 from ...algorithms.chunks import REDUCE
 from ...trace._numbers import UNKNOWN, Array, Numbers, Step, same_bits
-from ._rounding import inexact_casts, inexact_sums, number_text, operand
+from ._followed import Followed
+from ._rounding import Loss, inexact_casts, inexact_sums, number_text, operand
 
 FEW = 8  # ranks whose buffers are drawn in full: each has a colour
 NARRATED = 16  # ranks up to which captions report rounding
@@ -50,6 +51,7 @@ class _Encoder:
         self.adds = trace.op not in ("max", "min")
         self.landings: dict[str, list[str]] = {}
         self.roundings: list[tuple[int, int, int, str]] = []
+        self.followed = [Followed(numbers, chunk) for chunk in range(len(self.sizes))]
         self._sent: dict[tuple[int, int], list[tuple[Step, list[Array]]]] = defaultdict(list)
 
     def fields(self) -> dict[str, Any]:
@@ -61,6 +63,8 @@ class _Encoder:
         else:
             self._describe_messages()
             texts |= {"landings": self.landings, "roundings": self.roundings, "end": texts["end"] or self._scaling()}
+            if self.roundings or not all(map(self._starts_decimal, ranks)):
+                texts["followed"] = self._followed()
             if self.trace.ranks <= FEW:
                 texts["cells"] = [cell for rank in ranks for cell in self._cells(rank)]
                 texts["sampled"] = self.numbers.sampled
@@ -73,6 +77,19 @@ class _Encoder:
             fields["masked"] = UNTRACED
         return fields
 
+    def _followed(self) -> list[dict[str, Any]]:
+        ranks, holds = list(range(self.trace.ranks)), self.trace.holds(self.trace.rounds - 1)
+        scaling, warning = self._scaling(), self.trace._assessment.note(self.trace.op)
+        encoded = []
+        for chunk, followed in enumerate(self.followed):
+            notes, end = followed.notes(), ""
+            complete = [rank for rank in ranks if sorted(holds[rank][chunk] or ()) == ranks]
+            if result := followed.result(self.trace.op, complete or ranks):
+                notes["done"], sentence = result
+                end = " ".join(filter(None, [self._end(chunk) or scaling, sentence, warning]))
+            encoded.append({"carried": followed.carried, "notes": notes, "end": end})
+        return encoded
+
     def _steps(self, rank: int) -> Iterator[tuple[Any, dict[int, Any], Step, list[Array]]]:
         """Yield each event of a rank, its changes of terms, its numbers, and the chunks before it."""
         held = self.numbers.ranks[rank].start
@@ -81,9 +98,12 @@ class _Encoder:
             if step.changes:
                 held = [step.changes.get(chunk, values) for chunk, values in enumerate(held)]
 
+    def _starts_decimal(self, rank: int) -> bool:
+        return set(np.concatenate(self.numbers.ranks[rank].start).tolist()) == {10**rank}
+
     def _is_decimal(self, rank: int) -> bool:
         """Whether each recorded number of a rank is the sum of 10^r over its terms, so that its digits can be drawn."""
-        if set(np.concatenate(self.numbers.ranks[rank].start).tolist()) != {10**rank}:
+        if not self._starts_decimal(rank):
             return False
         held = [(rank,)] * len(self.sizes)
         for event, changes, step, before in self._steps(rank):
@@ -142,16 +162,21 @@ class _Encoder:
             for chunk, terms in zip(event.chunks, event.terms):
                 old, came = before[chunk], step.parts.get(chunk, UNKNOWN)
                 now, copied = step.changes.get(chunk, old), changes.get(chunk) == terms
-                lost = [self._cast(event.peer, chunk, came, *sent)] if sent else []
+                self.followed[chunk].add_message(rank, place, came)
+                lost = []
+                if sent and (loss := next(self._casts(chunk, came, *sent), None)):
+                    self.followed[chunk].add_cast(landed, event.peer, loss)
+                    lost.append(self._loss(f"In rank {event.peer}'s message", chunk, [loss]))
                 arithmetic = ""
                 if chunk in changes and self.trace.ranks <= FEW:
                     arithmetic = self._arithmetic(chunk, old, came, now, copied)
                 added = self.adds and chunk in changes and not copied
-                if added and (rounded := self._loss(f"On rank {rank}", chunk, inexact_sums(old, came, now))):
-                    lost.append(rounded)
+                if added and (loss := next(inexact_sums(old, came, now), None)):
+                    self.followed[chunk].add_sum(landed, rank, loss)
+                    lost.append(self._loss(f"On rank {rank}", chunk, [loss]))
                     arithmetic = ""
-                if any(lost):
-                    self.roundings.append((landed, rank, chunk, " ".join(filter(None, lost))))
+                if lost:
+                    self.roundings.append((landed, rank, chunk, " ".join(lost)))
                 if self.trace.ranks <= FEW:
                     self.landings[f"{rank} {place} {chunk}"] = [self._listed(came, chunk), arithmetic]
 
@@ -181,7 +206,7 @@ class _Encoder:
             return ""
         return f"{old} + {operand(came)} = {now}"
 
-    def _cast(self, sender: int, chunk: int, came: Array, sent: Step, held: list[Array]) -> str:
+    def _casts(self, chunk: int, came: Array, sent: Step, held: list[Array]) -> Iterator[Loss]:
         offered = sent.parts.get(chunk, UNKNOWN)
         casts = [(held[chunk], offered)]  # by the algorithm itself
         for dtype in dict.fromkeys(sample.head.dtype for sample in sent.data):
@@ -189,16 +214,16 @@ class _Encoder:
                 on_wire = came.astype(dtype)
                 if np.array_equal(on_wire.astype(came.dtype), came, equal_nan=True):
                     casts.append((offered, on_wire))
-        losses = (self._loss(f"In rank {sender}'s message", chunk, inexact_casts(*cast)) for cast in casts)
-        if loss := next(filter(None, losses), ""):
-            return loss
+        for cast in casts:
+            yield from inexact_casts(*cast)
         pairs = () if same_bits(offered, came) else zip(map(number_text, offered), map(number_text, came))
-        altered = ((index, f"{a} arrives as {b}") for index, (a, b) in enumerate(pairs) if a != b)
-        return self._loss(f"In rank {sender}'s message", chunk, altered)  # by a compressor, say
+        for index, (a, b) in enumerate(pairs):
+            if a != b:
+                yield Loss(index, a, b, "changed", f"{a} arrives as {b}")  # by a compressor, say
 
-    def _loss(self, where: str, chunk: int, losses: Iterator[tuple[int, str]]) -> str:
-        for index, words in losses:
-            return f"{where}, element {self.numbers.edges[chunk] + index}: {words}."
+    def _loss(self, where: str, chunk: int, losses: Iterable[Loss]) -> str:
+        for loss in losses:
+            return f"{where}, element {self.numbers.edges[chunk] + loss.element}: {loss.words}."
         return ""
 
     def _start(self) -> str:
@@ -208,7 +233,7 @@ class _Encoder:
                     return loss
         return ""
 
-    def _end(self) -> str:
+    def _end(self, only: int | None = None) -> str:
         for rank in range(self.trace.ranks):
             if any(self.trace._discarded(event) for event, _ in self.trace.by_rank(rank)[-1:]):
                 return f"Rank {rank} does not return the sums that it had."
@@ -216,6 +241,8 @@ class _Encoder:
         for rank, recorded in enumerate(self.numbers.ranks):
             held = self.numbers.held(rank, self.trace.by_rank(rank), self.trace.rounds)
             for chunk, cast in enumerate(zip(held, recorded.output)):
+                if only not in (None, chunk):
+                    continue
                 if loss := self._loss(f"In rank {rank}'s {name}", chunk, inexact_casts(*cast, divisor)):
                     return loss
         return ""

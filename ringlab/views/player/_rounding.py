@@ -2,15 +2,36 @@
 
 import decimal
 import math
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 
 from ...trace._numbers import Array
 
 LONGEST_SUM = 24  # letters of two operands; longer ones are left out of a caption
+
+
+class Loss(NamedTuple):
+    """An element of a chunk that was not stored exactly."""
+
+    element: int
+    exact: str
+    stored: str
+    fate: str  # such as "rounded"
+    words: str  # all of this as a clause
+    operands: str = ""
+
+
+class Comparison(NamedTuple):
+    """An element of a rank's output beside its exact value."""
+
+    rank: int
+    element: int
+    exact: str
+    stored: str
+    difference: str  # such as "4.5 below"
 
 
 def number_text(x: Any) -> str:
@@ -33,8 +54,8 @@ def operand(text: str) -> str:
     return f"({text})" if text.startswith("-") else text
 
 
-def inexact_sums(old: Array, came: Array, stored: Array) -> Iterator[tuple[int, str]]:
-    """Yield (index, words) for each element in which the rank stored the rounded sum of the other two."""
+def inexact_sums(old: Array, came: Array, stored: Array) -> Iterator[Loss]:
+    """Yield each element in which the rank stored the rounded sum of the other two."""
     for index, (a, b, result) in enumerate(zip(old, came, stored)):
         if not (np.isfinite(a) and np.isfinite(b)) or not _equal(type(result)(a) + type(result)(b), result):
             continue
@@ -42,14 +63,14 @@ def inexact_sums(old: Array, came: Array, stored: Array) -> Iterator[tuple[int, 
         if np.isfinite(result) and exact == _exact(result):
             continue
         digits = _digits(exact, result)
-        operands = f"{_decimal(_exact(a), digits)} + {operand(_decimal(_exact(b), digits))} ="
-        if len(operands) > LONGEST_SUM + 5:
-            operands = "the exact sum is"
-        yield index, f"{operands} {_decimal(exact, digits)}, which {_fate(result, digits)}"
+        operands = f"{_decimal(_exact(a), digits)} + {operand(_decimal(_exact(b), digits))}"
+        lead = "the exact sum is" if len(operands) > LONGEST_SUM + 3 else f"{operands} ="
+        loss = _loss(index, exact, result)
+        yield loss._replace(words=f"{lead} {loss.exact}, which {loss.words}", operands=operands)
 
 
-def inexact_casts(before: Array, after: Array, divisor: int = 1) -> Iterator[tuple[int, str]]:
-    """Yield (index, words) for each element that the conversion to another dtype changed."""
+def inexact_casts(before: Array, after: Array, divisor: int = 1) -> Iterator[Loss]:
+    """Yield each element that the conversion to another dtype changed."""
     if before.dtype == after.dtype:
         return
     for index, (x, result) in enumerate(zip(before, after)):
@@ -58,15 +79,55 @@ def inexact_casts(before: Array, after: Array, divisor: int = 1) -> Iterator[tup
             continue
         exact = _exact(x) / divisor
         if not np.isfinite(result) or exact != _exact(result):
-            digits = _digits(exact, result)
-            yield index, f"{_decimal(exact, digits)} {_fate(result, digits)}"
+            loss = _loss(index, exact, result)
+            yield loss._replace(words=f"{loss.exact} {loss.words}")
 
 
-def _fate(stored: Any, digits: int) -> str:
+def compare(inputs: Sequence[Array], outputs: Mapping[int, Array], op: str) -> Comparison | None:
+    """Find the first inexact element in the outputs, which are given by rank, or else the first that is known."""
+    first = None
+    for index, terms in enumerate(zip(*inputs)):
+        if not np.isfinite(terms).all():
+            continue
+        exact = _reduced([_exact(term) for term in terms], op)
+        for rank, output in outputs.items():
+            if index >= len(output):
+                continue
+            stored = output[index]
+            if not np.isfinite(stored) or _exact(stored) != exact:
+                loss = _loss(index, exact, stored)
+                return Comparison(rank, index, loss.exact, loss.stored, _difference(exact, stored))
+            first = first or Comparison(rank, index, _decimal(exact, 6), _decimal(exact, 6), "equal to")
+    return first
+
+
+def _reduced(terms: list[Fraction], op: str) -> Fraction:
+    if op == "max":
+        return max(terms)
+    if op == "min":
+        return min(terms)
+    return Fraction(sum(terms), len(terms) if op == "mean" else 1)
+
+
+def _difference(exact: Fraction, stored: Any) -> str:
     if not np.isfinite(stored):
-        return f"overflows to {number_text(stored)} in {stored.dtype.name}"
-    verb = "wraps around" if stored.dtype.kind in "iu" else "is rounded"
-    return f"{verb} to {_decimal(_exact(stored), digits)} in {stored.dtype.name}"
+        return "unlike"
+    error = _exact(stored) - exact
+    size = decimal.Context(3).divide(abs(error.numerator), error.denominator)
+    about = "" if Fraction(size) == abs(error) else "about "
+    return f"{about}{_tidy(f'{size:g}')} {'above' if error > 0 else 'below'}"
+
+
+def _loss(index: int, exact: Fraction, stored: Any) -> Loss:
+    """A loss whose `words` still lack their subject."""
+    digits = _digits(exact, stored)
+    if not np.isfinite(stored):
+        fate, verb, text = "overflowed", "overflows", number_text(stored)
+    elif stored.dtype.kind in "iu":
+        fate, verb, text = "wrapped around", "wraps around", _decimal(_exact(stored), digits)
+    else:
+        fate, verb, text = "rounded", "is rounded", _decimal(_exact(stored), digits)
+    return Loss(index, _decimal(exact, digits), text, fate, f"{verb} to {text} in {stored.dtype.name}")
 
 
 def _equal(one: Any, other: Any) -> bool:

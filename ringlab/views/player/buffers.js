@@ -3,7 +3,7 @@
 import { fullest } from "./filling.js";
 import { classes, label, makeMemory, path, pillGlyph, pillWidth, place, rect, svg } from "./glyphs.js";
 import { boxPath, cellBox, curveOf, flightAt, mix, pointOn, ramp, sidestep, spreadLabels } from "./layout.js";
-import { chunkName, numberText, recordedText, valueIn } from "./run.js";
+import { carriedText, chunkName, numberText, recordedText, valueIn } from "./run.js";
 import { shortName } from "./words.js";
 
 /** @import { Plan, Run, Terms, View } from "./types" */
@@ -36,6 +36,7 @@ export function makeBuffers(run, plan, layers) {
   const weighed = fullest(run) > 0;
   const changed = makeMemory();
   const cells = [];
+  const font = rows.font && { style: `font-size:${rows.font}px` };
 
   const rowOf = (c) => Math.min(c, rows.count - 1);
 
@@ -52,7 +53,7 @@ export function makeBuffers(run, plan, layers) {
     const bar = empty ? label("zero", barW / 2, middle + 4, "empty") : barGlyph(run, plan, terms);
     const node = svg("g", { "data-hit": `cell ${r} ${c}` }, bar, rect("edge", [0, 0, barW, tall], 2));
     if (!whole) node.append(label("name", -4, middle + 4, chunkName(run, c)));
-    if (rows.value && !empty) node.append(label("number", barW + rows.value, middle + 4, numbers));
+    if (rows.value && !empty) node.append(label("number", barW + rows.value, middle + (font ? 6 : 4), numbers, font));
     const mark = !empty && (whole ? markGlyph(terms, w - rows.left - 10, -10) : markGlyph(terms, barW + rows.value + 12, middle));
     if (mark) node.append(mark);
     place(node, x, y);
@@ -85,7 +86,9 @@ export function makeBuffers(run, plan, layers) {
 
   const crosses = (moves, m) => moves.some((other) => other.src === m.dst && other.dst === m.src);
   const nameOf = (m, follow) =>
-    follow != null && !whole ? chunkName(run, follow) : `${shortName(run, m)}${weighed && m.chunks.length ? ` ${m.nbytes} B` : ""}`;
+    follow != null && !whole
+      ? (carriedText(run, m, follow) ?? chunkName(run, follow))
+      : `${shortName(run, m)}${weighed && m.chunks.length ? ` ${m.nbytes} B` : ""}`;
 
   // At rest, each arrow says what it has carried.
   function pills(moves, follow) {
@@ -115,7 +118,7 @@ export function makeBuffers(run, plan, layers) {
     const aside = crosses(scene.moves, m) ? sidestep(curve, barW * rows.shrink, tall * rows.shrink) : [0, 0];
     const words = [VERBS[sign], whole && VERBS[sign] ? "" : nameOf(m, follow)].join(" ").trim();
     const lift = (tall * rows.shrink) / 2;
-    const tag = label("tag", 0, aside[1] > 0.01 ? lift + 13 : -lift - 5, words);
+    const tag = label("tag", 0, aside[1] > 0.01 ? lift + 13 : -lift - 5, words, font);
     const body = svg("g", {}, ...bars);
     const node = svg("g", { class: "parcel" }, body, tag);
     const [from, to] = [m.src, m.dst].map((r) => cellBox(plan, r, top)).map(([x, y]) => [x + barW / 2, y + tall / 2]);

@@ -23,7 +23,7 @@ class Captions:
         self.held = run.data.get("held", f"the {self.op}")
 
     def labels(self, scene: Scene) -> Labels:
-        run, centre = self.run, self.phase(scene.stop)
+        run, centre = self.run, self.run.note(scene.stop, self.follow) or self.phase(scene.stop)
         sent = self.sent(scene.done)
         amount = f"{max(sent) / run.data['buffer']:.4g} × its buffer" if run.data.get("buffer") else _bytes(max(sent))
         cost = f"{'each' if len(set(sent)) == 1 else 'busiest'} rank sent {amount}"
@@ -64,10 +64,12 @@ class Captions:
     def rounding(self, stop: Stop) -> str:
         """What was rounded at this stop, on the rank that is described or else on another."""
         numbers = self.run.numbers
+        if stop.kind == "done" and self.run.succeeded and (end := self.run.followed(self.follow)["end"]):
+            return str(end)
         if stop.kind != "round":
             return str({"start": numbers.get("start"), "done": numbers.get("end")}.get(stop.kind) or "")
         found = [one for one in numbers.get("roundings", ()) if one[0] == stop.round and self.follow in (None, one[2])]
-        found.sort(key=lambda one: one[1] != self.focus)
+        found.sort(key=lambda one: self.follow is None and one[1] != self.focus)
         return str(found[0][3]) if found else ""
 
     def story(self, stop: Stop) -> str:
@@ -134,6 +136,8 @@ class Captions:
             )
         if kind == "done" and run.succeeded:
             hops = plural(sum(chunk in move.chunks for move in run.moves), "hop")
+            if run.followed(chunk)["end"]:
+                return f"Every rank holds the complete {name}."
             others = f"The other chunks were completed in the same {plural(run.rounds, 'round')}."
             return f"Every rank holds the complete {name}, after {hops}. {others}"
         if kind != "round":

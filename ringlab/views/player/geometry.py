@@ -4,6 +4,7 @@ A run gets one plan per view and page width, and the browser picks the widest th
 Points are complex numbers here, x + iy with y downwards.
 """
 
+import copy
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
@@ -32,6 +33,8 @@ NARROW = ((6, 14), (4, 14), (4, 12), (3, 12), (2, 12))  # further sizes, to make
 ONE_ROW = ((26, 36), (22, 32), (18, 28), (14, 26), (12, 22), (10, 20), (7, 18))
 KEY = 18  # height of the key, which cards do not need
 TITLE = 21  # height of a card's title
+LARGE = 16  # font size of a followed chunk's numbers, if they are short
+NOTE = 44  # height of the two lines about these numbers
 STEPS = np.linspace(0, 1, 41)
 
 
@@ -59,6 +62,7 @@ class Layout:
         self.links = self.graph.links if len(self.graph.links) <= MOST_LINKS else []
         self.known = data["init"] is not None
         self.whole = self.known and _moves_whole_buffers(data)
+        self.own_numbers = "followed" in data.get("numbers", ())
 
     def column(self, first: bool) -> int | None:
         """The width of the recorded numbers in a row: all of them, or the first. None if they are too many."""
@@ -94,6 +98,10 @@ class Layout:
             return self._cards(width, height, single)
         for first in (False, True):
             column = self.column(first)
+            roomy = single and self.own_numbers and self.ranks <= DIGITS and width > 600 and column and column < 70
+            if roomy and column and (plan := self._cards(width, height, single, column * LARGE // self.smallest)):
+                plan["rows"] |= {"first": first, "font": LARGE}
+                return plan
             if column and column < 0.4 * width and (plan := self._cards(width, height, single, column, first)):
                 plan["rows"]["first"] = first
                 return plan
@@ -105,6 +113,8 @@ class Layout:
         for index, (seg, pitch) in enumerate(ONE_ROW if single or self.whole else sizes):
             if best and best[0] <= index:
                 break
+            if single and self.own_numbers:  # the numbers matter more than the segments
+                seg = min(seg, 18)
             rows, card = self.rows(seg, pitch, single, column)
             gap = complex(seg * self.ranks * (1 if width > 600 else 0.7) + 16, 44 if width > 600 else 36)
             gap = 12 + 12j if (seg, pitch) == ONE_ROW[-1] else gap
@@ -127,6 +137,24 @@ class Layout:
         """The plan for following one chunk. It keeps the given height, so that the controls stay where they are."""
         cards = self.buffers(width, height, single=True)
         return cards or self.network(self.dots(complex(width, height)), width, height, False)
+
+    def annotated(self, width: int, height: int, tallest: int) -> Plan:
+        """The plan for following one chunk, with room for the notes on its numbers: inside a ring, or else below."""
+        notes = [note for chunk in self.data["numbers"]["followed"] for note in chunk["notes"].values()]
+        needed = max((max(12.5 * len(heading), 7 * len(detail)) for heading, detail in notes), default=0)
+        layout = copy.copy(self)
+        layout.whole = False
+        if self.topology.shape == "ring" and (plan := layout.single(width, height))["centre"]:
+            offsets = (np.array(plan["places"]) - plan["centre"]) @ [1, 1j]
+            reach = complex(*plan["card"]) / 2 + needed / 2 + 26j
+            if reach.real < offsets.real.max() and _clearance(offsets, reach).min() > 0:
+                return plan
+        plan = layout.single(width, min(height, tallest - NOTE))
+        x, y = width // 2, plan["h"] + NOTE // 2
+        plan |= {"centre": [x, y], "h": plan["h"] + NOTE}
+        if needed > width:
+            plan["squeeze"] = f"translate({x} {y}) scale({width / needed:.2f}) translate({-x} {-y})"
+        return plan
 
     def placements(self, card: complex, box: complex, gap: complex) -> Iterator[Placement]:
         """Ways to put cards into a box with a `gap` (across or down) between linked ones, the preferred first."""
@@ -291,8 +319,10 @@ def _plans(run: Data, slide: bool) -> Data:
     layout = Layout(run, 12 if slide else 11)
     buffers, matrix = [layout.buffers(w, h + KEY) for w, h in boxes], [layout.matrix(w, h) for w, h in boxes]
     plans: Data = {"buffers": buffers, "matrix": matrix}
-    if layout.known and not layout.whole:
-        usual = [cards or shades for cards, shades in zip(buffers, matrix, strict=True)]
+    usual = [cards or shades for cards, shades in zip(buffers, matrix, strict=True)]
+    if layout.own_numbers:
+        plans["single"] = [layout.annotated(w, plan["h"], h + KEY) for plan, (w, h) in zip(usual, boxes, strict=True)]
+    elif layout.known and not layout.whole:
         plans["single"] = [layout.single(plan["w"], plan["h"]) for plan in usual]
     for plan in (plan for view in plans.values() for plan in view if plan and plan.get("rows")):
         if labels := _round_labels(run["moves"], plan["links"]):

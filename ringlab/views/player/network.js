@@ -1,9 +1,9 @@
 // The ranks and their links, as the plan arranges them: the arrows of a round, the phase, and what went wrong.
 
-import { classes, label, makeMemory, path, place, rect, svg } from "./glyphs.js";
+import { classes, label, makeMemory, path, pillGlyph, place, rect, svg } from "./glyphs.js";
 import { curveOf, headPath, linePath, mix, pointOn, smooth } from "./layout.js";
 import { shadeOf } from "./matrix.js";
-import { isEmpty } from "./run.js";
+import { carriedText, isEmpty } from "./run.js";
 import { phaseCaption } from "./words.js";
 
 /** @import { Plan, Run, Scene, View } from "./types" */
@@ -31,6 +31,7 @@ export function makeNetwork(run, plan, layers) {
   const arrow = (cls, src, dst, more) =>
     svg("g", { class: cls, ...more }, path("line", linePath(curve(src, dst))), path("head", headPath(curve(src, dst), head)));
 
+  if (plan.squeeze) layers.caption.setAttribute("transform", plan.squeeze);
   layers.links.append(...plan.groups.map((box) => rect("group", box, 12)));
   for (const [a, b, oneWay] of links)
     layers.links.append(oneWay ? arrow("link", a, b) : svg("g", { class: "link" }, path("line", linePath(curve(a, b)))));
@@ -72,7 +73,7 @@ export function makeNetwork(run, plan, layers) {
       const rounds = (moves.length || failure ? [] : (plan.labels ?? [])).map(([x, y, text]) => label("detail note", x, y, text));
       layers.arrows.replaceChildren(...sent, ...waits.map(([who, peer]) => arrow("missing", peer, who)), ...way, ...rounds);
     }
-    const [heading, detail] = phaseCaption(run, scene);
+    const [heading, detail] = phaseCaption(run, scene, view.follow);
     if (plan.centre && changed("caption", `${heading} ${detail}`)) {
       const [x, y] = plan.centre;
       layers.caption.replaceChildren(label(classes("phase", { bad: !!failure }), x, y - 2, heading), label("detail", x, y + 16, detail));
@@ -88,16 +89,23 @@ export function makeNetwork(run, plan, layers) {
     return { node, at: (u) => place(node, ...pointOn(way, mix(start, 1, u))) };
   }
 
-  // Between dots, all messages are one path of small dots, and the empty ones another.
-  function parcels({ flights }) {
+  // Between dots, all messages are one path of small dots, and the empty ones another. A followed value rides on top.
+  function parcels({ flights }, { follow }) {
     if (rows || !flights.length) return [];
     if (plan.block) return flights.map(block);
     const dot = ({ move }, u) => `M${pointOn(curve(move.src, move.dst), smooth(u)).map((z) => z.toFixed(1))}h0`;
-    return [...new Set(flights.map(({ move }) => isEmpty(run, move)))].map((empty) => {
+    const paths = [...new Set(flights.map(({ move }) => isEmpty(run, move)))].map((empty) => {
       const node = path(classes("parcel mail", { empty }), "", { "stroke-width": head + 2 });
       const dots = (us) => flights.map((flight, i) => (isEmpty(run, flight.move) === empty ? dot(flight, us[i]) : ""));
       return { node, all: (us) => node.setAttribute("d", dots(us).join("")) };
     });
+    const values = flights.flatMap(({ move }, i) => {
+      const value = carriedText(run, move, follow);
+      if (!value) return [];
+      const node = pillGlyph("parcel pill", value, [0, 0]);
+      return { node, all: (us) => place(node, ...pointOn(curve(move.src, move.dst), smooth(us[i]))) };
+    });
+    return [...paths, ...values];
   }
 
   return { draw, parcels };

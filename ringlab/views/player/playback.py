@@ -45,14 +45,20 @@ class Playback:
         return "\n".join(f"{run.data['name']}: {words}" for run, words in zip(self.runs, said, strict=True))
 
     def _code(self, stop: Stop) -> list[str]:
-        """The lines that a check blames, or those with which the rank that is described sends and receives."""
+        """The lines that a check blames, or the send and receive of the followed chunk or the described rank."""
         run, captions = self.runs[0], self.captions[0]
         if len(self.runs) > 1 or stop.kind != "round":
             return list(run.failure.get("code", ())) if len(self.runs) == 1 and stop.kind == "failed" else []
-        source, landed = dict(run.data["source"] or ()), captions.landed_in(stop.round)
-        rank = next((move.dst for move in landed if captions.follow in move.chunks), captions.focus)
-        numbers = [move.line for move in captions.sent_in(stop.round) if move.src == rank][:1]
-        numbers += [move.landing[2] for move in landed if move.landing and move.dst == rank][:1]
+        source = dict(run.data["source"] or ())
+        sent, landed = captions.sent_in(stop.round), captions.landed_in(stop.round)
+        if captions.follow is None:
+            landed = [move for move in landed if move.dst == captions.focus]
+            sent = [move for move in sent if move.src == captions.focus]
+        else:
+            landed = [move for move in landed if captions.follow in move.chunks]
+            sent = [move for move in landed[:1] + sent if move.round == stop.round and captions.follow in move.chunks]
+        numbers = [move.line for move in sent[:1]]
+        numbers += [move.landing[2] for move in landed[:1] if move.landing]
         return [f"line {number}: {source[number].strip()}" for number in numbers if number in source]
 
     def time_of(self, frame: int | None) -> float:

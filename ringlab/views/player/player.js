@@ -120,7 +120,7 @@ export function mountRing(host, data, options = {}) {
     const { name, doing, where } = parts.headings[i];
     if (options.slide && runs.length === 1 && scene.stop) name.textContent = statusText(one, scene.stop);
     const told = stages[i].plan()?.centre || ["start", "failed"].includes(scene.stop?.kind);
-    const phase = told ? "" : phaseCaption(one, scene).filter(Boolean).join(": ");
+    const phase = told ? "" : phaseCaption(one, scene, follow).filter(Boolean).join(": ");
     const said = [follow != null && `${chunkName(one, follow)} only`, runs.length > 1 ? messageSize(one) : phase];
     doing.textContent = said.filter(Boolean).join(" · ");
     where.textContent = follow != null || scene.failure || (runs.length > 1 && state.byTime) ? "" : costText(one, scene);
@@ -188,8 +188,7 @@ export function mountRing(host, data, options = {}) {
     if (kind === "failed" && !state.byTime) return code.replaceChildren(...guilty.map((line) => html("mark", {}, line)));
     const row = ({ no, text, filled }) =>
       html("span", {}, `line ${no}  `, html("strong", {}, filled), filled === text ? "" : `   ${text}`);
-    const receiver = run.rounds[t]?.landings.find((m) => m.chunks.includes(state.follow));
-    const found = kind === "round" && !state.byTime ? sourceOfRound(run, t, receiver?.dst ?? state.focus) : [];
+    const found = kind === "round" && !state.byTime ? sourceOfRound(run, t, state.focus, followed(run)) : [];
     code.replaceChildren(...found.map(row));
   }
 

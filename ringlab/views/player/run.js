@@ -124,6 +124,10 @@ export function recordedText(run, r, c, done, { labels, first }) {
 /** @type {(run: Run, m: Move, c: number) => string[]} */
 export const landedTexts = (run, m, c) => run.numbers.landings?.[`${m.dst} ${m.land?.seq} ${c}`] ?? ["", ""];
 
+// The value of the followed chunk in a message.
+/** @type {(run: Run, m: Move, follow: number | null) => string | undefined} */
+export const carriedText = (run, m, follow) => run.numbers.followed?.[follow]?.carried[`${m.dst} ${m.land?.seq}`];
+
 // The sum of the inputs in these terms: for digits, and for traces without recorded numbers.
 /** @type {(run: Run, terms: Terms | undefined, c: number) => number | null} */
 export function valueIn(run, terms, c) {

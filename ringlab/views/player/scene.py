@@ -115,6 +115,23 @@ class Replay:
         key = move.landing and f"{move.dst} {move.landing[1]} {chunk}"
         return list(self.numbers.get("landings", {}).get(key, ["", ""]))
 
+    def followed(self, chunk: int | None) -> Data:
+        """The texts for following a chunk, which are empty unless the run has numbers of its own."""
+        every = self.numbers.get("followed", ())
+        if chunk is None or chunk >= len(every):
+            return {"carried": {}, "notes": {}, "end": ""}
+        return dict(every[chunk])
+
+    def carried(self, move: Move, chunk: int | None) -> str:
+        """The value of the followed chunk in a message."""
+        key = move.landing and f"{move.dst} {move.landing[1]}"
+        return str(self.followed(chunk)["carried"].get(key, ""))
+
+    def note(self, stop: Stop, chunk: int | None) -> tuple[str, str] | None:
+        """What the followed chunk loses in a round or, at the end, its result beside the exact one."""
+        notes: dict[str, tuple[str, str]] = self.followed(chunk)["notes"]
+        return notes.get(str(stop.round) if stop.kind == "round" else stop.kind)
+
     def value(self, terms: Terms, chunk: int, longest: float = 1e7) -> str:
         """The number in a chunk with these terms, for digits and for traces without recorded numbers."""
         inputs = [self.data["values"][rank] for rank in terms.counts.elements()]

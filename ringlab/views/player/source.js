@@ -3,21 +3,22 @@
 /** @import { Run } from "./types" */
 /** @typedef {{ no: number, text: string, filled: string }} SourceLine a line as written, and with numbers put in */
 
-// The lines with which `rank` sends and receives in round t: [{ no, text, filled }].
-/** @type {(run: Run, t: number, rank: number) => SourceLine[]} */
-export function sourceOfRound(run, t, rank) {
+// The lines with which `rank` sends and receives in round t or, with `follow`, those that move this chunk.
+/** @type {(run: Run, t: number, rank: number, follow?: number | null) => SourceLine[]} */
+export function sourceOfRound(run, t, rank, follow) {
   const { moves, landings } = run.rounds[t];
-  const sent = moves.find((m) => m.src === rank);
-  const got = landings.find((m) => m.dst === rank);
+  const got = landings.find((m) => (follow == null ? m.dst === rank : m.chunks.includes(follow)));
+  const drawn = moves.filter((m) => (follow == null ? m.src === rank : m.chunks.includes(follow)));
+  const sent = drawn.includes(got) ? got : drawn[0];
   const found = [];
   if (sent) {
-    const nth = run.moves.filter((m) => m.src === rank && m.line === sent.line && m.t < t).length;
-    found.push(sourceLine(run, sent.line, rank, nth, sent.chunks));
+    const nth = run.moves.filter((m) => m.src === sent.src && m.line === sent.line && m.n < sent.n).length;
+    found.push(sourceLine(run, sent.line, sent.src, nth, sent.chunks));
   }
   if (got) {
-    const earlier = (m) => m.dst === rank && m.land?.line === got.land.line && m.land.seq < got.land.seq;
+    const earlier = (m) => m.dst === got.dst && m.land?.line === got.land.line && m.land.seq < got.land.seq;
     const changed = got.land.changes.map((x) => x.c);
-    found.push(sourceLine(run, got.land.line, rank, run.moves.filter(earlier).length, changed));
+    found.push(sourceLine(run, got.land.line, got.dst, run.moves.filter(earlier).length, changed));
   }
   return found.filter(Boolean);
 }

@@ -57,7 +57,8 @@ def still_svg(runs: Sequence[Replay], options: Data) -> str:
         )
         words += f"; {run.data.get('missing')} more events were not kept" * ("missing" in run.data)
         words += "; the contents of the messages are not known" * (run.data["init"] is None)
-        labels.append(Labels(words, "", (phase, ""), plural(run.rounds, "round")))
+        centre = run.note(scene.stop, options.get("follow")) or (phase, "")
+        labels.append(Labels(words, "", centre, plural(run.rounds, "round")))
         lines += [run.failure["text"].partition("\n")[0]] if scene.stop.kind == "failed" else []
     code = runs[0].failure.get("code", []) if lines else []
     return draw(runs, scenes, options, labels, lines, code, (2 * len(lines), len(code)), {})
@@ -147,6 +148,7 @@ class Frame:
         self.follow = follow if follow is not None and follow < self.chunks and scene.held else None
         self.plan = plan_of(run, self.follow)
         self.rows: Data = self.plan.get("rows", {})
+        self.font = f' font-size="{self.rows["font"]}"' if "font" in self.rows else ""
         self.whole = bool(self.rows) and not self.rows["labels"]
         self.shown = [0] if self.whole else list(range(self.chunks)) if self.follow is None else [self.follow]
         self.moves = [move for move in scene.moves if self.follow in (None, *move.chunks)]
@@ -251,13 +253,16 @@ class Frame:
             yield text("key halo", *label) + text("key", *label)
         if self.plan["centre"]:
             x, y = self.plan["centre"]
-            yield text("phase bad" if self.failure else "phase", x, y - 2, centre[0]) + text(
-                "detail", x, y + 16, centre[1]
-            )
+            words = text("phase bad" if self.failure else "phase", x, y - 2, centre[0])
+            words += text("detail", x, y + 16, centre[1])
+            yield f'<g transform="{self.plan["squeeze"]}">{words}</g>' if "squeeze" in self.plan else words
 
     def dots(self) -> Iterator[str]:
         flights = [(move, self.curve(move.src, move.dst), u) for move, u in self.flights]
         yield from dots(self.run, self.scene, self.plan, self.shown, flights)
+        for move, curve, u in () if "block" in self.plan else flights:
+            if value := self.run.carried(move, self.follow):
+                yield pill(point_on(curve, ramp(u, 0, 1)), value)
 
     def cards(self) -> Iterator[str]:
         w, h = self.plan["card"]
@@ -304,7 +309,7 @@ class Frame:
             yield path("edge", box(x, y, w, h)) * ((rank, chunk) in self.fresh)
             if "first" in rows:
                 numbers = self.run.recorded(rank, chunk, self.scene.done, rows)
-                yield text("number", x + w + rows["value"], y + h / 2 + 4, numbers)
+                yield text("number", x + w + rows["value"], y + h / 2 + (6 if self.font else 4), numbers, self.font)
             elif rows["value"]:
                 yield text("number", x + w + rows["value"], y + h / 2 + 4, self.run.value(terms, chunk))
             x, y = (
@@ -322,7 +327,7 @@ class Frame:
         return "" if after is None else "copy" if after == move.terms[move.chunks.index(chunk)] else "add"
 
     def label(self, move: Move) -> str:
-        return (
+        return self.run.carried(move, self.follow) or (
             self.run.names(move.chunks if self.follow is None else [self.follow]) if move.chunks else f"{move.nbytes} B"
         )
 
@@ -363,7 +368,8 @@ class Frame:
             body += self.bar(terms, -w / 2, y, backing) + path("edge", box(-w / 2, y, w, rows["tall"]))
         lift, words = h * rows["shrink"] / 2, verb if verb and self.whole else f"{verb} {self.label(move)}".strip()
         tag = "".join(
-            text(kind, 0, lift + 13 if aside.imag > 0.01 else -lift - 5, words) for kind in ("tag halo", "tag")
+            text(kind, 0, lift + 13 if aside.imag > 0.01 else -lift - 5, words, self.font)
+            for kind in ("tag halo", "tag")
         )
         body = f'<g transform="scale({1 + (rows["shrink"] - 1) * away:.3f})">{body}</g>'
         return f'<g transform="translate({xy(at)})">{body}<g opacity="{away**3:.2f}">{tag}</g></g>'

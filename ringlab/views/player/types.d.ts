@@ -62,6 +62,13 @@ export interface Failure {
   waiting: number[][]; // [who, for whom, for which chunk]
 }
 
+/** What is shown of a chunk's numbers while it is followed; made by _followed.py. */
+export interface Followed {
+  carried: Record<string, string>; // the value of each message, by its receiver's "rank place"
+  notes: Record<string, string[]>; // by round, or "done": a heading and the line below it
+  end: string; // the last sentence of a run that succeeded
+}
+
 /** The numbers that the ranks recorded, as texts; made by _numbers.py. */
 export interface Numbers {
   cells?: [done: number, elements: string, first: string][][]; // the states of each rank and chunk
@@ -69,6 +76,7 @@ export interface Numbers {
   roundings?: [round: number, rank: number, chunk: number, sentence: string][];
   start?: string; // what happened to the numbers before the first message
   end?: string; // and after the last
+  followed?: Followed[]; // by chunk
   sampled?: boolean;
 }
 
@@ -144,6 +152,7 @@ export interface Rows {
   inputs: boolean; // the title says what the rank started with
   value: number; // width of the column of values, or 0
   first?: boolean; // of recorded numbers: only the first element of a row fits
+  font?: number; // size of these numbers, if they are enlarged
   shrink: number; // scale of a message between two cards
 }
 
@@ -156,7 +165,8 @@ export interface Plan {
   links?: number[][]; // from, to, whether it is one-way, then the three points of its curve
   labels?: [number, number, string][]; // the round of each link, shown at rest
   groups?: Box[];
-  centre?: Point | null; // room for the name of the phase
+  centre?: Point | null; // room for the name of the phase, or for a note on the followed chunk
+  squeeze?: string; // the transform with which the longest note fits
   rows?: Rows;
   matrix?: Box; // its first cell
   block?: number; // messages are squares, whose side is this times the square root of their bytes

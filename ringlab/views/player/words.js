@@ -101,10 +101,12 @@ export function statusText(run, { kind, t }) {
   return { start: "Start", round: `Round ${t}`, turn: `After round ${t}`, done: `After ${plural(run.R, "round")}` }[kind];
 }
 
-// The phase as a heading, and what receivers do in it.
-/** @type {(run: Run, scene: Scene) => string[]} */
-export function phaseCaption(run, { stop, done }) {
+// The phase as a heading, and what receivers do in it. A note on the followed chunk's numbers takes their place.
+/** @type {(run: Run, scene: Scene, follow?: number | null) => string[]} */
+export function phaseCaption(run, { stop, done }, follow) {
   const { kind, t } = stop ?? { kind: "round", t: done };
+  const note = run.numbers.followed?.[follow]?.notes[kind === "round" ? t : kind];
+  if (note) return note;
   const blamed = kind === "failed" && blamedLanding(run);
   const sum = blamed && arithmeticOf(run, blamed);
   if (sum && sum.length <= 18) return [sum, `${chunkName(run, run.failure.chunk)} on rank ${blamed.dst}`];
@@ -147,10 +149,12 @@ export function narrate(run, s, focus, aloud, follow) {
 
 // What was rounded at a stop, on the rank that is described or else on another.
 /** @type {(run: Run, stop: Stop, focus: number, follow?: number | null) => string | undefined} */
-function roundingAt({ numbers }, { kind, t }, focus, follow) {
-  if (kind !== "round") return { start: numbers.start, done: numbers.end }[kind];
+function roundingAt(run, { kind, t }, focus, follow) {
+  const { numbers } = run;
+  const end = (succeeded(run) && numbers.followed?.[follow]?.end) || numbers.end;
+  if (kind !== "round") return { start: numbers.start, done: end }[kind];
   const found = (numbers.roundings ?? []).filter(([round, , c]) => round === t && c === (follow ?? c));
-  return (found.find(([, r]) => r === focus) ?? found[0])?.[3];
+  return (found.find(([, r]) => follow == null && r === focus) ?? found[0])?.[3];
 }
 
 /** @type {typeof narrate} */
@@ -213,6 +217,7 @@ function narrateChunk(run, { kind, t }, c) {
   if (kind === "start") return `Each of the ${run.P} ranks (processes) has its own ${name}. ${keyOf(run, name)}`;
   if (kind === "turn" && holders.length === 1)
     return `Rank ${holders[0]} now holds the complete ${name}. The ${phaseOf(run, t + 1)} copies it to the other ranks.`;
+  if (kind === "done" && succeeded(run) && run.numbers.followed?.[c].end) return `Every rank holds the complete ${name}.`;
   if (kind === "done" && succeeded(run))
     return `Every rank holds the complete ${name}, after ${plural(run.moves.filter(carries).length, "hop")}. The other chunks were completed in the same ${plural(run.R, "round")}.`;
   if (kind !== "round") return;

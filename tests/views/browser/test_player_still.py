@@ -80,6 +80,8 @@ def rounded(algorithm="ring", size=10):
         lambda: rl.show(rounded("doubling", 5)),
         lambda: rl.show(traced("hierarchical", 8), round=1),
         lambda: rl.show(traced(ranks=12, size=12), follow=3),
+        lambda: rl.show(rounded("tree", 4), follow=2),
+        lambda: rl.show(rl.run("ring", [np.full(12, 0.1)] * 12, wire="virtual"), follow=1),
     ],
 )
 def test_the_still_is_a_frame_of_the_player(show, make):
@@ -117,7 +119,7 @@ def test_a_saved_animation_has_the_sentences_of_the_player(show):
     page = show(html="").page
     players = [rl.show(traced(name, 3)) for name in rl.ALGORITHMS] + [rl.show(traced(ranks=10))]
     players += [rl.show(traced(name, ranks), follow=2) for name in ("ring", "rabenseifner") for ranks in (4, 6)]
-    players.append(rl.show(rounded(), follow=2))
+    players += [rl.show(rounded(name), follow=2) for name in ("ring", "doubling")]
     others = (
         traced(adds_always),
         rl.check(adds_always, ranks=4),
@@ -133,3 +135,27 @@ def test_a_saved_animation_has_the_sentences_of_the_player(show):
     for player in (*players, *map(rl.show, others), rl.show(traced(ranks=1))):
         live = page.evaluate(SENTENCES, [script("player"), player.data(), player.options()])
         assert player._playback.sentences == live
+
+
+def test_a_followed_chunk_has_the_same_notes_and_code_when_saved(show):
+    def both_ways(chunks, rank, send, recv):
+        send(chunks[(rank + 1) % 3], (rank + 1) % 3)
+        send(chunks[(rank - 1) % 3], (rank - 1) % 3)
+        chunks[rank] += recv((rank - 1) % 3)
+        chunks[rank] += recv((rank + 1) % 3)
+        for k in range(2):
+            send(chunks[(rank - k) % 3], (rank + 1) % 3)
+            chunks[(rank - k - 1) % 3] = recv((rank - 1) % 3)
+        return chunks
+
+    inputs = [np.full(3, value, np.float32) for value in (2**24, 0.5, 0.25)]
+    player = rl.show(rl.run(both_ways, inputs, wire="virtual"), follow=0)
+    shown, quoted = show(player, reduced_motion="reduce"), []
+    for step in range(1, len(player._playback.stops)):
+        shown.press("ArrowRight")
+        svg, code = player._svg_at(player._frame_time(step)), shown[".code"].text_content()
+        assert all(f">{text}<" in svg for text in shown[".caption text, .pill text"].all_text_contents())
+        assert re.findall(r"line \d+", code) == re.findall(r"line \d+", svg)
+        quoted += [eval(index) for index in re.findall(r"send\(chunks\[([-+%() \d]+)\]", code)]
+    assert len(quoted) >= 3 and set(quoted) == {0}
+    assert "16777216.75" in shown[".caption"].text_content()
