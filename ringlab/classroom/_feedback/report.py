@@ -11,14 +11,17 @@ from ...verdicts.wording import harmless
 from ...views import palette
 from .account import Account
 from .example import Example
-from .table import Cell, Table
+from .table import Cell, Column, Place, Table
 
 MAX_PRINTED = 64  # lines, shared among the ranks
 MAX_PRINTING_RANKS = 8
 MAX_WIDTH = 160  # characters of a printed line
-UNWRAPPED = 50  # characters of a line of code
+UNWRAPPED = 60  # characters of a line of code
+TABLE_WIDTH = 102  # characters that fit across an output in JupyterLab on a small laptop
+VALUES_WIDTH = 54  # those of them that the columns of values may insist on
 RULE = "1px solid rgba(128,128,128,0.25)"
 MONO = "font-family:var(--jp-code-font-family,monospace);font-size:11.5px;background:none;padding:0"
+WRAP = "display:block;overflow-wrap:anywhere"
 CELL = f"text-align:left;vertical-align:middle;padding:2px 5px;max-width:none;border-bottom:{RULE}"
 RED = "rgba({},{},{},0.18)".format(*bytes.fromhex(palette.FAILED[1:]))
 
@@ -129,35 +132,63 @@ def _marked_up(line: str) -> str:
     return re.sub("`(.+?)`", r"<code>\1</code>", escape(line, quote=False))
 
 
-def _table_as_html(table: Table, legend: str) -> str:
+def _sections(table: Table) -> list[tuple[list[Place], list[Column]]]:
+    """Split a table wherever all later columns lie below all earlier ones, as those of a second loop do."""
+    places = list(table.rows)
+    used = [{row for row, place in enumerate(places) if place in column.cells} for column in table.columns]
+    sections, top, left = [], 0, 0
+    for split in range(1, len(used)):
+        earlier, later = set().union(*used[left:split]), set().union(*used[split:])
+        if earlier and later and max(earlier) < min(later):
+            sections.append((places[top : min(later)], table.columns[left:split]))
+            top, left = min(later), split
+    return [*sections, (places[top:], table.columns[left:])]
+
+
+def _section_as_html(table: Table, title: str, places: list[Place], columns: list[Column], count: int) -> str:
+    """Some rows under their own headings. `count` is the number of columns in the widest section."""
     focused = any(column.wrong for column in table.columns) and not table.columns[0].label.startswith("rank")
-    styles = [f"{CELL};border-left:{RULE}" + ";opacity:0.68" * (focused and not one.wrong) for one in table.columns]
-    head = f'<th scope="col" colspan="2" style="{CELL};font-weight:normal">{escape(table.title)}</th>'
-    for column, style in zip(table.columns, styles):
+    styles = [f"{CELL};border-left:{RULE}" + ";opacity:0.68" * (focused and not one.wrong) for one in columns]
+    cell_width = min(VALUES_WIDTH // count, 12)
+    code_width = min(UNWRAPPED, TABLE_WIDTH - count * (cell_width + 2))
+    head = f'<td colspan="2" style="{CELL}">{escape(title)}</td>'
+    for column, style in zip(columns, styles):
         weight = "bold" if column.wrong else "normal"
         head += f'<th scope="col" style="{style};font-weight:{weight}">{escape(column.label)}</th>'
     body = ""
-    for place, text in table.rows.items():
-        guilty = place == table.guilty
+    for place in places:
+        text, guilty = table.rows[place], place == table.guilty
         number = f'<th scope="row" style="{CELL};text-align:right;font-weight:normal">{"✗ " * guilty}{place[1]}</th>'
-        wrapping = f"display:block;white-space:pre-wrap;min-width:{min(len(text), UNWRAPPED)}ch"
+        wrapping = f"{WRAP};white-space:pre-wrap;min-width:{min(len(text), code_width) + 0.1}ch"
+        indent = min(len(text) - len(text.lstrip()), 12) + 1  # of a line's continuation
+        wrapping += f";box-sizing:border-box;padding-left:{indent}ch;text-indent:-{indent}ch"
         source = f'<code style="{MONO};{wrapping}">{escape(text)}</code>'
         cells = "".join(
-            _cell_as_html(column.cells.get(place), style, guilty) for column, style in zip(table.columns, styles)
+            _cell_as_html(column.cells.get(place), style, guilty, cell_width) for column, style in zip(columns, styles)
         )
         marked = CELL + f";background-color:{RED}" * guilty
         body += f'<tr style="background:none">{number}<td style="{marked}">{source}</td>{cells}</tr>'
+    if title:
+        return f"<thead><tr>{head}</tr></thead><tbody>{body}</tbody>"
+    return f'<tbody><tr style="background:none">{head}</tr>{body}</tbody>'
+
+
+def _table_as_html(table: Table, legend: str) -> str:
+    sections = _sections(table)
+    count = max(1, *(len(columns) for _, columns in sections))
+    body = _section_as_html(table, table.title, *sections[0], count)
+    body += "".join(_section_as_html(table, "", *section, count) for section in sections[1:])
     key = "The dashed box is the step described above." * any(column.wrong for column in table.columns)
     key = "✗ marks a line that has to change." if table.guilty else key
     remarks = escape(" ".join(filter(None, (key, legend, *table.remarks))))
     style = "border-collapse:collapse;table-layout:auto;margin:6px 0 4px;font-size:12px"
     return (
         f'<div tabindex="0" role="group" aria-label="{escape(table.title)}" style="overflow-x:auto">'
-        f'<table style="{style}"><thead><tr>{head}</tr></thead><tbody>{body}</tbody></table></div>'
+        f'<table style="{style}">{body}</table></div>'
     ) + (f'<p style="margin:0 0 4px;font-size:12px">{remarks}</p>' if remarks else "")
 
 
-def _cell_as_html(cell: Cell | None, style: str, guilty: bool) -> str:
+def _cell_as_html(cell: Cell | None, style: str, guilty: bool, width: int) -> str:
     if cell is None:
         return f'<td style="{style}"></td>'
     style += (
@@ -167,5 +198,7 @@ def _cell_as_html(cell: Cell | None, style: str, guilty: bool) -> str:
     style += f";outline:2px {'solid' if guilty else 'dashed'} transparent;outline-offset:-2px" * cell.wrong
     subject = f"<b>{escape(cell.subject)}</b><br>" if cell.subject else ""
     title = f' title="{"This line has to change" if guilty else "The step described above"}"' * cell.wrong
-    text = f'<code style="{MONO};white-space:normal">{subject}{escape(cell.text)}</code>'
+    longest = max(len(cell.subject), len(cell.text))
+    wrapping = f"{WRAP};white-space:normal;min-width:{min(longest, width) + 0.1}ch"
+    text = f'<code style="{MONO};{wrapping}">{subject}{escape(cell.text)}</code>'
     return f'<td style="{style}"{title}>{text}</td>'

@@ -70,3 +70,31 @@ def test_the_wait_graph_of_a_verdict_is_a_picture_that_says_itself(show):
     graph = rl.wait_graph(rl.check(wrong.receives_first, ranks=4))
     page = show(html=graph._repr_html_()).page
     assert "a cycle of 4: 0 > 3 > 2 > 1 > 0" in page.locator("img").get_attribute("alt")
+
+
+def one_loop_with_long_names(chunks, rank, send, recv):
+    number_of_ranks = len(chunks)
+    for communication_step in range(2 * number_of_ranks - 2):
+        index_of_the_chunk_to_send = (rank - communication_step) % number_of_ranks
+        send(chunks[index_of_the_chunk_to_send], (rank + 1) % number_of_ranks)
+        chunks[(index_of_the_chunk_to_send - 1) % number_of_ranks] += recv((rank - 1) % number_of_ranks)
+    return chunks
+
+
+def two_loops(chunks, rank, send, recv):
+    for k in range(3):
+        send(chunks[rank - k], (rank + 1) % 4)
+        chunks[rank - k - 1] += recv((rank - 1) % 4)
+    for k in range(3):
+        send(chunks[rank - k], (rank + 1) % 4)
+        chunks[rank - k - 1] = recv((rank - 1) % 4)
+    return chunks
+
+
+@pytest.mark.parametrize(("ring", "across"), [(two_loops, 3), (one_loop_with_long_names, 6)])
+def test_the_table_of_a_failed_check_fits_a_small_laptop(show, ring, across):
+    page = show(html=f'<div style="width:768px">{rl.check(ring, ranks=4)._report.html()}</div>').page
+    assert page.locator("table").bounding_box()["width"] <= 768
+    rounds = page.get_by_role("columnheader").all()
+    assert [one.inner_text() for one in rounds] == [f"round {k}" for k in range(6)]
+    assert len({one.bounding_box()["x"] for one in rounds}) == across
