@@ -529,3 +529,18 @@ def test_a_discarded_message_that_is_not_one_chunk_is_called_a_message():
     verdict = rl.check(updates_a_copy, ranks=4)
     assert verdict.family == "ignored"
     assert "None" not in " ".join([*verdict.lines, *verdict.to_dict()["hints"]])
+
+
+@pytest.mark.parametrize(("at_most", "over"), [("ring", "3 and 4"), ({"rounds": 6}, "4"), ({"bytes": 2}, None)])
+def test_a_number_of_ranks_over_the_limit_is_not_called_right(at_most, over):
+    def extra_rounds(chunks, rank, send, recv):
+        p = len(chunks)
+        for k in range(2 * p):
+            send(chunks[(rank - k) % p], (rank + 1) % p)
+            message = recv((rank - 1) % p)
+            chunks[(rank - k - 1) % p] = message + chunks[(rank - k - 1) % p] if k < max(1, p - 1) else message
+        return chunks
+
+    said = repr(rl.check(extra_rounds, ranks=(1, 3, 4), at_most=at_most, wire="virtual"))
+    assert ("right with" in said) == (over is None)
+    assert over is None or f"over the limit with {over}." in said

@@ -197,6 +197,7 @@ class Check:
         self.name = source.name_of(function)
         self.same_bits, self.drifting, self.seed, self.op = same_bits, {}, seed, op
         self.seen, self.findings, self.marked, self.grades = {}, {}, set(), {}
+        self.excess = {}  # by number of ranks, the Finding of a right result that is over the limit
         self.pattern = self.assumption = ""
         self.seconds, self.real = 0.0, None
         self.timeout, self.printed = 5.0, ""
@@ -216,6 +217,8 @@ class Check:
             for stage in (self._on_marks, self._with_numbers, self._grade):
                 if not self.wrong:
                     stage(wire, timeout)
+            if self.at_most is not None and not self.grades:
+                self._find_excess(wire, timeout)
         self.timeout, self.printed = timeout, printed.getvalue()
         self.seconds = time.monotonic() - start
 
@@ -284,18 +287,29 @@ class Check:
         return found
 
     def _grade(self, wire, timeout):
-        self.grades = {ranks: grades.grade(self.seen[ranks], self.what) for ranks in sorted(self.sizes)}
-        for ranks, graded in self.grades.items():
-            if not graded.best and grades.has_labels(self.seen[ranks]) and not hasattr(self.function, "homework"):
-                traffic = data.traffic(self.function, self.seen[ranks], wire, timeout)
-                self.grades[ranks] = grades.without_labels(graded, traffic)
+        self.grades = {ranks: self._cost(ranks, wire, timeout) for ranks in sorted(self.sizes)}
         for ranks in self.sizes if self.at_most is not None else ():
             self.findings[ranks] = self.over(ranks, self.at_most)
 
-    def over(self, ranks, at_most):
+    def _cost(self, ranks, wire, timeout):
+        graded = grades.grade(self.seen[ranks], self.what)
+        if not graded.best and grades.has_labels(self.seen[ranks]) and not hasattr(self.function, "homework"):
+            return grades.without_labels(graded, data.traffic(self.function, self.seen[ranks], wire, timeout))
+        return graded
+
+    def _find_excess(self, wire, timeout):
+        """Of a function that is wrong with some numbers of ranks, apply the limit to the others."""
+        others = [ranks for ranks, found in self.findings.items() if found is None]
+        if max(others, default=0) <= 2:  # the report does not list these
+            return
+        for ranks in others:
+            if found := self.over(ranks, self.at_most, self._cost(ranks, wire, timeout)):
+                self.excess[ranks] = found
+
+    def over(self, ranks, at_most, graded=None):
         """The Finding of a correct function that exceeds this limit with `ranks` ranks, or None."""
         model = _grade_of(resolve(at_most), ranks) if isinstance(at_most, str) else None
-        return grades.over(self.grades[ranks], at_most, self.what, model)
+        return grades.over(graded or self.grades[ranks], at_most, self.what, model)
 
 
 @functools.cache

@@ -185,6 +185,9 @@ def _which(judged):
     if judged.grades or not [ranks for ranks in right if ranks > 2]:  # most mistakes do not show with 2
         return ""
     pattern = f": {judged.pattern}" if judged.pattern else ""
+    if over := sorted(judged.excess):
+        example = f"With {_ranks(over[-1:])} {judged.excess[over[-1]].text}"
+        return f"wrong with {_ranks(wrong)}{pattern}, and over the limit with {listed(over)}. {example}"
     return f"right with {_ranks(right)}, wrong with {listed(wrong)}{pattern}"
 
 
