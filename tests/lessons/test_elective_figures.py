@@ -61,12 +61,8 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
         and y[name] == pytest.approx(y[f"{name}, line"][[0, -1]], rel=0.01)
         for name in ("int8, all-to-all", "one-bit, all-to-all", "top 1% + feedback")
     ),
-    "Adding momentum makes top-1% training worse": lambda x, y: (
-        sorted((name for name in y if "line" not in name), key=lambda name: y[name].min())
-        == ["uncompressed + momentum", "top 1%", "uncompressed", "top 1% + momentum"]
-    ),
-    "Masking raises the best": lambda x, y: (
-        [x[name][y[name].argmin()] for name in ("correction + masking", "momentum correction")] == [2.5, 0.6]
+    "One-bit training does best with shared": lambda x, y: rises(
+        np.array([y[name].min() for name in ("uncompressed", "shared", "local", "after")])
     ),
     "Power iteration approaches": lambda x, y: all(
         y[name][3] < 1.05 * y[f"{name}, line"][3] < y[name][0] for name in ("2 columns", "8 columns")
@@ -95,9 +91,10 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     "The slowest uplink": lambda x, y: (
         rises(bars(x["sending"])[:, 1]) and bars(x["waiting"]).max() == bars(x["sending"])[-1, 1]
     ),
-    "For small messages, the tree": lambda x, y: rises(y["ring"] / y["tree"]) and all(y["ring"] > y["tree"]),
     "Real times exceed the model most for medium": lambda x, y: all(
-        max(y[job][[0, 1, 4, 5]]) < 2 < 3 < min(y[job][2:4]) and round(max(y[job])) == worst
+        max(y[job][[0, 1, 6, 7]]) < 2 < 3 < min(y[job][2:4])
+        and y[job][4:6].round().tolist() == [3, 2]
+        and round(max(y[job])) == worst
         for job, worst in (("8 hosts", 9), ("256 hosts", 5))
     ),
     "DDP starts its all-reduces": lambda x, y: during(x["all-reduce"], x["backward"]),
@@ -156,12 +153,6 @@ EDITS = [  # the lesson, its cells, the edits, and words of the figure, worked o
     ("11", ["weak =", "Strong scaling"], {"0.8, 1e9": "0.8, 4e9"}, f"speedup of {0.8 / (2 * 4 / 50):g} "),
     ("11", ["simulated =", "peaks"], {"=100e-6": "=1e-3", ", 16, 32, 64, 128": ""}, "α = 1000 µs (points)"),
     ("13", ["uptimes", "young"], {"60, 24 * 3600": "50, 3600"}, f"at {(2 * 50 * 3600) ** 0.5 / 60:g} minutes"),
-    (
-        "15",
-        ["def model_times", "size, hosts ="],
-        {"= 1000, 2 ** np.arange(1, 9)": "= 0, np.array([2, 4])"},
-        f"tree is up to {(56 * 0.6 + 6 * 5) / (14 * 0.6 + 4 * 5):.3g}×",
-    ),
     ("18b", ["def run_stage", "def simulate", "busy"], {"= 4, 8": "= 3, 2"}, f"{2 / (2 + 2):.0%} idle"),
     (
         "18b",

@@ -5,7 +5,7 @@ import re
 
 import numpy as np
 import pytest
-from lesson_definitions import NOTEBOOKS, definitions
+from lesson_definitions import NOTEBOOKS, assign, definitions
 
 import ringlab as rl
 from ringlab import numerics
@@ -107,6 +107,18 @@ def test_the_margin_between_noise_and_drift_is_that_of_the_whole_sample_and_narr
     (table,) = next(cell["outputs"] for cell in CELLS if "noise / drift" in SOURCES[cell["id"]])
     margins = [int(row.split()[-1]) for row in table["text"][2:]]
     assert margins == pytest.approx(noise / drift, abs=0.5) and margins[-1] == 6
+
+
+@pytest.mark.slow
+def test_drift_slows_training_only_where_the_sum_stagnates():
+    train = assign(definitions("09"), "09", "FORMATS", "SUMS", "model").train
+    exact = train("fp32", "tree", 1024, 0.1, 1, seed=1)[-1]
+    for harmless in [("ring", 1024, 10), ("ring", 256, 0.1), ("tree", 1024, 0.1)]:
+        assert train("bf16", *harmless, 1, seed=1)[-1] == pytest.approx(exact, rel=0.05)
+    _, drift, loss = train("bf16", "ring", 1024, 0.1, 1, seed=1)
+    assert 1 - 512 / 1024 < drift < 1 - 256 / 1024  # a sum stagnates after 1/u to 2/u terms
+    assert loss > 1.5 * exact
+    assert loss == pytest.approx(train("fp32", "tree", 16, 0.1, 1 - drift, seed=1)[-1], rel=0.1)
 
 
 @pytest.mark.slow

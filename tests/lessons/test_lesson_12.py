@@ -299,7 +299,9 @@ SEEDS = range(3)
 
 @pytest.fixture(scope="module")
 def lesson():
-    return assign(definitions("12"), "12", "model", "images", "T_COMPUTE", "baseline", "methods", "finalists")
+    return assign(
+        definitions("12"), "12", "model", "images", "T_COMPUTE", "baseline", "methods", "one_bits", "finalists"
+    )
 
 
 def decoded(compressor, x):
@@ -350,7 +352,7 @@ def test_the_conclusions_on_steps_hold_for_each_seed(lesson, seed):
         for name, (_, compressor, lr) in lesson.methods.items()
     }
     dense = steps["uncompressed"]
-    assert [steps["int8"], steps["int8 + feedback"]] == pytest.approx([dense] * 2, rel=0.1)
+    assert steps["int8"] == pytest.approx(dense, rel=0.1)
     assert 0.8 * steps["one-bit"] < steps["one-bit + feedback"] <= steps["one-bit"] < dense
     assert dense < steps["top 1% + feedback"] < 2 * dense < 100 < steps["top 1%"]
 
@@ -360,11 +362,11 @@ def test_the_conclusions_on_steps_hold_for_each_seed(lesson, seed):
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_conclusions_on_time_hold_for_each_seed(lesson, seed):
     methods = lesson.finalists.values()
-    dense, int8, one_bit, with_feedback, top = (lesson.simulate(method, 1e6, seed).seconds for method in methods)
-    assert 1.3 * one_bit < top < int8 < dense / 2.8 and one_bit < dense / 8
-    assert with_feedback == pytest.approx(one_bit, rel=0.25)
-    dense, int8, one_bit, with_feedback, top = (lesson.simulate(method, 1e9, seed).seconds for method in methods)
-    assert 0.7 * dense < with_feedback < dense < min(int8, one_bit, top)
+    dense, int8, one_bit, top = (lesson.simulate(method, 1e6, seed).seconds for method in methods)
+    assert one_bit < top < int8 < dense / 2.8 and one_bit < dense / 7
+    runs = [lesson.simulate(method, 1e9, seed) for method in methods]
+    dense, *compressed = (run.seconds / len(run[0]) for run in runs)
+    assert compressed == pytest.approx([1.2 * dense] * 3, rel=0.02)
 
 
 @pytest.mark.slow
@@ -382,7 +384,7 @@ def test_each_method_has_its_best_rate_inside_the_grid(lesson):
 
 @pytest.mark.slow
 @pytest.mark.night
-@pytest.mark.parametrize("name", ["int8, all-to-all", "one-bit, all-to-all"])
+@pytest.mark.parametrize("name", ["int8", "one-bit + feedback"])
 def test_the_rate_of_an_all_to_all_beats_its_neighbours(lesson, name):
     add, compressor, chosen = lesson.finalists[name]
     at = RATES.index(chosen)
@@ -391,6 +393,41 @@ def test_the_rate_of_an_all_to_all_beats_its_neighbours(lesson, name):
         for lr in RATES[at - 1 : at + 2]
     )
     assert best < min(lower, higher)
+
+
+@pytest.mark.parametrize("ranks", [1, 3, 4])
+def test_the_two_stage_sum_loses_nothing_in_either_stage(lesson, ranks):
+    grads = np.random.default_rng(ranks).normal(size=(ranks, 10, 50))
+    add, fresh = lesson.two_stage_sum, [lesson.Feedback(lesson.OneBit()) for _ in range(ranks + 1)]
+
+    def program(comm):
+        mine = deepcopy(fresh)
+        total = sum(add(comm, grad, mine) for grad in grads[comm.rank])
+        return total, np.concatenate([c.residual for c in mine[:-1]]), mine[-1].residual
+
+    totals, of_chunks, of_sums = zip(*rl.launch(program, ranks, "virtual"))
+    assert all(np.array_equal(total, totals[0]) for total in totals)
+    np.testing.assert_allclose(totals[0] + sum(of_chunks) + np.concatenate(of_sums), grads.sum(axis=(0, 1)))
+
+
+@pytest.mark.slow
+@pytest.mark.night
+def test_on_different_digits_the_one_bit_all_to_all_needs_its_feedback():
+    lesson = assign(definitions("12"), "12", "model", "images", "T_COMPUTE", "one_bits")
+    order = lesson.labels.argsort(kind="stable")
+
+    def program(comm, train, *method):  # each rank is a process with its own copy of these globals
+        gradient = train.__globals__["gradient"]
+        shard = np.array_split(order, comm.size)[comm.rank]
+        train.__globals__["gradient"] = lambda params, batch: gradient(params, shard[batch % len(shard)])
+        with np.errstate(all="ignore"):
+            return train(comm, *method)
+
+    def steps(*method):
+        return steps_needed(rl.launch(program, 4, args=(lesson.train, *method))[0])
+
+    assert steps(lesson.dense_ring, None, 6) < steps(lesson.two_stage_sum, lesson.one_bits, 4) < 60
+    assert min(steps(lesson.via_all_to_all, lesson.OneBit(), lr) for lr in RATES) > 100
 
 
 def test_error_feedback_loses_nothing(lesson):

@@ -1,7 +1,8 @@
-"""Lesson 12b: its conclusions with other seeds, and its PowerSGD against an SVD and PyTorch."""
+"""Lesson 12b: its conclusions in other settings, and its PowerSGD against an SVD and PyTorch."""
 
 import importlib.util
 import os
+from functools import partial
 
 import numpy as np
 import pytest
@@ -9,40 +10,73 @@ from lesson_definitions import definitions
 
 import ringlab as rl
 
-MASKED = {"local": 0.9, "mask": True}
+
+def load(ranks=4, steps=100):
+    images, labels = rl.training.digits()
+    return definitions("12b", model=rl.training.model, images=images, labels=labels, RANKS=ranks, STEPS=steps)
 
 
 @pytest.fixture(scope="module")
 def lesson():
-    images, labels = rl.training.digits()
-    return definitions("12b", model=rl.training.model, images=images, labels=labels)
+    return load()
 
 
-def best_loss(lesson, compress, rates, **options):
-    """The loss at the best of `rates`, on seeds that the lesson does not use."""
-    return min(np.mean([lesson.train(compress, rate, seed, **options) for seed in (6, 7)]) for rate in rates)
+def best_loss(lesson, compress, place, rates=(0.35, 0.6, 1, 1.5, 2.5, 4), seeds=(6, 7, 8), **options):
+    """The median loss at the best of `rates`, on seeds that the lesson does not use."""
+    return min(np.median([lesson.train(compress, place, rate, seed, **options) for seed in seeds]) for rate in rates)
+
+
+def test_shared_momentum_is_the_recurrence_of_1_bit_adam():
+    """DeepSpeed keeps an average of the gradients, and replaces it by the result of the compressed all-reduce."""
+    lesson, model = load(ranks=3, steps=20), rl.training.model
+    initial = model.start((64, 32, 10), 5)
+    w, average, errors = model.flatten(initial), 0, np.zeros((3, 2410))
+    for batches in lesson.draw_batches(5, by_digit=False):
+        messages = []
+        for error, batch in zip(errors, batches):
+            grads = model.gradients(model.unflatten(w, initial), lesson.images[batch], lesson.labels[batch])
+            error += 0.9 * average + 0.1 * model.flatten(grads)
+            messages.append(np.abs(error).mean() * np.where(error < 0, -1, 1))
+            error -= messages[-1]
+        average = np.mean(messages, axis=0)
+        w = w - 2 * average
+    assert lesson.train(lesson.one_bit, "shared", 2, 5) == pytest.approx(lesson.loss_of(model.unflatten(w, initial)))
 
 
 @pytest.mark.slow
-def test_momentum_hurts_top_k_and_no_remedy_reaches_the_tuned_baseline(lesson):
-    top = lesson.top_1_percent
-    baseline, alone = best_loss(lesson, lesson.uncompressed, [2.5], momentum=0.9), best_loss(lesson, top, [1.5])
-    assert baseline < alone < best_loss(lesson, lesson.uncompressed, [1, 2])
-    naive = best_loss(lesson, top, [0.35, 0.6], momentum=0.9)
-    corrected, masked = best_loss(lesson, top, [0.6], local=0.9), best_loss(lesson, top, [1.5, 2.5], **MASKED)
-    assert naive > 2 * alone
-    assert corrected == pytest.approx(masked, rel=0.3)
-    for remedy in (corrected, masked, best_loss(lesson, lesson.scheduled, [1.5], **MASKED)):
-        assert 1.3 * alone < remedy < naive
-    assert best_loss(lesson, lambda x, step: lesson.top_k(x, 240), [2.5], momentum=0.9) < 1.5 * baseline
+@pytest.mark.parametrize(
+    ("ranks", "steps", "by_digit"),
+    [
+        (4, 100, False),
+        (4, 100, True),
+        pytest.param(16, 100, False, marks=pytest.mark.night),
+        pytest.param(4, 1000, False, marks=pytest.mark.night),
+    ],
+)
+def test_one_bit_does_best_with_shared_momentum_and_int8_needs_none(ranks, steps, by_digit):
+    lesson = load(ranks, steps)
+    loss = partial(best_loss, lesson, by_digit=by_digit)
+    shared = loss(lesson.one_bit, "shared", [1.5, 2.5, 4])
+    assert shared < loss(lesson.one_bit, "after") / 2
+    assert shared < loss(lesson.one_bit, "local")
+    assert loss(lesson.int8, "after", [2.5]) == pytest.approx(loss(lesson.uncompressed, "after", [2.5]), rel=0.15)
+    if by_digit:
+        assert shared < loss(lesson.one_bit, "after", feedback=False) / 2
+        assert shared < loss(lesson.one_bit, "after", mu=0) / 1.5
 
 
 @pytest.mark.slow
-def test_with_momentum_int8_keeps_up_and_one_bit_suffers_from_its_feedback(lesson):
-    baseline = best_loss(lesson, lesson.uncompressed, [2.5, 4], momentum=0.9)
-    assert best_loss(lesson, lesson.int8, [2.5, 4], momentum=0.9) == pytest.approx(baseline, rel=0.15)
-    without = best_loss(lesson, lesson.one_bit, [2.5, 4, 6], momentum=0.9, feedback=False)
-    assert 1.5 * baseline < without < best_loss(lesson, lesson.one_bit, [0.2, 0.35, 0.6, 1], momentum=0.9) / 1.5
+@pytest.mark.night
+@pytest.mark.parametrize(("ranks", "by_digit"), [(4, False), (4, True), (16, False)])
+def test_top_k_gains_from_sharing_unless_the_images_are_sorted_and_the_schedule_ties(ranks, by_digit):
+    lesson = load(ranks)
+    loss = partial(best_loss, lesson, by_digit=by_digit)
+    shared, after = loss(lesson.top_k, "shared"), loss(lesson.top_k, "after")
+    assert loss(lesson.layer_wise, "shared") == pytest.approx(shared, rel=0.3)
+    if by_digit:
+        assert shared == pytest.approx(after, rel=0.3)
+    else:
+        assert shared < after / 2
 
 
 @pytest.mark.slow
@@ -50,7 +84,7 @@ def test_tuned_powersgd_approaches_the_baseline_as_it_gets_more_columns(lesson):
     def loss(columns, rate):
         return np.mean([lesson.powersgd(lesson.OneRank(), columns, rate, seed) for seed in (6, 7)])
 
-    baseline = best_loss(lesson, lesson.uncompressed, [2.5], momentum=0.9)
+    baseline = best_loss(lesson, lesson.uncompressed, "after", [2.5], seeds=(6, 7))
     one, two, four = loss(1, 0.6), loss(2, 2.5), loss(4, 2.5)
     assert four < two < one < loss(1, 2.5) / 2
     assert four < 1.3 * baseline and one > 2 * baseline
@@ -58,7 +92,12 @@ def test_tuned_powersgd_approaches_the_baseline_as_it_gets_more_columns(lesson):
 
 def test_the_schedule_has_the_budget_of_top_1_percent(lesson):
     x = np.random.default_rng(0).normal(size=(2, 2410))
-    assert sum(np.count_nonzero(lesson.scheduled(x, step)) for step in range(100)) == 2 * 100 * 24
+    assert np.count_nonzero(lesson.layer_wise(x)) == np.count_nonzero(lesson.top_k(x)) == 2 * 24
+
+
+def test_a_rank_sees_three_or_four_digits_of_the_sorted_images(lesson):
+    digits = lesson.labels[lesson.draw_batches(0, by_digit=True)]
+    assert {np.unique(digits[:, rank]).size for rank in range(4)} == {3, 4}
 
 
 @pytest.mark.parametrize(("ranks", "columns"), [(2, 1), (3, 3)])
@@ -81,7 +120,7 @@ def test_powersgd_keeps_up_with_momentum_with_the_derived_fraction_of_the_bytes(
     run = rl.launch(lesson.powersgd, 4, args=(2, 1.5, 5))
     assert len(set(run)) == 1
     assert run[0] == pytest.approx(lesson.powersgd(lesson.OneRank(), 2, 1.5, 5), rel=1e-4)
-    assert run[0] == pytest.approx(lesson.train(lesson.uncompressed, 1.5, 5, momentum=0.9), rel=0.25)
+    assert run[0] == pytest.approx(lesson.train(lesson.uncompressed, "after", 1.5, 5), rel=0.25)
     assert sum(run.sent) == 100 * 2 * 3 * 8 * (2 * (96 + 42) + 42)
 
 

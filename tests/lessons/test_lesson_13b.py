@@ -1,8 +1,12 @@
 """Lesson 13b: recovery after a timeout, with spares and within one group."""
 
+import inspect
+import json
+import textwrap
+
 import numpy as np
 import pytest
-from lesson_definitions import definitions
+from lesson_definitions import NOTEBOOKS, define, definitions
 
 import ringlab as rl
 
@@ -38,3 +42,17 @@ def test_the_hierarchical_sum_survives_failures_in_every_phase(victims, total):
     sums = {member: y.tolist() for member, y in results.items()}
     assert sums == {member: [total] * 3 for member in set(range(5)) - set(victims)}
     assert {phase for phase, event in job.log if "lost" in event} == set(victims.values())
+
+
+@pytest.mark.slow
+def test_the_solution_drops_the_damaged_group_without_a_retry():
+    lesson = definitions("13b")
+    (path,) = NOTEBOOKS.glob("13b_*.ipynb")
+    problems = "".join(json.loads(path.read_text(encoding="utf-8"))["cells"][-1]["source"])
+    solution = textwrap.indent(problems.split("```python\n")[1].split("```")[0], " " * 8)
+    define(lesson, inspect.getsource(lesson.within_group).replace("    return {}", solution + "    return {}"))
+    with rl.faults.Team(6) as team:
+        job = lesson.Job(team, {4: 1})
+        results = lesson.hierarchical_sum(job, [range(3), range(3, 6)], [np.full(6, 10**rank) for rank in range(6)])
+    assert {member: y[0] for member, y in results.items()} == dict.fromkeys([0, 1, 2, 3, 5], 111)
+    assert [phase for phase, _ in job.log].count(1) == 2  # one attempt for each group

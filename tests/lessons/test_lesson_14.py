@@ -257,3 +257,14 @@ def test_gossip_falls_behind_when_shards_differ_and_placement_decides_which_kind
     exact, pairs, interleaved = losses([by_digit[i] for i in (0, 3, 6, 1, 4, 7, 2, 5)], [5, 6, 7])
     assert 1.1 * exact < interleaved < 0.9 * neighbours
     assert interleaved == pytest.approx(pairs, rel=0.2)
+
+
+@pytest.mark.parametrize("seed", [1, 2])
+def test_absent_ranks_slow_random_pairs_down_and_keep_the_mean(seed):
+    inputs, spreads = np.random.default_rng(seed).normal(size=16), []
+    for awake in (1, 0.7, 0.3):
+        values = rl.gossip.run("pairs", rl.gossip.complete(16), 150, inputs, awake=awake, seed=seed).values
+        np.testing.assert_allclose(values.mean(axis=1), inputs.mean())
+        np.testing.assert_allclose(values[-1], inputs.mean(), atol=1e-3)
+        spreads.append(np.ptp(values[20]))
+    assert spreads == sorted(spreads)

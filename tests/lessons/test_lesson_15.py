@@ -134,3 +134,26 @@ def test_the_slow_link_is_slow_every_time_and_the_late_one_once():
         others = (between if sick in between else cluster.keys() - between) - {sick}
         assert min(cluster[sick]) > 2 * max(sorted(cluster[link])[-2] for link in others)
         assert sorted(time > 1.5 * min(cluster[late]) for time in cluster[late]) == [False] * 4 + [True]
+
+
+def run_tree(inputs, pieces):
+    def program(comm, tree=LESSON.pipelined_tree):
+        return tree(comm, inputs[comm.rank], pieces)
+
+    return rl.launch(program, len(inputs), "virtual", network=LESSON.cluster(1))
+
+
+@pytest.mark.parametrize(("ranks", "pieces"), [(1, 2), (2, 1), (6, 3), (15, 16)])
+def test_the_pipelined_tree_gives_the_sum(ranks, pieces):
+    inputs = np.random.default_rng(ranks).integers(-99, 99, size=(ranks, 10))
+    assert (np.array(run_tree(inputs, pieces).outputs) == inputs.sum(axis=0)).all()
+
+
+def test_a_small_buffer_crosses_the_tree_in_six_hops_unless_it_is_cut_into_many_pieces():
+    inputs = np.ones((15, 128))
+    ring, built_in = (
+        rl.run(name, inputs, wire="virtual", network=LESSON.cluster(1)) for name in ("ring", "double_tree")
+    )
+    assert run_tree(inputs, 1).seconds == pytest.approx(6 * (1e-5 + 1024 * 1e-9))
+    assert 28 * 1e-5 < ring.seconds < built_in.seconds
+    assert built_in.seconds == pytest.approx(run_tree(inputs, 15).seconds, rel=0.1)
