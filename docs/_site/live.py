@@ -2,15 +2,17 @@
 
 An image after `<!-- live -->` stands for the last expression of the Python block above it. A checkout shows the image,
 and the built site the figure itself. The page's earlier blocks run first.
+
+The blocks run in the current folder, so they must not write files. A temporary folder would not do: the processes that
+they start stay in it, and Windows cannot remove a process's working folder.
 """
 
 import ast
 import io
 import re
-import tempfile
 import warnings
 from collections.abc import Iterator
-from contextlib import chdir, redirect_stdout
+from contextlib import redirect_stdout
 from typing import TYPE_CHECKING
 
 from ringlab.classroom.explorer.panel import Explorer
@@ -31,10 +33,9 @@ def run_block(code: str, names: dict[str, object]) -> object:
     if isinstance(block.body[-1], ast.Expr):
         result = block.body[-1].value
         block.body.pop()
-    with tempfile.TemporaryDirectory() as folder, chdir(folder), redirect_stdout(io.StringIO()):
-        with warnings.catch_warnings():
-            exec(compile(block, "example", "exec"), names)
-            return eval(compile(ast.Expression(result), "example", "eval"), names)
+    with redirect_stdout(io.StringIO()), warnings.catch_warnings():
+        exec(compile(block, "example", "exec"), names)
+        return eval(compile(ast.Expression(result), "example", "eval"), names)
 
 
 def figures(page: str) -> Iterator[tuple[re.Match[str], object]]:

@@ -104,7 +104,10 @@ def test_the_examples_print_what_the_page_shows(page, tmp_path):
 @pytest.mark.slow
 def test_the_site_builds_without_warnings_and_loads_nothing_remote(tmp_path):
     require("sphinx")
-    python("-m", "sphinx", "-q", "-W", DOCS, tmp_path, cwd=ROOT)
+    current = tmp_path / "current"
+    current.mkdir()
+    python("-m", "sphinx", "-q", "-W", DOCS, tmp_path, cwd=current)
+    assert not list(current.iterdir()), "the blocks before a live figure must not write files"
     assert '"deadlock"' in read(tmp_path / "searchindex.js")
     for page in tmp_path.rglob("*.html"):
         assert not re.search(r'<(script|link|img)[^>]*="https?:', read(page)), page.name
