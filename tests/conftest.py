@@ -27,8 +27,16 @@ os.environ["RINGLAB_CONFIRM"] = "off"  # tests that want homework run on real Gl
 SPAWNED = {"test_traces_left", "test_wires"}
 
 
+def pytest_configure(config):
+    """A stuck test ends its worker. xdist would run it again on each new worker, and wait as long every time."""
+    if config.getoption("maxworkerrestart", default=None) is None:
+        config.option.maxworkerrestart = "0"
+
+
 def pytest_itemcollected(item):
-    """On Windows, skip the cases of a parametrized test that ask for the shm wire."""
+    """Mark the tests of files named on the command line. On Windows, skip the cases that ask for the shm wire."""
+    if item.session.isinitpath(item.path):
+        item.add_marker("named")
     if sys.platform == "win32" and hasattr(item, "callspec"):
         wires = [value.get("wire") if isinstance(value, dict) else value for value in item.callspec.params.values()]
         if any(isinstance(wire, str) and wire == "shm" for wire in wires):
