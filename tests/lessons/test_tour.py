@@ -52,9 +52,9 @@ def test_the_player_follows_the_predicted_chunk_through_the_students_own_ring(an
     run = names["fp16_run"]
     assert (names["ring_name"], run.algorithm, names["first_chunk"](run)) == ("your ring", "tour_ring", first)
     assert np.roll(run.outputs[0], -first).tolist() == [4096, 4100, 4100, 4096]
-    for ranks, error in zip(names["COUNTS"], names["errors"]["fp16"], strict=True):  # real and simulated
-        buffers = np.random.default_rng(0).standard_normal((ranks, 2048)).astype(np.float16)
-        chunks = enumerate(np.split(buffers, ranks, axis=1))
+    for ranks, error in zip(names["COUNTS"], names["errors"]["fp16"], strict=True):
+        buffers = np.random.default_rng(0).standard_normal((ranks, 2048))
+        chunks = enumerate(np.split(buffers.astype(np.float16), ranks, axis=1))
         total = np.hstack([sum(np.roll(chunk, -c - bool(first), axis=0)) for c, chunk in chunks])
         exact = buffers.sum(axis=0, dtype=float)
         assert error == pytest.approx(np.linalg.norm(total - exact) / np.linalg.norm(exact))
@@ -70,29 +70,35 @@ def test_without_a_correct_ring_the_built_in_one_runs_and_is_named(answer):
 
 def test_it_leads_to_lesson_00_only_and_says_where_to_read_on():
     assert re.findall(r"\]\((\d\w+)\.ipynb", "".join(CELLS.values())) == ["00_start_here"]
-    for notebook_name, heading in (("00_start_here", "Your turn"), ("03_the_ring_step_by_step", "Phase 1")):
-        assert f"## {heading}" in (NOTEBOOKS / f"{notebook_name}.ipynb").read_text(encoding="utf-8")
+    heading = re.findall(r"\*([\w ]+)\*", CELLS["end"])[-1]
+    lesson = (NOTEBOOKS / "00_start_here.ipynb").read_text(encoding="utf-8")
+    assert lesson.index(f"## {heading}") < lesson.index("rl.predict(")
+    assert "## Phase 1" in (NOTEBOOKS / "03_the_ring_step_by_step.ipynb").read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize("seed", [1, 2, 3])
 def test_the_drift_in_the_text_holds_for_other_data_in_plain_numpy(seed):
     data = np.random.default_rng(seed).standard_normal((1024, 2048))
 
-    def error(dtype, ranks):
-        buffers = data[:ranks].astype(dtype)
-        exact = buffers.sum(axis=0, dtype=float)
-        return np.linalg.norm(sum(buffers) - exact) / np.linalg.norm(exact)
+    def tree(buffers):
+        return buffers[0] if len(buffers) == 1 else tree(buffers[::2] + buffers[1::2])
+
+    def error(dtype, ranks, add=sum):
+        exact = data[:ranks].sum(axis=0)
+        return np.linalg.norm(add(data[:ranks].astype(dtype)) - exact) / np.linalg.norm(exact)
 
     for dtype in (np.float16, np.float32):
-        assert 3 < error(dtype, 64) / error(dtype, 4) < 5
+        assert error(dtype, 64) / error(dtype, 16) == pytest.approx(2, rel=0.15)
+        assert error(dtype, 4) > error(dtype, 16) / 2
+    assert error(np.float16, 1024, tree) == pytest.approx(0.0007, rel=0.1)
     assert error(np.float16, 64) / error(np.float32, 64) == pytest.approx(8000, rel=0.15)
     assert error(np.float16, 1024) == pytest.approx(0.005, rel=0.15)
 
 
 def test_the_times_of_the_last_problem():
-    cases = ("ring", 12e6), ("ring", 6e6), ("tree", 12e6)
+    cases = ("ring", 12e6), ("ring", 6e6), ("tree", 12e6), ("tree", 6e6)
     times = [1e3 * rl.cost.seconds(name, 1024, nbytes, 50e-6, 1 / 10e9) for name, nbytes in cases]
-    assert times == pytest.approx([102.3 + 2.4, 102.3 + 1.2, 25], abs=0.01)
+    assert times == pytest.approx([102.3 + 2.4, 102.3 + 1.2, 25, 13], abs=0.01)
     for nbytes, winner in ((56e6, "tree"), (57e6, "ring")):
         assert min(("ring", "tree"), key=lambda name: rl.cost.seconds(name, 1024, nbytes, 50e-6, 1 / 10e9)) == winner
 
