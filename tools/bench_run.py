@@ -12,6 +12,9 @@ CASES = {
     "16 MiB, shm": ("size=2**21, wire='shm'", 15),
     "16 MiB of fp16": ("halves()", 5),
     "16 MiB, added in fp16": ("halves(), accumulate='fp16'", 5),
+    "10 million of fp64": ("normal('float64')", 7),
+    "10 million of fp32": ("normal('float32')", 7),
+    "10 million of fp32, added in fp16": ("normal('float32'), accumulate='fp16'", 3),
     "1,024 simulated ranks": ("ranks=1024, size=1024, wire='virtual'", 15),
 }
 WARM_UP = 2
@@ -20,6 +23,7 @@ import functools, resource, sys, time
 import numpy as np
 import ringlab as rl
 halves = functools.cache(lambda: [np.random.default_rng(r).normal(size=2**23).astype("float16") for r in range(4)])
+normal = functools.cache(lambda dtype: np.random.default_rng(0).standard_normal((4, 10**7), dtype))
 for _ in sys.stdin:
     start, cpu = time.perf_counter(), time.process_time()
     rl.run("ring", {})

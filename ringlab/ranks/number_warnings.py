@@ -48,26 +48,29 @@ def on_narrow_wire(inputs: list[np.ndarray], total: np.ndarray, wire_dtype: np.d
     )
 
 
-def on_numbers(arrays, outputs, flat, op, accumulate, wire_dtype):
-    """Sentences about what was lost between the ranks' `arrays` and their `outputs`; each is a warning too.
+def on_integers(arrays, outputs, flat, op, dtypes, argument):
+    """Sentences about what was lost between the ranks' integer `arrays` and their `outputs`; each is a warning too.
 
-    flat: per rank the result as it was formed, in the dtype `accumulate`; `wire_dtype` is that of the messages.
+    flat: per rank the result as it was formed.  argument: "accumulate" or "dtype", whichever the advice should name.
     """
+    if arrays[0].dtype.kind not in "iu":
+        return []
     found = []
-    if arrays[0].dtype.kind in "iu":
-        if wire_dtype.kind not in "iu":  # as it is whenever `accumulate` is a float
-            found.append(on_whole_numbers(arrays, flat, op, accumulate, wire_dtype))
-        if outputs[0].dtype.kind in "iu":
-            found.append(on_fractions(flat))
-        if accumulate.kind in "iu" and op == "sum":
-            found.append(on_wrap(arrays, min(accumulate, outputs[0].dtype, key=lambda dtype: np.iinfo(dtype).max)))
-        elif accumulate.kind in "iu" and op == "mean":
-            found.append(on_wrap(arrays, accumulate, "float64"))
-    else:
-        found.append(on_inputs(arrays, op))
-        if found == [None]:
-            found.append(on_overflow(arrays, outputs, flat, accumulate, wire_dtype))
+    if dtypes.wire.kind not in "iu":  # as it is whenever the sums are floats
+        found.append(on_whole_numbers(arrays, flat, op, dtypes.sum, dtypes.wire, intended=argument == "dtype"))
+    if outputs[0].dtype.kind in "iu":
+        found.append(on_fractions(flat))
+    if wraps_around(arrays, op, dtypes):
+        found.append(on_wrap(_narrowest_integer(dtypes), op, argument))
     return [text for text in found if text]
+
+
+def on_floats(arrays, outputs, flat, op, dtypes, argument, failed):
+    """The same for all other arrays. failed: whether the run shows that the code is wrong."""
+    if arrays[0].dtype.kind in "iu":
+        return []
+    text = on_inputs(arrays, op) or on_overflow(arrays, outputs, flat, op, dtypes, argument, failed)
+    return [text] if text else []
 
 
 def on_inputs(arrays, op):
@@ -96,28 +99,42 @@ def _plainly_finite(array):
         return bool(np.isfinite(array.sum()))
 
 
-def on_overflow(arrays, outputs, flat, accumulate, wire_dtype):
-    """A sentence about finite floats in `arrays` of which infinity or NaN came out, or None; also a warning.
-
-    outputs: the results in the caller's dtype.  flat: the same as they were formed, in the dtype `accumulate`.
-    wire_dtype: the dtype in which messages travelled.
-    """
+def on_overflow(arrays, outputs, flat, op, dtypes, argument, failed):
+    """A sentence about finite floats in `arrays` of which infinity or NaN came out, or None; also a warning."""
     if all(_plainly_finite(output) or np.isfinite(output).all() for output in outputs):
         return None
-    if _largest_sum(arrays) < min(format_of(dtype).largest for dtype in (outputs[0].dtype, accumulate, wire_dtype)):
+    _, accumulate, wire_dtype, result = dtypes
+    largest = _largest_sum(arrays)
+    if failed and largest < min(format_of(dtype).largest for dtype in (result, accumulate, wire_dtype)):
         return _on_own_arithmetic(outputs)
     if all(np.isfinite(value).all() for value in flat):
-        narrow, text = outputs[0].dtype, "the sum does not fit {}"
-        cure = f"accumulate= cannot help, give {_wider(narrow)} inputs or take op='mean'"
-    elif format_of(wire_dtype).largest < format_of(accumulate).largest:
-        narrow, text = wire_dtype, "{} overflowed on the wire"
-        cure = f"accumulate= cannot help, use wire_dtype='{_wider(narrow)}' or divide before adding"
+        narrow, text = result, "the sum does not fit {}"
+        cure = f"{argument}= cannot help, give {_wider(narrow, largest)} inputs"
+        if op == "sum":
+            cure += " or take op='mean'"
     else:
-        narrow, text = accumulate, "{} overflowed in the sum"
-        cure = f"add in a wider format with accumulate='{_wider(narrow)}'"
+        if format_of(wire_dtype).largest < format_of(accumulate).largest:
+            narrow, text = wire_dtype, "{} overflowed on the wire"
+            cure = f"accumulate= cannot help, use wire_dtype='{_wider(narrow, largest)}' or divide before adding"
+        else:
+            narrow, text = accumulate, "{} overflowed in the sum"
+            cure = f"add in a wider format with {argument}='{_wider(narrow, largest)}'"
+        cure = _whole_cure(arrays, op, dtypes, _wider(narrow, largest), largest) or cure
     ends = format_of(narrow)
     warn(f"{text.format(f'{ends.name} (up to {ends.largest:g})')}: {cure}", Overflow)
     return text.format(ends.name)
+
+
+def _whole_cure(arrays, op, dtypes, wider, largest):
+    """The advice if widening one format would only move the overflow to another. Otherwise ""."""
+    if op == "sum":
+        with np.errstate(all="ignore"):
+            total = np.abs(sum(array * np.ones(1, np.longdouble) for array in arrays)).max()
+        if total > format_of(dtypes.result).largest:
+            return f"the outputs have the dtype of the inputs, so give {wider} inputs, and send and add in that format"
+    if dtypes.wire != dtypes.sum and largest > max(format_of(dtypes.sum).largest, format_of(dtypes.wire).largest):
+        return f"use accumulate='{wider}' and wire_dtype='{wider}'"
+    return ""
 
 
 def _largest_sum(arrays):
@@ -144,21 +161,32 @@ def on_fractions(flat):
     return "fractions were cut off"
 
 
-def _wider(dtype):
-    return "float32" if is_short(dtype) else "float64" if dtype.itemsize <= 4 else "longdouble"
+def _wider(dtype, largest=0):
+    """The name of the next wider float that holds `largest`."""
+    if is_short(dtype) and largest <= np.finfo(np.float32).max:
+        return "float32"
+    return "float64" if dtype.itemsize <= 4 else "longdouble"
 
 
-def on_wrap(arrays, dtype, wider=None):
-    """A sentence when the exact sum of integer arrays does not fit the integer `dtype`, or None; also a warning.
-
-    wider: the dtype to be advised, when it is not the next one.
-    """
-    info = np.iinfo(dtype)
+def wraps_around(arrays, op, dtypes):
+    """Whether the exact sum of integer arrays does not fit the integers in which it is formed or returned."""
+    if dtypes.sum.kind not in "iu" or op not in ("sum", "mean"):
+        return False
+    info = np.iinfo(_narrowest_integer(dtypes))
     largest = sum(max(abs(int(array.max())), abs(int(array.min()))) for array in arrays if array.size)
-    if largest <= info.max or not _outside(arrays, info).any():
-        return None
-    wider = wider or ("int64" if dtype.itemsize < 8 else "float64")
-    text = f"a sum in {dtype.name} (up to {info.max}) wrapped around: accumulate='{wider}' gives {wider} results"
+    return largest > info.max and bool(_outside(arrays, info).any())
+
+
+def _narrowest_integer(dtypes):
+    integers = [dtype for dtype in (dtypes.sum, dtypes.result) if dtype.kind in "iu"]
+    return min(integers, key=lambda dtype: np.iinfo(dtype).max)
+
+
+def on_wrap(dtype, op, argument):
+    """A sentence about a sum that did not fit the integer `dtype`; also a warning."""
+    info = np.iinfo(dtype)
+    wider = "int64" if dtype.itemsize < 8 and op == "sum" else "float64"
+    text = f"a sum in {dtype.name} (up to {info.max}) wrapped around: {argument}='{wider}' gives {wider} results"
     warn(text, WrappedAround)
     return f"{dtype.name} wrapped around"
 
@@ -171,11 +199,11 @@ def on_cut(wire_dtype):
     return text
 
 
-def on_whole_numbers(arrays, flat, op, accumulate, wire_dtype):
+def on_whole_numbers(arrays, flat, op, accumulate, wire_dtype, intended=False):
     """A sentence when integers that were added or sent as floats came out rounded, or None; also a warning.
 
     flat: per rank the result as it was formed, in the dtype `accumulate`.  wire_dtype: a float, that of the messages.
-    Who adds integers in float64 knows what it does, and is not warned.
+    Who adds integers in float64 knows what it does, and is not warned. Nor is anyone if the rounding is `intended`.
     """
     form = format_of(wire_dtype)
     sent = accumulate.kind in "iu" or form.digits < format_of(accumulate).digits
@@ -187,7 +215,7 @@ def on_whole_numbers(arrays, flat, op, accumulate, wire_dtype):
     if all((value[heavy].astype(object) == exact).all() for value in flat):  # Python compares them exactly
         return None
     text = f"rounded to {form.name}"
-    if sent or form.digits < format_of("float64").digits:
+    if not intended and (sent or form.digits < format_of("float64").digits):
         cure = "leave out wire_dtype=, or take a wider one" if sent else "take a wider accumulate="
         warn(f"{text}, where whole numbers are exact up to {2**form.digits}: {cure}", LowPrecision)
     return text

@@ -9,8 +9,9 @@
     _holdings.py, _recorded.py                whose gradients, and which values, each rank held after each event
     _ring_trace.py                            the trace of a large simulated ring, whose events are built on demand
     reference.py, _dry_run.py, _assess.py     is it right? From the numbers, from the dry run, and the decision
-    postconditions.py, compressed.py          the same for runs that do not promise the exact sum
-    _summary.py, _precision.py                the words for it
+    _collectives.py, postconditions.py        the same for the other collectives
+    compressed.py, _error.py                  whether compressed replicas agree; the typical error
+    _summary.py, _wording.py, _precision.py   the words for it
 
 How ranks live is the business of `ranks`; what a run looks like, that of `views`.
 """

@@ -80,6 +80,12 @@ def is_result(result: Array, sums: Array, ranks: int) -> bool:
     return False
 
 
+def is_mean(result: Array, sums: Array, ranks: int) -> bool:
+    """Whether `result` is the mean rather than `sums`, as far as both were recorded."""
+    result, sums = result[: len(sums)], sums[: len(result)]
+    return not is_result(result, sums, 1) and is_result(result, sums, ranks)
+
+
 def _equal(one: Array, other: Array) -> bool:
     return one.shape == other.shape and bool(((one == other) | ((one != one) & (other != other))).all())
 

@@ -9,7 +9,8 @@ from ..algorithms.chunks import REDUCE
 from ..trace._numbers import Array
 
 BLOCK = 2**14  # elements that are widened at a time, so that they stay in the cache
-HEADROOM = 2.0**64  # divides values whose sum or norm is too large for float64
+HEADROOM = 2.0**64  # rescales values whose sum or norm is too large or too small for float64
+TINY = 2.0**-1000  # a norm below this has lost digits to underflow
 
 
 def typical_error(
@@ -36,9 +37,7 @@ def typical_error(
     if not math.isnan(error):
         return error
 
-    inputs = [_wide(array) / HEADROOM for array in inputs]
-    outputs = [_wide(array) / HEADROOM for array in outputs]
-    return _relative_error(inputs, outputs, op, ranks, precise)
+    return _relative_error(_times(inputs, 1 / HEADROOM), _times(outputs, 1 / HEADROOM), op, ranks, precise)
 
 
 def all_finite(arrays: Sequence[Array]) -> Array:
@@ -67,7 +66,13 @@ def _relative_error(inputs: Sequence[Array], outputs: Sequence[Array], op: str, 
         return 0.0
     if not size:
         return math.inf
+    if size < TINY and max(np.abs(array).max() for array in (*inputs, *outputs)) < 1:
+        return _relative_error(_times(inputs, HEADROOM), _times(outputs, HEADROOM), op, ranks, precise)
     return max(errors) / size
+
+
+def _times(arrays: Sequence[Array], factor: float) -> list[Array]:
+    return [_wide(array) * factor for array in arrays]
 
 
 def _reduced(terms: Sequence[Array], op: str, precise: bool) -> Array:

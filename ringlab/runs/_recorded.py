@@ -19,7 +19,7 @@ from ..trace._numbers import UNKNOWN, Array, Numbers, RankNumbers, Sample, Step,
 from ..trace.provenance import Provenance
 from ..trace.source import is_builtin
 from ..wires._value_log import MANY, Entries, Sampling, read
-from ._confirmed import Evidence, History, confirmed, is_result
+from ._confirmed import Evidence, History, confirmed, is_mean, is_result
 from ._holdings import Holdings, Terms
 from ._rank_log import Parts, RankLog, Split
 from .spec import RunSpec
@@ -145,6 +145,7 @@ class _Decoder:
         if histories is None:
             masked = dict.fromkeys(range(self.run.nchunks), UNKNOWN)
             histories = [[masked] + [{}] * log.events for log in self.ranks]
+        self._fill_in_results(histories)
         ranks = [self._rank_numbers(log, history, reads_bytes) for log, history in zip(self.ranks, histories)]
         return Numbers(self.split.edges, ranks, self.run.sampled)
 
@@ -288,8 +289,6 @@ class _Decoder:
         start = self.chunks(logs.buffers[rank])
         held, steps = list(start), []
         for place, update in enumerate(history[: log.events]):
-            if place + 1 == log.events and logs.returned[rank].size:
-                update = self._at_the_end(held, update, self.run.returned(rank))
             changes = {}
             for chunk, values in update.items():
                 if (values.size or held[chunk].size) and not same_bits(values, held[chunk]):
@@ -297,11 +296,27 @@ class _Decoder:
             steps.append(Step(*self._message(log, place, reads_bytes), changes))
         return RankNumbers(self.chunks(logs.inputs[rank]), start, self.chunks(logs.outputs[rank]), steps)
 
-    @staticmethod
-    def _at_the_end(held: list[Array], update: Parts, returned: list[Array]) -> Parts:
-        """What a rank returns may be computed from its chunks, so it only stands in for values that are masked."""
-        last = dict(enumerate(held)) | update
-        return {chunk: values if values.size else returned[chunk] for chunk, values in last.items()}
+    def _fill_in_results(self, histories: list[History]) -> None:
+        """Let what the ranks return stand in for their last values where those are masked.
+
+        It may be computed from the chunks. If the known chunks show a final division, the others stay masked.
+        """
+        masked: list[tuple[History, int, Parts]] = []
+        for log, history in zip(self.ranks, histories):
+            if not (log.events and self.logs.returned[log.rank].size):
+                continue
+            last = dict(enumerate(self.chunks(self.logs.buffers[log.rank])))
+            for update in history[: log.events]:
+                last |= update
+            results = {}
+            for chunk, returned in enumerate(self.run.returned(log.rank)):
+                if not last[chunk].size:
+                    results[chunk] = returned
+                elif is_mean(returned, last[chunk], self.run.ranks):
+                    return
+            masked.append((history, log.events - 1, results))
+        for history, place, results in masked:
+            history[place] = dict(sorted((history[place] | results).items()))
 
     def _message(self, log: RankLog, place: int, reads_bytes: bool) -> tuple[list[Sample], Parts]:
         """Return the `data` and the `parts` of an event, without bytes whose dtype is not confirmed."""

@@ -4,42 +4,57 @@ A compressed sum is no sum, so it is not judged by how exact it is: all ranks mu
 they are, and every gradient must have been on its way there.
 """
 
+import dataclasses
+
 import numpy as np
 
 from ..algorithms.chunks import bounds
+from ..trace._assessment import Loss, Outputs
 from ..verdicts import RinglabError, WrongResult, given
 from ..wires.dtypes import format_of
 from ..wires.network import ROUNDS
-from ._dry_run import final_counts
+from ._wording import TEST_THE_CODE, Summary
 from .probe import pieces_of
 from .sandbox import run_virtual
 
 
-def judge_compressed(words, verdict, function, buffers, outputs, op, probe):
-    """(words, verdict) of a compressed run, given those of a plain one. outputs: what each rank's caller gets."""
-    flat = [out.reshape(-1) for out in outputs]
+def judge_compressed(found, spec, outputs):
+    """The Summary of a compressed all-reduce with the Assessment `found`, or None if the usual words apply."""
+    flat, buffers = [out.reshape(-1) for out in outputs], spec.buffers
     ranks, size = len(flat), len(buffers[0])
-    counts = final_counts(probe, ranks)
-    if counts and set(counts) != {1}:
-        return words, verdict
-    if {len(mine) for mine in flat} != {size} or not size:
-        return words, verdict
-    wide = np.result_type(buffers[0].dtype, np.float64)
-    scale = max(np.abs(buffer).max() for buffer in buffers).astype(wide) or wide.type(1)  # so that no square overflows
-    total = sum(buffer / scale for buffer in buffers) / (ranks if op == "mean" else 1)
+    if {len(mine) for mine in flat} != {size} or not size or (found.overflowed and not found.wrong_result):
+        return None
     alike = all(np.array_equal(mine, flat[0], equal_nan=True) for mine in flat)
-    lost = _first(~np.isfinite(mine) for mine in flat)
-    if lost:
-        return f"ranks {'agree' if alike else 'differ'}, with NaN or infinity", _no_number(lost, flat, total, scale)
+    wrong = dataclasses.replace(found, outputs=Outputs.WRONG, loss=Loss.NONE, error=None)
+    if lost := _first(~np.isfinite(mine) for mine in flat):
+        narrow = min(flat[0].dtype, buffers[0].dtype, key=lambda dtype: format_of(dtype).largest)
+        words = f"ranks {'agree' if alike else 'differ'}, with NaN or infinity"
+        return Summary(wrong, words, _no_number(lost, flat, narrow))
+    if found.wrong_result:
+        return None
+    wide = np.result_type(buffers[0].dtype, np.float64)
+    scale = max(np.abs(buffer).max() for buffer in buffers).astype(wide) or wide.type(1)  # so that no sum overflows
     near, least = (2 * ranks * format_of(mine.dtype).u for mine in (flat[0], buffers[0]))
+    near = max(near, least)
     with np.errstate(over="ignore"):
         first = flat[0].astype(wide) / scale
         close = alike or all((np.abs(mine.astype(wide) / scale - first) <= ranks * near).all() for mine in flat)
-    if not close or (not alike and adds_alike(function, ranks)):
-        return "ranks differ", _another(_first(mine != flat[0] for mine in flat), flat)
-    if verdict is None:
-        return words, None
-    return f"ranks agree{'' if alike else ' up to rounding'}, {_off(first - total, total, scale, least)}", None
+    if not close or (not alike and adds_alike(spec.function, ranks)):
+        return Summary(wrong, "ranks differ", _another(_first(mine != flat[0] for mine in flat), flat))
+    if found.loss is not Loss.APPROXIMATION:
+        return None
+    total = sum(buffer / scale for buffer in buffers)
+    if np.abs(total).max() > least and np.isfinite(found.error):
+        percent = 100 * found.error
+        off = f"{percent:{'.0f' if 99.5 <= percent < 1e6 else '.2g'}} % off the sum"
+    else:  # a relative error would say nothing
+        most = np.abs(first - total / (ranks if spec.op == "mean" else 1)).max()
+        off = f"up to {most * scale:.2g} off a sum of 0" if most > least else "the sum is 0"
+        found = dataclasses.replace(found, error=None)
+    words = f"ranks agree{'' if alike else ' up to rounding'}, {off}"
+    if found.outputs is Outputs.UNDECIDED:
+        words += f"; {TEST_THE_CODE}"
+    return Summary(found, words)
 
 
 def adds_alike(function, ranks):
@@ -62,13 +77,10 @@ def _first(found):
     return next(((rank, int(where.argmax())) for rank, where in enumerate(found) if where.any()), None)
 
 
-def _no_number(place, flat, total, scale):
+def _no_number(place, flat, dtype):
     rank, element = place
     mine, chunk = flat[rank], chunk_of(element, len(flat[rank]), len(flat))
-    if abs(float(total[element])) <= float(format_of(mine.dtype).largest) / float(scale):
-        way = f"compressing made it: look for a division by 0, or for numbers that get too large for {mine.dtype}"
-    else:
-        way = f"the sum is too large for {mine.dtype}"
+    way = f"compressing made it: look for a division by 0, or for numbers that get too large for {dtype}"
     return WrongResult(f"rank {rank} ends with {mine[element]} in c{chunk} (element {element})", way, rank=rank)
 
 
@@ -83,15 +95,6 @@ def _another(place, flat):
         "and a sender must keep what the others get",
         rank=rank,
     )
-
-
-def _off(error, total, scale, least):
-    """How far off the sum a result is, in words. error, total: in units of `scale`; up to `least` as good as 0."""
-    if np.abs(total).max() > least:
-        percent = 100 * np.linalg.norm(error) / np.linalg.norm(total)
-        return f"{percent:{'.0f' if 99.5 <= percent < 1e6 else '.2g'}} % off the sum"
-    most = np.abs(error).max()
-    return f"up to {most * scale:.2g} off a sum of 0" if most > least else "the sum is 0"
 
 
 def chunk_of(element, size, ranks):

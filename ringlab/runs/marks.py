@@ -53,6 +53,13 @@ def contents(vector: Any, ranks: int, pieces: int = 1) -> Contents:
     return tuple((chunk, tuple(terms)) for chunk, terms in held.items())
 
 
+def without_factor(held: Contents, factor: int) -> Contents:
+    """Count each term once, if `held` counts each of them `factor` times."""
+    if held is None or any(len(terms) != factor * len(set(terms)) for _, terms in held):
+        return held
+    return tuple((chunk, terms[::factor]) for chunk, terms in held)
+
+
 class Unpacker:
     """Finds the chunks in messages that label, stack, concatenate or serialize them. All ranks share one."""
 

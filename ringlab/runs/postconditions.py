@@ -1,7 +1,10 @@
 """What the collectives other than an all-reduce promise, and whether a run kept that promise."""
 
+import functools
+
 import numpy as np
 
+from ..trace.source import name_of
 from ..verdicts import BadInput, WrongResult
 from ..wires.dtypes import format_of, is_float
 from ._dry_run import times_counted
@@ -18,14 +21,9 @@ NEAR = 1e-3  # gossip has agreed when no rank is further from the mean than this
 
 def promise_of(function):
     """What holds when `function` has ended: "allreduce", or a key of PROMISES."""
+    if isinstance(function, functools.partial) and not hasattr(function, "postcondition"):
+        function = function.func
     return getattr(function, "postcondition", "allreduce")
-
-
-def judge_other_promise(spec, flat, probe):
-    """(words, None or WrongResult) for a function that is no all-reduce. flat: per rank what came back."""
-    if promises_mean(spec.function):
-        return judge_mean(spec.buffers, flat, unit=max(_unit(spec.dtypes.sum), _unit(spec.dtypes.wire)))
-    return _judge_part(promise_of(spec.function), probe, spec.op)
 
 
 def promises_mean(function):
@@ -36,18 +34,22 @@ def promises_mean(function):
 def check_promise(function, op):
     """BadInput when `function` does not do what `op` says: gossip averages, and nothing else."""
     if promises_mean(function) and op != "sum":
-        raise BadInput(f"{function.__name__} gives the mean by itself, and op={op!r}", "leave out op=")
+        raise BadInput(f"{name_of(function)} gives the mean by itself, and op={op!r}", "leave out op=")
 
 
-def judge_mean(buffers, flat, near=NEAR, unit=2**-53, kept=True):
+def judge_mean(buffers, flat, near=NEAR, unit=2**-53, kept=True, smallest=0.0, outputs=None):
     """(words, None or WrongResult) for gossip: per rank what it brought and what it holds; all near the same mean?
 
     near: how far off an element may be, as a share of the largest distance from its mean at the start.  unit: the unit
     roundoff of the numbers.  kept=False: something was lost for good; near is then not enough, for it gets no nearer.
+    smallest: the format's smallest positive number.  outputs: what the caller gets of `flat`, for the verdict to quote.
     """
     given, held = (np.array([np.asarray(x) * np.float64(1) for x in side]) for side in (buffers, flat))
+    if outputs is not None:  # a run reports inputs that are not finite by itself
+        spoiled = ~np.isfinite(given).all(axis=0)
+        given[:, spoiled] = held[:, spoiled] = 0
     mean = given.mean(axis=0)
-    rounding = 2 * len(given) * unit * np.abs(given).max(axis=0, initial=0)
+    rounding = 2 * len(given) * (unit * np.abs(given).max(axis=0, initial=0) + smallest)
     far = np.maximum(np.abs(given - mean).max(axis=0, initial=0), rounding / near)
     far[far == 0] = 1.0
     shares = np.abs(held - mean) / far
@@ -60,18 +62,20 @@ def judge_mean(buffers, flat, near=NEAR, unit=2**-53, kept=True):
     agree = (np.abs(held - held.mean(axis=0)) <= near * far).all()
     words = "ranks agree on a wrong mean" if agree else "ranks do not agree yet"
     where = int(np.argmax(shares[worst]))
+    if outputs is not None:
+        held[worst] = outputs[worst]
     digits = 6 if f"{held[worst][where]:.6g}" != f"{mean[where]:.6g}" else 17
     line = f"rank {worst}, element {where}: {held[worst][where]:.{digits}g}, the mean is {mean[where]:.{digits}g}"
     return words, WrongResult(line, words, rank=worst)
 
 
-def _unit(dtype):
+def unit_of(dtype):
     """The unit roundoff of numbers of this dtype; of whole numbers that of their mean."""
     part = np.empty(0, dtype).real.dtype
     return format_of(part).u if is_float(part) else 2**-53
 
 
-def _judge_part(promise, probe, op):
+def judge_part(promise, probe, op):
     """The operations that are no all-reduce, judged by whose terms their chunks hold."""
     words = PROMISES[promise].format(op=op)
     if probe is None:

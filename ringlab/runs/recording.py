@@ -138,6 +138,14 @@ def made_the_calls(probe, programs):
     return made_the_calls_of(probe, kinds, peers)
 
 
+def made_every_call(probe, programs, more=()):
+    """Whether the ranks also went on to the end of the probe's calls. more: per rank the More that was not kept."""
+    if not made_the_calls(probe, programs):
+        return False
+    counts = [len(mine) + beyond.events for mine, beyond in zip(programs, more or [More()] * len(programs))]
+    return counts == [len(mine) for mine in probe.kinds]
+
+
 def made_the_calls_of(probe, kinds, peers):
     """Whether programs, or their beginnings, made the calls that the probe foretold."""
     return probe is not None and all(

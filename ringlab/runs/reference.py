@@ -12,6 +12,7 @@ from ..algorithms.chunks import REDUCE
 from ..wires.dtypes import format_of, is_float, is_short
 
 WIDE = 0.1  # a share of sum|x| beyond which the tolerance is worth narrowing
+UNSCALED = (1.0, 1.0)
 
 
 class Reference(NamedTuple):
@@ -64,16 +65,17 @@ class Reference(NamedTuple):
         return self.spills & ~np.isfinite(mine)
 
 
-def reference(buffers, op, wire_dtype):
+def reference(buffers, op, wire_dtype, scales=UNSCALED):
     """The Reference of reducing the ranks' flat buffers, in messages of `wire_dtype`.
 
     Integers must be exact; floats may be off by `rounding_share` of sum|x|. Give complex numbers as pairs: each part is
-    a sum of its own.
+    a sum of its own. `scales` are the smallest and largest factor by which the code multiplies its terms for a while,
+    so that they underflow or overflow sooner.
     """
     dtype, narrow = buffers[0].dtype, wire_dtype != buffers[0].dtype
     if dtype.kind in "iu":
         return _of_integers(buffers, op, wire_dtype if narrow else None)
-    if op in ("max", "min") and not narrow:
+    if op in ("max", "min") and not narrow and scales == UNSCALED:
         return Reference(_reduced(buffers, op))
     wide = np.result_type(dtype, np.float64)
     total, weight = buffers[0].astype(wide), np.abs(buffers[0]).astype(np.float64)
@@ -88,10 +90,12 @@ def reference(buffers, op, wire_dtype):
             tolerance = rounding_share(1, {dtype, wire_dtype}) * np.abs(total)
         if narrow:
             tolerance += 4 * len(buffers) * forms[1].smallest
+        if scales != UNSCALED:
+            tolerance += len(buffers) * max(form.smallest for form in forms) / scales[0]
     found = Reference(total, weight, tolerance)
     if op in ("sum", "mean") and share > WIDE:
         found = found._replace(one_sign=share * (np.abs(total) == weight))
-    limit = min(form.largest for form in forms)
+    limit = min(form.largest for form in forms) / scales[1]
     if weight.max(initial=0) < limit / 2:  # not so when a number is NaN
         return found
     if op in ("max", "min"):
@@ -125,7 +129,8 @@ def _near_the_limit(found, buffers, limit, share):
         spills[where] = largest * (1 + share) >= limit / unit
         beyond[where] = np.isfinite(total) & (np.abs(total) > slack)
         found.values[where] = total * unit
-        found.tolerance[where] = np.where(np.isfinite(weight), weight * share * unit, 0)
+        before = np.nan_to_num(found.tolerance[where], posinf=0)  # which allows for underflow too
+        found.tolerance[where] = np.where(np.isfinite(weight), np.maximum(weight * share * unit, before), 0)
     return found._replace(spills=spills, beyond=beyond)
 
 

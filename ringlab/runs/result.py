@@ -85,10 +85,7 @@ class Run:
         """The number of rounds: the run's duration if every message took one unit of time."""
         if not self.trace.missing:
             return self.trace.rounds
-        counts = [len(mine) + beyond.events for mine, beyond in zip(self._programs, self._more, strict=True)]
-        if not recording.made_the_calls(self._probe, self._programs) or counts != [
-            len(mine) for mine in self._probe.kinds
-        ]:
+        if not recording.made_every_call(self._probe, self._programs, self._more):
             self.trace.need_whole()
         return self._probe.rounds
 

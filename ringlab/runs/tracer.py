@@ -30,10 +30,11 @@ from ..wires._keywords import with_keywords
 from ..wires._payload import has_envelope, payload
 from ..wires.network import ROUNDS
 from ..wires.record import EVENTS, LINE, MOVED
+from ..wires.tensors import to_numpy
 from ..wires.virtual.failure import RankFailed
 from ..wires.virtual.rounds import message_starts, rounds_of
 from ..wires.virtual.wire import VirtualWire
-from .marks import Unpacker, contents, marks
+from .marks import Unpacker, contents, marks, without_factor
 
 Function = Callable[..., Any]
 
@@ -78,6 +79,11 @@ def trace_provenance(function: Function, ranks: int, diagnose: bool = False, blo
         ended = _describe(earliest, rank)
     for tracer, value in zip(tracers, returned):
         tracer.finish(value)
+    factors = sorted({factor for tracer in tracers for factor in tracer.factors})
+    if len(factors) == 1 and factors[0] > 1 and factors[0].is_integer():
+        if all(tracer.totals and np.allclose(tracer.totals, ranks) for tracer in tracers):  # the code scales back
+            for tracer in tracers:
+                tracer.cancel(int(factors[0]))
     events = [mine[: len(tracer.messages)] for mine, tracer in zip(wire.events, tracers)]
     kinds, peers, nbytes = ([[event[i] for event in mine] for mine in events] for i in (0, 1, 3))
     starts, rounds = rounds_of(kinds, peers) if ended else (message_starts(events), max(wire.now))
@@ -91,6 +97,7 @@ def trace_provenance(function: Function, ranks: int, diagnose: bool = False, blo
         ended=ended,
         delegated=[tracer.delegated for tracer in tracers],
         totals=[tracer.totals for tracer in tracers],
+        factors=factors,
         borrowed=sorted({name for tracer in tracers for name in tracer.borrowed}),
         **fields,
     )
@@ -160,6 +167,7 @@ class _RankTracer:
         self.rewritten: list[int | None] = []
         self.pending: tuple[int, int] | None = None
         self.error: tuple[int, int, BaseException] | None = None  # round, rank, exception
+        self.factors: set[float] = set()
         self.borrowed: set[str] = set()
         self.delegated: list[int] = []
         self._sent: dict[int, list[tuple[NDArray[Any], bytes]]] = {}  # by event: each array, and what it held then
@@ -216,6 +224,13 @@ class _RankTracer:
         elif inspect.iscoroutine(value):
             value.close()  # or Python warns that nobody awaited it
 
+    def cancel(self, factor: int) -> None:
+        """Remove a whole factor from the record, where it looks as if each input were counted that often."""
+        self.messages = [[without_factor(held, factor) for held in message] for message in self.messages]
+        self.changes = [[(chunk, without_factor(held, factor)) for chunk, held in step] for step in self.changes]
+        for place, layout in self.packed.items():
+            self.packed[place] = [(without_factor(held, factor), before, after) for held, before, after in layout]
+
     def _as_rows(self, value: Any) -> list[NDArray[Any]] | None:
         if isinstance(value, (list, tuple)) and len(value) == self.rows.size > self.ranks:  # one flat list
             value = listed_numbers(value)
@@ -264,6 +279,8 @@ class _RankTracer:
             self.rewritten.append(None)
         held = [contents(part, self.ranks, self.pieces) for part in parts]
         self.moved_chunks |= any(held)
+        if sent and self.rows.dtype.kind == "f" and not self.diagnose:
+            self._note_factors(parts)
         if None in held:
             layout = self.unpacker.layout(payload(parts, self.rows.dtype), self.rank)
             self.packed[len(self.messages)] = layout
@@ -272,6 +289,13 @@ class _RankTracer:
             held = [one for one, part in zip(held, parts) if one is not None or getattr(part, "size", 1) > 1]
         self.messages.append(held)
         self.changes.append([])
+
+    def _note_factors(self, parts: list[Any]) -> None:
+        for array in map(to_numpy, parts):
+            if isinstance(array, np.ndarray) and array.dtype.kind == "f" and array.size % self.rows.shape[1] == 0:
+                factor = float(np.abs(array).max(initial=0))
+                if 0 < factor < np.inf:
+                    self.factors.add(factor)
 
     def _chunks_under(self, array: NDArray[Any]) -> range:
         if not array.size or not np.may_share_memory(array, self.rows):

@@ -1,16 +1,19 @@
 """What a message did to its receiver. A sum or a copy is reported only if every recorded element bears it out."""
 
+import functools
 from collections.abc import Mapping, Sequence
 from typing import Literal, NamedTuple
 
 import numpy as np
 
 from ..algorithms.chunks import REDUCE
+from ._messages import Program
 from ._numbers import UNKNOWN, Array, Numbers, RankNumbers, Sample, Step
 from .events import Event
 
 Action = Literal["reduce", "copy", "other"]
 TermChanges = Mapping[int, tuple[int, ...] | None]
+REORDERED = 0.01  # the largest share of sum|x| that is put down to another order of adding
 
 
 class Arrival(NamedTuple):
@@ -24,8 +27,10 @@ class Arrival(NamedTuple):
     loss: str  # how a sum differs from the exact one, if it does
 
 
-def arrival_of(numbers: Numbers, event: Event, place: int, changes: TermChanges, op: str) -> Arrival | None:
-    """Describe the receive at `place` in its rank's program. Return None if it cannot be matched with any chunks."""
+def arrival_of(numbers: Numbers, program: Program, place: int, op: str) -> Arrival | None:
+    """Describe the receive at `place` in a rank's program. Return None if it cannot be matched with any chunks."""
+    event, changed_terms = program[place]
+    changes = dict(changed_terms)
     record, sizes = numbers.ranks[event.rank], numbers.sizes
     step = record.steps[place]
     message = carried(numbers, event, step)
@@ -42,7 +47,8 @@ def arrival_of(numbers: Numbers, event: Event, place: int, changes: TermChanges,
     known = min(len(sample.head) for sample in samples)
     if before.size and not known:
         if _returns_after(record, place) and not _equal(after.head, message[0].head):
-            return unexplained._replace(after=Sample(UNKNOWN, after.size))
+            sums = [_final_sum(record, program, chunk, op) for chunk in chunks]
+            return unexplained._replace(after=_joined(sums, lengths))
         return unexplained
 
     old, came, new = (sample.head[:known] for sample in samples)
@@ -99,6 +105,32 @@ def _destination(event: Event, step: Step, changes: TermChanges, size: int, size
 def _returns_after(record: RankNumbers, place: int) -> bool:
     """Whether this is a rank's last event. The values after it include all that the code does before it returns."""
     return place + 1 == len(record.steps) and any(chunk.size for chunk in record.output)
+
+
+def _final_sum(record: RankNumbers, program: Program, chunk: int, op: str) -> Array:
+    """A rank's last value of a chunk, if that is its previous known value plus every message since. Else UNKNOWN."""
+    terms = [record.start[chunk]]
+    for place, ((event, _), step) in enumerate(zip(program, record.steps)):
+        if event.kind == "recv" and chunk in event.chunks:
+            terms.append(step.parts.get(chunk, UNKNOWN))
+        if place + 1 < len(record.steps) and step.changes.get(chunk, UNKNOWN).size:
+            terms = [step.changes[chunk]]
+    final = _held(record, chunk, len(record.steps))
+    known = min(map(len, [final, *terms]))
+    if not known or len(terms) == 1 or op not in REDUCE:
+        return UNKNOWN
+    final, terms = final[:known], [_cast(term[:known], final) for term in terms]
+    with np.errstate(all="ignore"):
+        total = functools.reduce(REDUCE[op], terms)
+        if _equal(total, final):
+            return final
+        if final.dtype.kind in "iu":
+            return UNKNOWN
+        share = min(len(terms) * float(np.spacing(np.ones(1, final.real.dtype))[0]), REORDERED)
+        weight = sum(np.abs(_wide(term)) for term in terms)
+        if (np.abs(_wide(total) - _wide(final)) <= share * weight).all():
+            return final
+    return UNKNOWN
 
 
 def _held(record: RankNumbers, chunk: int, events: int) -> Array:

@@ -34,18 +34,30 @@ class Outputs(Enum):
 
 
 class Loss(Enum):
-    """What the number formats did to the values."""
+    """What the number formats, or an inexact method, did to the values."""
 
     NONE = "none"
     ROUNDING = "rounding"
     OVERFLOW = "overflow"
     OVERFLOW_BY_ORDER = "overflow by order"  # the exact sum fits, but a partial sum did not
     CUT = "cut"  # a partial sum of integers did not fit the messages
+    WRAPPED = "wrapped"  # the sum of integers did not fit their dtype
+    APPROXIMATION = "approximation"  # by compression, by gossip, or in a copy
+
+
+# ringlab 0.9 refuses a `loss` that it does not know, so these are saved as `cause`, beside the nearest that it knows.
+SAVED_AS = {Loss.WRAPPED: Loss.CUT, Loss.APPROXIMATION: Loss.ROUNDING}
+SPOILED = {
+    Loss.OVERFLOW: OVERFLOWED,
+    Loss.OVERFLOW_BY_ORDER: OVERFLOWED,
+    Loss.CUT: "a partial sum did not fit the messages",
+    Loss.WRAPPED: "the sum wrapped around",
+}
 
 
 @dataclass(frozen=True)
 class Assessment:
-    """The result of one run. `error` is its typical error, which is measured only in formats of 16 bits or fewer."""
+    """The result of one run. `error` is its typical error if views state it: in 16 bits or fewer, or if inexact."""
 
     code: Code = Code.UNKNOWN
     outputs: Outputs = Outputs.RIGHT
@@ -53,6 +65,7 @@ class Assessment:
     error: float | None = None
     ranks_agree: bool = True
     measured: float = field(default=math.nan, compare=False)  # `Run.error`, which is not saved
+    averages: bool = False  # whether the collective promises the mean by itself, as gossip does
 
     @property
     def overflowed(self) -> bool:
@@ -72,6 +85,21 @@ class Assessment:
         """Whether the run shows that the algorithm is wrong."""
         return self.wrong_result or self.hidden_mistake
 
+    def held(self, op: str) -> str:
+        """Name what the ranks hold, as in "a rounded sum", unless the run `failed` or its loss is among `SPOILED`."""
+        if self.outputs is Outputs.UNDECIDED:
+            return "an unconfirmed result"
+        if self.loss is Loss.APPROXIMATION:
+            return f"an approximate {self._goal(op)}"
+        if self.loss is Loss.ROUNDING:
+            return f"a rounded {self._goal(op)}"
+        return f"the {self._goal(op)}"
+
+    def _goal(self, op: str) -> str:
+        if self.averages:
+            return "mean"
+        return op
+
     def note(self, op: str) -> str:
         """Return a closing sentence for a table or a caption, or "" if the ranks hold the result, perhaps rounded."""
         if self.overflowed:
@@ -81,7 +109,13 @@ class Assessment:
         if self.outputs is Outputs.MEAN:
             return "The ranks return the mean, not the sum."
         if self.outputs is Outputs.WRONG:
-            return f"The result is not the {op}."
+            return f"The result is not the {self._goal(op)}."
+        if self.loss in SPOILED:
+            return f"{SPOILED[self.loss].capitalize()}."
+        if self.loss is Loss.APPROXIMATION:
+            if self.outputs is Outputs.UNDECIDED:
+                return "This run cannot tell compression from a mistake, so use rl.check."
+            return "The result is approximate."
         if self.outputs is Outputs.UNDECIDED:
             return f"This run {USE_CHECK}."
         return ""
@@ -91,7 +125,7 @@ class Assessment:
         if not self.error:
             return ""
         if math.isinf(self.error):
-            return f"but the exact {op} is 0"
+            return f"but the exact {self._goal(op)} is 0"
         text = f"typical error {percent(self.error)}"
         if not self.ranks_agree:
             text += " on the worst rank"
@@ -103,6 +137,10 @@ class Assessment:
             return {}
         kinds = {"code": self.code.value, "outputs": self.outputs.value, "loss": self.loss.value}
         data: dict[str, Any] = {"assessment": kinds | {"error": self.error, "ranks_agree": self.ranks_agree}}
+        if self.loss in SAVED_AS:
+            data["assessment"] |= {"loss": SAVED_AS[self.loss].value, "cause": self.loss.value}
+        if self.averages:
+            data["assessment"]["averages"] = True
         if self.hidden_mistake:
             data["hidden_mistake"] = True
         return data
@@ -121,8 +159,8 @@ class Assessment:
             error = saved["error"]
             if error is not None:
                 error = float(error)
-            kinds = Code(saved["code"]), Outputs(saved["outputs"]), Loss(saved["loss"])
-            return cls(*kinds, error, bool(saved["ranks_agree"]))
+            kinds = Code(saved["code"]), Outputs(saved["outputs"]), Loss(saved.get("cause", saved["loss"]))
+            return cls(*kinds, error, bool(saved["ranks_agree"]), averages=bool(saved.get("averages")))
         except (KeyError, TypeError, ValueError, OverflowError):
             raise BadInput("this is not a valid trace: its assessment is damaged") from None
 

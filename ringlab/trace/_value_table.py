@@ -85,10 +85,11 @@ class ValueTable:
             event, _ = self._programs[message.source][message.sent]
             return _Line(route, self._label(event), f"{self._bare(event, sent)}  (not received)")
 
-        event, changes = self._programs[message.target][message.received]
+        program = self._programs[message.target]
+        event, _ = program[message.received]
         label, arrival = self._label(event), None
         if self._numbers and received:
-            arrival = arrival_of(self._numbers, event, message.received, dict(changes), self._op)
+            arrival = arrival_of(self._numbers, program, message.received, self._op)
         if arrival is None:
             if received:
                 self._used.add("bare")

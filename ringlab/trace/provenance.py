@@ -36,6 +36,8 @@ class Provenance:
     delegated: list[list[int]] = field(default_factory=list)  # the events that a `borrowed` algorithm made
     # The sum of the coefficients in each returned chunk, such as P in a sum and 1 in a mean. Always filled in.
     totals: list[list[float]] = field(default_factory=list)
+    # The distinct largest coefficients of the arrays that were sent: only 1 unless the code scales or repeats inputs.
+    factors: list[float] = field(default_factory=list)
 
     def layout(self, rank: int, place: int) -> list[tuple[Contents, int, int]]:
         """For each array in a message: its contents, and the numbers of other elements before and after them."""

@@ -1488,7 +1488,7 @@ BUGS = [
     Bug(
         "replicas that differ pass for rounding beside a large number",
         "runs/compressed.py",
-        "(not alike and adds_alike(function, ranks))",
+        "(not alike and adds_alike(spec.function, ranks))",
         "False",
         "runs/test_compressed.py::test_small_numbers_beside_a_large_one_must_be_the_same_too",
     ),
@@ -2080,6 +2080,35 @@ BUGS = [
         "shift.clip(self._format.smallest_normal, ",
         "shift.clip(0, ",
         "numerics/test_typical_error.py::test_every_sum_has_the_bits_of_the_formats_own_addition",
+    ),
+    # what a run says about its result
+    Bug(
+        "any wrap is trusted",
+        "runs/_assess.py",
+        'isinstance(wrap, Placed) or hasattr(wrap, "check")',
+        "True",
+        "runs/test_views_agree.py::test_the_dry_run_does_not_confirm_what_ran_differently",
+    ),
+    Bug(
+        "the dry run confirms code that made other calls",
+        "runs/_assess.py",
+        "made_every_call(probe, outcome.programs, outcome.more)",
+        "True",
+        "runs/test_views_agree.py::test_the_dry_run_does_not_confirm_what_ran_differently",
+    ),
+    Bug(
+        "a ring that never adds holds the mean",
+        "runs/_assess.py",
+        " or findings.incomplete",
+        "",
+        "runs/test_views_agree.py::test_copies_of_equal_inputs_are_not_called_the_mean",
+    ),
+    Bug(
+        "a large ring's trace forgets its verdict",
+        "runs/_ring_trace.py",
+        "recorded, wrong,",
+        'recorded, "",',
+        "runs/test_views_agree.py::test_a_large_ring_keeps_its_verdict_in_the_trace",
     ),
     # nbval outside the clone; the explorer in the web book
     Bug(

@@ -201,9 +201,9 @@ def test_large_finite_inputs_are_no_infinity():
 
 
 def test_float32_and_float64_overflow_too():
-    with pytest.warns(Overflow, match="float32 .*accumulate='float64'"):
+    with pytest.warns(Overflow, match="float32 .*give float64 inputs"):
         rl.run("ring", [np.full(4, 3e38, np.float32)] * 2)
-    with pytest.warns(Overflow, match="float64 .*accumulate='longdouble'"):
+    with pytest.warns(Overflow, match="float64 .*give longdouble inputs"):
         rl.run("ring", [np.full(4, 1.7e308)] * 2)
 
 

@@ -101,7 +101,10 @@ def check(name, ranks, form, kind, op="sum", where="accumulate", seed=0):
         assert error == 0, case
     if ranks <= 8:
         caption = last_caption(run.trace)
-        assert (f"holds the {op}." in caption) == (claims and not printed and name != "always adds"), (case, caption)
+        assert (f"holds the {op}." in caption) == (claims and "round" not in said and name != "always adds"), (
+            case,
+            caption,
+        )
         assert run.trace.table(values=True).endswith("overflowed.") == (not finite), case
 
 

@@ -178,7 +178,7 @@ def test_short_floats_are_judged_as_they_come_back():
     ("inputs", "method", "said"),
     [
         ([[0, 0, 0, 4e4], [0, 0, 0, 0]], compression.random_k(1, unbiased=True), None),
-        ([[0, 0, 0, 4e4]] * 2, compression.top_k(1), r"ends with inf in c1 \(element 3\)\nthe sum is too large"),
+        ([[0, 0, 0, 4e4]] * 2, compression.top_k(1), None),
         (
             [[0, 0, 0, 4e4], [0, 0, 0, 0]],
             compression.own(lambda x: x, lambda m: 2 * m),
@@ -288,5 +288,4 @@ def test_ways_that_do_not_go_into_a_run_are_told(wraps, said):
 def test_sums_that_are_too_large_are_told_by_the_run_alone():
     with pytest.warns(NumberWarning, match="overflow"):
         run = rl.run("ring", [x * 8e307 for x in gradients(4, 40, float)], wire="virtual", wraps=[compression.int8()])
-    assert isinstance(run.verdict, WrongResult)
-    assert "with NaN or infinity" in repr(run)
+    assert run.verdict is None and "overflowed" in repr(run)

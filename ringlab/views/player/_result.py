@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from ...trace._assessment import OVERFLOWED, Outputs
+from ...trace._assessment import SPOILED, Loss, Outputs
 from ...trace.trace import Trace
 
 
@@ -12,17 +12,21 @@ def with_result(trace: Trace, fields: dict[str, Any]) -> dict[str, Any]:
     ending = [fields.get("numbers", {}).get("end", "")]
     if trace._wrong:
         fields["wrong"] = trace._wrong
-    elif found.overflowed:
-        fields["wrong"] = OVERFLOWED
-    elif found.outputs is Outputs.UNDECIDED:
-        fields["held"] = "an unconfirmed result"
-    elif found.error:
-        fields["held"] = f"a rounded {trace.op}"
+    elif found.loss in SPOILED:
+        fields["wrong"] = SPOILED[found.loss]
+    elif found.held(trace.op) != f"the {trace.op}":
+        fields["held"] = found.held(trace.op)
 
     if "wrong" not in fields:
-        ending += [_error_sentence(trace), found.note(trace.op)]
+        ending.append(_error_sentence(trace))
+        if found.outputs is Outputs.UNDECIDED or not found.error:
+            ending.append(found.note(trace.op))
+        if found.loss is Loss.ROUNDING and not found.error and trace.provenance and not _ends_complete(trace):
+            ending.append("The result is rounded.")
     elif found.hidden_mistake or _ends_unknown(trace):  # otherwise the contents of the chunks tell the story
         ending = [found.note(trace.op)]
+    elif not trace._wrong and not _ends_complete(trace):  # the caption would only count the complete chunks
+        ending.append(found.note(trace.op))
     if any(ending):
         fields.setdefault("numbers", {})["end"] = " ".join(filter(None, ending))
     return fields
@@ -33,6 +37,11 @@ def _ends_unknown(trace: Trace) -> bool:
     if not trace.provenance:
         return True
     return bool(trace._has_unknown) and any(None in held for held in trace.holds(trace.rounds - 1))
+
+
+def _ends_complete(trace: Trace) -> bool:
+    everyone = list(range(trace.ranks))
+    return all(sorted(terms or ()) == everyone for held in trace.holds(trace.rounds - 1) for terms in held)
 
 
 def _error_sentence(trace: Trace) -> str:
