@@ -51,6 +51,9 @@ class _Recorder:
     def add(self, kind, peers, values, nbytes):
         """Record a message of each rank, and the buffers before it."""
         self._buffers.append(self._live.tobytes())
+        if isinstance(nbytes, np.ndarray):
+            nbytes = nbytes[: self._ranks].copy()
+        peers = peers[: self._ranks].copy()
         self._messages.append((kind, peers, values[: self._ranks, : self._head].tobytes(), nbytes))
 
     def finish(self):
@@ -155,7 +158,7 @@ class Steps(Sequence):
         self._messages.append((values, nbytes, end))
         if self.recorder:
             self.recorder.add(SENT, peers, values, nbytes)
-        self._steps.append((SEND, peers, sys._getframe(1).f_lineno, nbytes, start, end))
+        self._keep(SEND, peers, sys._getframe(1).f_lineno, nbytes, start, end)
         if self._on_progress is not None:
             self._on_progress(len(self._steps) // 2 * self.ranks)
 
@@ -164,11 +167,19 @@ class Steps(Sequence):
         values, nbytes, ends = self._messages.popleft()
         since, nbytes = self.time, _of(nbytes, peers)
         self.time = _later(_of(ends, peers), since)
-        self._steps.append((RECV, peers, sys._getframe(1).f_lineno, nbytes, since, self.time))
+        self._keep(RECV, peers, sys._getframe(1).f_lineno, nbytes, since, self.time)
         values = values[peers]
         if self.recorder:
             self.recorder.add(RECEIVED, peers, values, nbytes)
         return values
+
+    def _keep(self, kind, peers, line, nbytes, start, end):
+        """Store a step compactly: a ring has 4(P - 1) of them, and each array has P elements."""
+        if len(self._steps) > 1 and np.array_equal(peers, self._steps[-2][1]):
+            peers = self._steps[-2][1]
+        if isinstance(nbytes, np.ndarray):
+            nbytes = nbytes.astype(np.min_scalar_type(nbytes.max()))
+        self._steps.append((kind, peers, line, nbytes, start, end))
 
     def spend(self, nbytes):
         """Every rank adds so many bytes."""
@@ -180,6 +191,8 @@ class Steps(Sequence):
             if nbytes not in self._costs:
                 self._costs[nbytes] = self._network.seconds(0, 1, nbytes)
             return self._costs[nbytes]
+        if not self._network.beta:  # all ranks then share one time
+            return self._cost(0)
         sizes, which = np.unique(nbytes, return_inverse=True)
         return np.array([self._cost(size) for size in sizes.tolist()])[which]
 
@@ -205,9 +218,10 @@ class Steps(Sequence):
 
     def counted(self):
         """(bytes sent, bytes received, sends), each per rank."""
-        sent, received = (
-            self._column(sum((step[3] for step in self._steps if step[0] == kind), start=0)) for kind in (SEND, RECV)
-        )
+        totals = {SEND: np.int64(0), RECV: np.int64(0)}  # the sizes are stored in narrower types
+        for kind, _, _, nbytes, _, _ in self._steps:
+            totals[kind] = totals[kind] + nbytes
+        sent, received = (np.full(self.ranks, totals[kind], np.int64).tolist() for kind in (SEND, RECV))
         return tuple(sent), tuple(received), (sum(step[0] == SEND for step in self._steps),) * self.ranks
 
     def _column(self, values):

@@ -22,10 +22,15 @@ from ..trace import source
 from ..verdicts import Deadlock, Interrupted
 from ..verdicts.locations import decode
 from ..verdicts.waits import Wait
+from ..wires.record import MOVED
 from ..wires.virtual.failure import RankFailed
 from . import in_step
+from .probe import MAX_RANKS
+from .recording import with_progress
 from .simulate import simulate
 from .warm import single_world
+
+STEPS_PER_MESSAGE = 5  # that a simulation reports: before and after the send and the receive, and a change of rank
 
 
 def run_virtual(function, buffers, network, probe, limits, wraps=(), world=None, logs=None, **options):
@@ -39,7 +44,10 @@ def run_virtual(function, buffers, network, probe, limits, wraps=(), world=None,
         return _run_here(function, [buffer.copy() for buffer in buffers], network, story, options | {"logs": logs})
     shipped = ship((function, network, tuple(wraps)), ("the function", "the network", "wrapper"))
     command = alone(play_virtual, shipped, buffers=buffers, starts=probe and probe.starts, **options)
-    supervisor = Supervisor(world or single_world(), 1, limits, story, virtual=len(buffers))
+    ranks, free_steps = len(buffers), 0
+    if ranks > MAX_RANKS:  # no dry run has counted the messages, so allow for those of a ring in each direction
+        free_steps = STEPS_PER_MESSAGE * 4 * ranks**2
+    supervisor = Supervisor(world or single_world(), 1, limits, story, virtual=ranks, free_steps=free_steps)
     return _there(supervisor, command, logs)
 
 
@@ -55,7 +63,7 @@ def _there(supervisor, command, labels=None):
         raise verdict
     heard.warn()
     returned, packed, seconds = reply["value"]
-    return returned, [unpack(program) for program in packed], seconds
+    return returned, [unpack(program) for program in with_progress(packed, "reading the events", "ranks")], seconds
 
 
 def play_virtual(call, block):
@@ -78,8 +86,16 @@ def _packed(block, simulation, *args, **options):
     try:
         returned, virtual = simulation(*args, watch=noting(block), **options)
     except (RankFailed, Deadlock) as error:  # told as a value: nothing is wrong with this process
-        return {"failed": describe_exception(error), "programs": [pack(program) for program in error.programs]}
-    return returned, [pack(program) for program in virtual.events], max(virtual.now)
+        return {"failed": describe_exception(error), "programs": _pack_all(error.programs, block)}
+    return returned, _pack_all(map(virtual.events_of, range(virtual.ranks)), block), max(virtual.now)
+
+
+def _pack_all(programs, block):
+    packed = []
+    for program in programs:
+        packed.append(pack(program))
+        block.state[MOVED] += 1  # millions of events take so long that silence would count as a stall
+    return packed
 
 
 def _run_here(function, buffers, network, story, options):

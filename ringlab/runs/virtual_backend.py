@@ -4,10 +4,13 @@ from contextlib import ExitStack
 
 from ..ranks.backend import Backend, Links
 from ..trace.provenance import Provenance
-from ..verdicts import RinglabError
+from ..verdicts import NoResource, RinglabError
 from ..wires.network import of
+from .probe import MAX_RANKS
 from .sandbox import run_virtual
 from .spec import Outcome, RunSpec
+
+CHUNK_BYTES = 128  # about what the simulator needs for each chunk of each rank, besides its elements
 
 
 def _execute(spec: RunSpec, probe: Provenance | None) -> Outcome:
@@ -19,10 +22,23 @@ def _execute(spec: RunSpec, probe: Provenance | None) -> Outcome:
         returned, programs, seconds = run_virtual(
             spec.function, spec.buffers, network, probe, spec.limits, spec.wraps, **options
         )
+    except MemoryError:
+        raise NoResource(
+            f"this process has no memory left for {spec.ranks} simulated ranks", _less_memory(spec)
+        ) from None
     except RinglabError as error:
+        kind, _ = vars(error).get("_exception", ("", ""))
+        if kind.endswith("MemoryError") and spec.ranks > MAX_RANKS:
+            error.lines = (*error.lines, _less_memory(spec))
         vars(error)["_value_logs"] = logs
         raise
     return Outcome(returned, programs, seconds, logs=logs)
+
+
+def _less_memory(spec: RunSpec) -> str:
+    if spec.buffers[0].nbytes < CHUNK_BYTES * spec.ranks:
+        return "use fewer ranks: a simulation's memory grows with the square of their number"
+    return "use smaller arrays or fewer ranks"
 
 
 class Virtual(Backend):

@@ -154,6 +154,8 @@ def base(array):
 
 
 def _is_arrays(value):
+    if value.__class__ is list and set(map(type, value)) == ARRAYS:  # much faster for a list of many chunks
+        return True
     return isinstance(value, list) and bool(value) and all(isinstance(part, np.ndarray) for part in value)
 
 

@@ -40,10 +40,12 @@ class Supervisor:
 
     limits: Limits, or the timeout in seconds from which they follow.  story: what the probe foretold
     (`reports.Story`), to name rounds and chunks.  quiet: do not show what ranks print.  virtual: how many ranks the one
-    process plays, when it plays all of them.  bar: show one when the call takes long.
+    process plays, when it plays all of them.  bar: show one when the call takes long.  free_steps: how many steps
+    such a process may take before the default deadline applies.
     """
 
-    def __init__(self, world: FailurePolicy, ranks, limits, story=None, quiet=False, virtual=0, bar=True):
+    def __init__(self, world: FailurePolicy, ranks, limits, story=None, quiet=False, virtual=0, bar=True, free_steps=0):
+        self._free_steps = free_steps
         self.world = world
         self._limits = limits if isinstance(limits, Limits) else Limits.of(limits)
         self.timeout, self.deadline = self._limits.silence, self._limits.whole
@@ -271,6 +273,8 @@ class Supervisor:
 
     def _goes_round(self):
         """Whether ranks still make events, and more of them than the probe foretold; the silent are for others here."""
+        if self._free_steps and self._steps() - self._bar_start <= self._free_steps:
+            return False
         made, foretold = sum(block.state[EVENTS] for block in self.blocks), self.story.events
         shortest = min(map(self._silence.of, self.members))
         return shortest < self._limit and (foretold is None or made > foretold)

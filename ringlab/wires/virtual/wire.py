@@ -55,6 +55,10 @@ class VirtualWire:
         """Per rank its events as (kind, peer, line, nbytes, start, end) in program order."""
         return [events_of(log) for log in self._logs]
 
+    def events_of(self, rank):
+        """The same for one rank."""
+        return events_of(self._logs[rank])
+
     def run(self, programs):
         """The list of what `programs[rank](send, recv)` returned.
 
