@@ -152,8 +152,8 @@ FIGURE_NAMES = {
     "show": 'display(figure) in a notebook, or figure.save("name.html") in a script',
 }
 CHART_NAMES = FIGURE_NAMES | {
-    "to_plotly plotly fig figure to_dict update_layout update_traces update_xaxes update_yaxes add_trace add_scatter": (
-        "plotly.graph_objects.Figure(chart.data, chart.layout) for a Plotly figure"
+    "plotly fig figure to_dict update_layout update_traces update_xaxes update_yaxes add_trace add_scatter": (
+        "to_plotly() for a Plotly figure"
     ),
 }
 

@@ -14,6 +14,11 @@ def micro_sign(text: str) -> str:
     return re.sub(r"(?<=\d )us\b|(?<=\()us(?=\))", "µs", text)
 
 
+def literal(text: object) -> str:
+    """Escape text so that Plotly shows it as typed."""
+    return escape(str(text), quote=False).replace("$", "&#36;")
+
+
 def titled(title: object, default: str) -> str:
     """Return the caller's title if there is one. Unless it has its own subtitle, the default's last line is that.
 

@@ -83,6 +83,12 @@ def test_a_figure_saves_with_its_text_and_converts(name, tmp_path):
         assert root.findtext(f"{SVG}text") == TITLE
     if name in CHARTS:
         assert len(go.Figure(figure.data, figure.layout).data) == len(figure.data)
+        before = repr((figure.data, figure.layout))
+        converted = figure.to_plotly().update_layout(title="Mine").add_scatter(y=[1])
+        assert type(converted) is go.Figure and converted.layout.dragmode is not False
+        for axis in (*converted.select_xaxes(), *converted.select_yaxes()):
+            assert not axis.fixedrange and not (axis.type == "log" and axis.tickvals)
+        assert repr((figure.data, figure.layout)) == before
 
 
 @pytest.mark.parametrize("ranks", [2, 8, 16, 40])

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from html import escape
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
@@ -14,20 +14,28 @@ from ..saving import Saveable
 from ..scenes.animation import Animation, Data, scene_figure
 from ..scenes.cost_chart import COLOURS, SWEEP, Chart
 from ..scenes.cost_rounds import MAX_RANKS, MAX_ROWS, rounds_scene
+from ..scenes.scene import Words
 from ..scenes.svg import svg_of
+from ._cost_charts import curves_chart, rounds_chart
 from .cost_model import CostModel
 from .figures import Figure, micro_sign
+
+if TYPE_CHECKING:
+    import plotly.graph_objects as go
 
 VIEWS = {"rounds": "Rounds", "curves": "Curves", "compare": "Comparison"}
 RINGS = (2, 4, 6, 8, 10, 12)  # evenly spaced, so that linear growth looks linear
 
 
 class CostPanel(Animation, Figure):
-    """What `curves` returns: one of `VIEWS`, or all that apply. `data` and `layout` hold the curves for Plotly."""
+    """What `curves` returns: one of `VIEWS`, or all that apply. `data` and `layout` hold a plain chart of it."""
 
     _CLASS, _MOUNT = "ringlab-cost", "curves.mountCurves"
 
-    def __init__(self, figure: Figure, model: CostModel, view: str | None = None, ranks: Sequence[int] = ()) -> None:
+    def __init__(
+        self, figure: Figure, model: CostModel, view: str | None = None, ranks: Sequence[int] = (), note: str = ""
+    ) -> None:
+        self._note = note
         self.text, self.data, self.layout, self.model = figure.text, figure.data, figure.layout, model
         offered = {"rounds": model.schedules[0].name == "ring", "curves": True, "compare": len(model.schedules) > 1}
         if view == "rounds" and not offered[view]:
@@ -41,7 +49,23 @@ class CostPanel(Animation, Figure):
         self._chart = None if view == "rounds" else Chart(model, view == "compare")
         self._scene = self._chart.scene(self._chart.opens) if self._chart else rounds_scene(model, self._rings)
         if view in ("rounds", "compare"):
-            self.text = self._scene.description.replace("µ", "u")
+            self.text = f"{self._scene.description} {note}".strip().replace("µ", "u")
+            plain = self._plain_chart()
+            self.data, self.layout = plain.data, plain.layout
+
+    def _plain_chart(self) -> Figure:
+        if self._chart:
+            return curves_chart(self._chart, self._note)
+        return rounds_chart(self.model, self._rings, self._scene.title, self._note)
+
+    def to_plotly(self) -> go.Figure:
+        """Return the numbers of the view that opens first as an ordinary Plotly figure. Times are in seconds."""
+        return self._plain_chart().to_plotly()
+
+    def _repr_html_(self) -> str:
+        if self._note:
+            return f"<p>{escape(self._note)}</p>{super()._repr_html_()}"
+        return super()._repr_html_()
 
     def _figure(self, view: str) -> Data:
         if view == "rounds":
@@ -68,6 +92,9 @@ class CostPanel(Animation, Figure):
 
     def _svg_at(self, seconds: float) -> str:
         scene = self._chart.scene(self._chart.stop_at(seconds)) if self._chart else self._scene
+        if self._note:
+            on_slide = self._note.partition(". ")[0]  # a slide has room for one line
+            scene = replace(scene, subtitle=_with_note(scene.subtitle, self._note), key=on_slide)
         return svg_of(scene, seconds, self._slide)
 
     _ipython_display_ = None  # type: ignore[assignment]  # unlike a Plotly chart, it needs only one output
@@ -82,6 +109,12 @@ class _PlainChart(Figure):
     def _for_slide(self) -> Saveable:
         cause = "only a time that is a latency term plus a bandwidth term can be drawn for a slide"
         raise BadInput(cause, "leave out slide=, or use a ring of 2 ranks or more with positive alpha, beta and nbytes")
+
+
+def _with_note(words: Words, note: str) -> Words:
+    if isinstance(words, str):
+        return f"{words} {note}"
+    return [*words, f" {note}"]
 
 
 def _rings(ranks: Sequence[int], strict: bool) -> Sequence[int]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import functools
 import itertools
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
@@ -17,6 +17,7 @@ from ...numerics.additions import Array
 from ...runs.arguments import resolve
 from ...runs.probe import MAX_RANKS, pieces_of
 from ...verdicts import BadInput, given
+from ...verdicts._spellings import CHART_NAMES, suggests
 from ...verdicts.door import door
 from ...wires.dtypes import short_name
 from ..scenes.animation import Animation, Data, Menu, scene_figure
@@ -25,6 +26,9 @@ from ..scenes.drift_spread import PAIRS, spread_scenes
 from ..scenes.drift_sums import FORMATS, Sums, Traced, in_format, traced
 from ..scenes.drift_ticks import ticks_scene
 from ..scenes.scene import Scene
+
+if TYPE_CHECKING:
+    import plotly.graph_objects as go
 
 VIEWS = {"rounding": "Why it drifts", "spread": "How far", "order": "Order of additions"}
 RANKS, ALGORITHMS = (4, 8, 16, 32, 64), ("tree", "hierarchical", "star")  # what the menus offer
@@ -66,7 +70,7 @@ def show_drift(
     Returns
     -------
     A figure
-        It displays itself in a notebook, prints as a table of errors, and has `save`, as a `Player` does.
+        It displays itself in a notebook, prints as a table of errors, and has `save` and `to_plotly`.
 
     Raises
     ------
@@ -139,6 +143,7 @@ def _is_zero_sum(values: Array) -> bool:
     return not in_format(values, "fp32").astype(np.float64).sum(axis=0).any()
 
 
+@suggests(CHART_NAMES)
 class DriftPlayer(Animation):
     """What `show_drift` returns: figures for a notebook or for `save`, and a table of the final errors as text.
 
@@ -254,6 +259,21 @@ class DriftPlayer(Animation):
             Menu("data", list(self._data)),
             Menu("format", [pair[0] for pair in self._pairs]),
         )
+
+    def to_plotly(self) -> go.Figure:
+        """Return the numbers of the view that opens first as an ordinary Plotly figure."""
+        from ._drift_charts import order_chart, rounding_chart, spread_chart
+
+        view, name, finding = self._views[self._first], self._own[0], self._scene.title
+        if view == "order":
+            pair = [self._sums(one, self._order_ranks, name, self._form) for one in (self._ring, self._others[0])]
+            return order_chart(finding, pair).to_plotly()
+        pair = [self._sums(self._ring, self._ranks, name, form) for form in self._pairs[0]]
+        if view == "spread":
+            return spread_chart(finding, pair).to_plotly()
+        if self._form == "fp32":  # the coarser format comes first
+            pair.reverse()
+        return rounding_chart(finding, pair).to_plotly()
 
     def script_data(self) -> Data:
         """The second argument of `mountScene` in `scenes/scene.js`."""

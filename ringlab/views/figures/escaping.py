@@ -3,17 +3,13 @@
 from __future__ import annotations
 
 import re
-from html import escape
 from typing import Any
+
+from .._heading import literal as literal
 
 SPECIAL = re.compile(r"[<>$]|&(?!amp;|lt;|gt;|#36;|#x27;|quot;)")  # what `literal` has not escaped already
 SINGLE_LINE = ("name", "x", "y", "categoryarray", "label", "prefix")
 MULTILINE = ("text", "hovertext", "ticktext")  # figures join lines with <br> here
-
-
-def literal(text: object) -> str:
-    """Escape text so that Plotly shows it as typed."""
-    return escape(str(text), quote=False).replace("$", "&#36;")
 
 
 def escape_labels(data: list[dict[str, Any]], layout: dict[str, Any]) -> None:

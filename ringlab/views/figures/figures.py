@@ -14,6 +14,7 @@ import inspect
 import math
 import traceback
 from html import escape, unescape
+from typing import TYPE_CHECKING
 
 from ...trace.trace import run_of
 from ...verdicts import given
@@ -34,6 +35,9 @@ from .panels import TURNS
 from .picture import heading, picture
 from .series import looks
 
+if TYPE_CHECKING:
+    import plotly.graph_objects as go
+
 MIME = "application/vnd.plotly.v1+json"
 INK = GREY  # 4.3 to 1 on white and on JupyterLab's dark page: no grey does better on both
 FAINT = "rgba(125,125,133,0.3)"
@@ -48,11 +52,12 @@ def painted(colour, shape):
 
 @suggests(CHART_NAMES)
 class Figure(Static):
-    """A plotly figure as plain data, the same as a still picture, and as text.
+    """A chart. It displays itself in a notebook, and prints as text.
 
-    Its title, legend and axes stand below each other, however narrow the notebook is. `save(path)` writes it to a
-    file, and `plotly.graph_objects.Figure(chart.data, chart.layout)` makes a Plotly figure of it.
+    `save(path)` writes it to a file, and `to_plotly()` makes a Plotly figure of it.
     """
+
+    _fitted: tuple[str, ...] = ()  # the axes whose range is only fitted to the data
 
     def __init__(self, text, data, layout):
         self.text, self.data, self.layout = text, data, layout
@@ -63,6 +68,12 @@ class Figure(Static):
         # From the container's top and not from the axes': plotly then makes room for as many rows as the legend has.
         layout["legend"] = {**LEGEND, "y": round(1 - top / layout["height"], 4)}
         layout["margin"]["t"] = top + 10
+
+    def to_plotly(self) -> "go.Figure":
+        """Return the chart as an ordinary Plotly figure, with zoom, hover and automatic ticks."""
+        from ._to_plotly import converted
+
+        return converted(self.data, self.layout, self._fitted)
 
     def _svg_at(self, seconds):
         return described(picture(self.data, self.layout), self.in_words())
@@ -294,7 +305,7 @@ def link_map(run, nbytes=None):
     return Figure("\n".join(lines), [heat], look)
 
 
-def winners_map(grid, ranks, sizes, names, text, head=None):
+def winners_map(grid, ranks, sizes, names, text, head=None, note=""):
     """Who is fastest: `grid[size][ranks]` is an index into `names`; `text` says the same for some numbers of ranks."""
     count = len(names)
     colours = ["#c9c9d0" if name.startswith("tie") else look.fill for name, look in zip(names, looks(names))]
@@ -311,6 +322,9 @@ def winners_map(grid, ranks, sizes, names, text, head=None):
         "hovertemplate": "%{x} ranks, %{y:.3s}B<extra></extra>",
     }
     head = titled(head, "The fastest all-reduce algorithm, by the cost model")
+    if note:
+        head += f"\n{note}"
+        text += f"\n{note}"
     look = layout(head, title("ranks (P)"), log("each rank's buffer (S)", "B"))
     look["annotations"] = _names_on_the_map(grid, ranks, sizes, names)
     look["xaxis"]["showgrid"] = False

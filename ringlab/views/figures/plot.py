@@ -165,6 +165,8 @@ def plot(
     heading = f"{title} ({axes})".replace("\n", ". ") if title else axes
     figure = Plot(f"Figure: {heading}. Series: {'; '.join(names)}. {alt}".strip(), data, layout)
     figure.series = series
+    if not own:
+        figure._fitted = ("xaxis", "yaxis") if ylim is None else ("xaxis",)
     return figure
 
 

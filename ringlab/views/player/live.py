@@ -6,6 +6,7 @@ program; a saved notebook keeps only a still picture of it, so lessons use `rl.s
 
 import copy
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import traitlets
 
@@ -16,12 +17,19 @@ from ..widgets.widget import Widget
 from .player import Player
 from .still import opening_stop
 
+if TYPE_CHECKING:
+    import plotly.graph_objects as go
+
 
 class LivePlayer(Widget):
-    """A player whose `step` and `focus` go both ways.
+    """The player as a widget. You can read, set, observe and link `step` and `focus`.
 
-    step: where it stands, 0 (before the first round) to `steps`; between adding and copying there is a stop too.
-    focus: the rank that the sentence speaks of.
+    Attributes
+    ----------
+    step
+        The player's position, from 0 (before the first round) to `steps`.
+    focus
+        The rank that the caption describes.
     """
 
     _esm = script("live")
@@ -49,6 +57,15 @@ class LivePlayer(Widget):
         """How many ranks the run has that it shows."""
         return self._player.trace.ranks
 
+    @property
+    def steps(self) -> int:
+        """The last value of `step`. It exceeds the rounds, as the player also stops between phases and at the end."""
+        return len(self._player._playback.stops) - 1
+
+    def to_plotly(self) -> "go.Figure":
+        """Return the Plotly figure of `rl.show(...).to_plotly()`."""
+        return self._player.to_plotly()
+
     def save(self, path, frame=None, *, width=None):
         """Save the run as `rl.show(...).save` does. By default, an SVG or PNG shows the current step."""
         player = copy.copy(self._player)
@@ -68,5 +85,8 @@ class LivePlayer(Widget):
 
 
 def live(run_or_trace, ask=None, times=False, beside=None, source=None, *, follow=None):
-    """Return the player of `rl.show` as a widget that Python can control with `step`, `focus` and `show(run)`."""
+    """Return the player of `rl.show` as a widget that Python can control with `step`, `focus` and `show(run)`.
+
+    It needs a running kernel. The arguments are those of `rl.show`.
+    """
     return LivePlayer(run_or_trace, ask=ask, times=times, beside=beside, source=source, follow=follow)

@@ -14,6 +14,7 @@ import json
 import math
 import zlib
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from ... import algorithms
 from ...algorithms import bugs
@@ -21,6 +22,7 @@ from ...runs.result import Run
 from ...trace.source import source_of
 from ...trace.trace import Trace, trace_of
 from ...verdicts import BadInput, given
+from ...verdicts._spellings import CHART_NAMES, suggests
 from ...verdicts.door import door
 from ...verdicts.wording import plural
 from .._heading import title_html, titled
@@ -30,6 +32,9 @@ from .encoding import encode
 from .geometry import with_plans
 from .scene import Replay
 from .still import still_svg
+
+if TYPE_CHECKING:
+    import plotly.graph_objects as go
 
 # VS Code runs a copy of each script, appended to the output. The figure stands before the original, which is the first
 # script with the same text that has not been used yet.
@@ -89,7 +94,7 @@ def show(run_or_trace, ask=None, times=False, beside=None, source=None, *, round
     ask
         A rank. The player stops before each round until you click the chunk that this rank sends.
     times
-        Include the start and end time of every message, for the "as it happened" clock.
+        Include the start and end time of every message, for the *as it happened* clock.
     beside
         A second run, played beside the first: round by round or, with `times`, on one clock. Both are then drawn with
         plain messages, sized by their bytes.
@@ -106,7 +111,8 @@ def show(run_or_trace, ask=None, times=False, beside=None, source=None, *, round
     Returns
     -------
     Player
-        Displays itself in a notebook. `save(path)` writes it as SVG, PNG, GIF, MP4 or HTML.
+        Displays itself in a notebook. `save(path)` writes it as SVG, PNG, GIF, MP4 or HTML, and `to_plotly()` returns
+        a Plotly figure. To control the player from Python or with a slider, use `rl.live`.
 
     Raises
     ------
@@ -124,10 +130,11 @@ def show(run_or_trace, ask=None, times=False, beside=None, source=None, *, round
     return player
 
 
+@suggests(CHART_NAMES)
 class Player(Saveable):
     """The animation that `rl.show` returns. It displays itself in a notebook, and prints as one line.
 
-    The figures of `rl.curves` and `rl.show_drift`, and all charts, have the same `save` method.
+    The figures of `rl.curves` and `rl.show_drift`, and all charts, also have `save` and `to_plotly`.
     """
 
     _slide = False
@@ -172,6 +179,25 @@ class Player(Saveable):
         if self.beside is not None:
             runs.append({**encode(self.beside, self.times), "source": None})
         return with_plans(*runs, slide=self._slide)
+
+    def to_plotly(self) -> "go.Figure":
+        """Return the run as an ordinary Plotly figure: an animated grid of ranks by chunks.
+
+        It has a frame for the start and for each round, and keeps the player's `round`, `follow` and `title`. The
+        first trace is a heat map named "chunks": `z` counts the ranks whose inputs a chunk holds, and `text` is its
+        first element. Both are blank where they are not known. The second trace, "messages", has the arrows.
+
+        Raises
+        ------
+        BadInput
+            For two runs side by side, or above 64 ranks, 500 rounds or 150,000 cells over all frames. A ring may have
+            42 ranks.
+        """
+        from ._plotly_grid import grid_figure
+
+        if self.beside is not None:
+            raise BadInput("a Plotly figure holds one run", "leave out beside=, and convert each run on its own")
+        return grid_figure(self.trace, self.round, self.follow, self._title)
 
     def options(self):
         """What the script is told besides the trace."""

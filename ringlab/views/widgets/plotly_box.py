@@ -16,7 +16,7 @@ import traitlets
 
 from ...verdicts import BadInput
 from ..built import script
-from ..saving import Saveable
+from ..figures.figures import Figure
 from .widget import Widget
 
 
@@ -36,7 +36,7 @@ class PlotlyBox(ipywidgets.VBox):  # type: ignore[misc]
     children: Any = traitlets.Tuple().tag(sync=True, to_json=_for_page)
     pick: Callable[[int, int], None]  # set by `ulp_map`
 
-    def __init__(self, children: Sequence[Any], chart: Callable[[], Saveable] | None = None) -> None:
+    def __init__(self, children: Sequence[Any], chart: Callable[[], Figure] | None = None) -> None:
         self._chart = chart
         self.connected = False
         self.reconnector = _Reconnector(others=[one.model_id for one in children if isinstance(one, go.FigureWidget)])
@@ -48,6 +48,12 @@ class PlotlyBox(ipywidgets.VBox):  # type: ignore[misc]
         if self._chart is None:
             raise BadInput("this box has no chart to save")
         self._chart().save(path, frame, **options)
+
+    def to_plotly(self) -> go.Figure:
+        """Return the chart at its current settings as an ordinary Plotly figure."""
+        if self._chart is None:
+            raise BadInput("this box has no chart to convert")
+        return self._chart().to_plotly()
 
     def _show(self) -> None:
         for figure in (one for one in self.children if isinstance(one, go.FigureWidget)):

@@ -5,13 +5,16 @@ import math
 import ipywidgets
 import plotly.graph_objects as go
 
+from ...verdicts.units import in_bytes
 from .plotly_box import PlotlyBox
 
 
 def _slider(name, value, low, high):
     """A slider from 10**low to 10**high, or further if its value lies outside."""
     power = math.log10(value)
-    return ipywidgets.FloatLogSlider(value, min=min(low, power - 1), max=max(high, power + 1), description=name)
+    first = power - max(1, math.ceil(power - low))  # the page moves a slider to its nearest stop, so it starts on one
+    last = power + max(1, math.ceil(high - power))
+    return ipywidgets.FloatLogSlider(value, min=first, max=last, description=name)
 
 
 def with_sliders(network, against, states, figure_of):
@@ -24,11 +27,18 @@ def with_sliders(network, against, states, figure_of):
     rate = 1e-9 / float(network.beta) if network.beta else 1e3
     bandwidth = _slider("1/β (GB/s)", rate, -2, 3)
     label = "buffer" if against == "ranks" else "ranks"
-    named = [(f"{state:,}", state) for state in states]
+    named = [(in_bytes(state) if against == "ranks" else f"{state:,}", state) for state in states]
     state = ipywidgets.SelectionSlider(options=named, value=states[min(2, len(states) - 1)], description=label)
 
+    first_alpha, first_bandwidth = alpha.value, bandwidth.value
+
     def drawn():
-        changed = network.but(alpha=alpha.value * 1e-6, beta=1e-9 / bandwidth.value)
+        changed = network  # until a slider is moved, even where a logarithmic scale has no place for its value of 0
+        if not math.isclose(alpha.value, first_alpha, rel_tol=1e-6):
+            changed = changed.but(alpha=alpha.value * 1e-6)
+        if not math.isclose(bandwidth.value, first_bandwidth, rel_tol=1e-6):
+            changed = changed.but(beta=1e-9 / bandwidth.value)
+        alpha.readout, bandwidth.readout = bool(changed.alpha), bool(changed.beta)
         return figure_of(changed, state.value)
 
     made = drawn()
@@ -37,7 +47,11 @@ def with_sliders(network, against, states, figure_of):
 
     def follow(_):
         now = drawn()
+        if len(now.data) != len(figure.data):  # the line of the crossover has come or gone
+            figure.data = ()
+            figure.add_traces(now.data)
         with figure.batch_update():
+            figure.update_layout(xaxis=now.layout["xaxis"], yaxis=now.layout["yaxis"])
             for trace, new in zip(figure.data, now.data):
                 trace.x, trace.y, trace.name = new["x"], new["y"], new["name"]
                 if "error_y" in new:

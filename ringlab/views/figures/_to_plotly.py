@@ -1,0 +1,49 @@
+"""Turn a chart, whose axes are fixed for a lesson's page, into a Plotly figure that zooms and chooses its own ticks."""
+
+import copy
+from collections.abc import Collection, Sequence
+
+import plotly.graph_objects as go
+
+from .._plotly import AXIS, PAGE, Spec, plotly_figure
+from .axes import is_log
+from .ticks import UNITS, tick_texts
+
+
+def converted(data: Sequence[Spec], layout: Spec, fitted: Collection[str]) -> go.Figure:
+    """`fitted` names the axes whose range was only fitted to the data, and so should follow any that are added."""
+    layout = _without(copy.deepcopy(layout), {**PAGE, "dragmode": False})
+    for name in layout:
+        if name[1:5] == "axis":
+            layout[name] = _unlocked(layout[name])
+    for name in fitted:
+        del layout[name]["range"]
+    return plotly_figure(data, layout)
+
+
+def _without(spec: Spec, defaults: Spec) -> Spec:
+    return {key: value for key, value in spec.items() if (key, value) not in defaults.items()}
+
+
+def _unlocked(axis: Spec) -> Spec:
+    axis = _without(axis, {**AXIS, "fixedrange": True})
+    if _has_named_ticks(axis):
+        return axis
+    axis.pop("tickvals", None)
+    axis.pop("ticktext", None)
+    if is_log(axis) or axis.get("dtick") != 1:  # a step of 1 counts ranks or rounds
+        axis.pop("dtick", None)
+    if axis.get("ticksuffix") in UNITS:  # on a logarithmic axis, Plotly would label 2 ms as "2s"
+        unit = axis.pop("ticksuffix")
+        axis |= {"exponentformat": "SI", "minexponent": 1}
+        if title := axis.get("title"):
+            axis["title"] = {**title, "text": f"{title['text']} [{unit}]".strip()}
+    return axis
+
+
+def _has_named_ticks(axis: Spec) -> bool:
+    """Whether the ticks say more than their positions, as the names of a timeline's lanes do."""
+    if "ticktext" not in axis:
+        return False
+    values = axis["tickvals"]
+    return axis["ticktext"] not in (tick_texts(values, axis.get("ticksuffix", "")), list(map(str, values)))

@@ -1,0 +1,209 @@
+"""A run as an animated Plotly figure: a grid of ranks by chunks, with an arrow for each chunk that is sent.
+
+The figure has two traces, the grid and the arrows. A frame holds only their data, so that whatever a user restyles or
+adds stays as the animation plays.
+"""
+
+import functools
+import textwrap
+from collections import defaultdict
+from collections.abc import Sequence
+
+import numpy as np
+import plotly.graph_objects as go
+
+from ...trace._numbers import UNKNOWN, Array
+from ...trace._tables import _phase_name
+from ...trace.events import Event, slots
+from ...trace.trace import Trace
+from ...verdicts import BadInput
+from ...verdicts.wording import plural
+from .._heading import literal
+from .._plotly import CLEAR, FAINT, Spec, plotly_figure
+from ..palette import BLUE, GREY, PHASES, shade, tint
+from .encoding import DRAWN, _phases, _unseen
+
+MAX_ROUNDS = 500
+MAX_CELLS = 150_000  # over all frames
+LABELLED = 12  # ranks up to which a cell has room for its value
+BESIDE_VALUE, WHOLE_CELL = (0.26, 0.22), (-0.4, 0.8)  # where arrows run: the offset from a cell's centre, and the width
+JUMP = {"mode": "immediate", "frame": {"duration": 0, "redraw": True}, "transition": {"duration": 0}}
+PLAY = {**JUMP, "frame": {"duration": 1200, "redraw": True}, "fromcurrent": True}
+_slots = functools.lru_cache(4096)(slots)  # most chunks stay the same from frame to frame
+
+
+def grid_figure(trace: Trace, opening_round: int | None, follow: int | None, title: str) -> go.Figure:
+    """A figure with one frame for the start, and one for the end of each round."""
+    _check_size(trace)
+    trace.need_whole()
+    chunks = range(trace.nchunks) if follow is None else [follow]
+    frames: list[Spec] = []
+    names = _frame_names(trace)
+    for round, name in enumerate(trace._with_progress(names, "drawing the frames", "frames"), start=-1):
+        data = [_cells(trace, round, chunks), _arrows(trace, round, chunks)]
+        frames.append({"name": name, "data": data, "traces": [0, 1]})
+    active = 0 if opening_round is None else opening_round + 1
+    layout = {**_page(trace, chunks, title), **_controls(names, active)}
+    figure = plotly_figure(frames[active]["data"], layout, frames)
+    _style(figure, trace, chunks)
+    return figure
+
+
+def _check_size(trace: Trace) -> None:
+    cells = trace.ranks * trace.nchunks * (trace.rounds + 1)
+    if trace.ranks > DRAWN or trace.rounds > MAX_ROUNDS or cells > MAX_CELLS:
+        raise BadInput(
+            f"a run of {trace.ranks:,} ranks and {trace.rounds:,} rounds is too large for a Plotly animation",
+            f"the limits are {DRAWN} ranks, {MAX_ROUNDS} rounds and {MAX_CELLS:,} cells over all frames",
+            "use fewer ranks, or display rl.show(run) itself",
+        )
+
+
+def _frame_names(trace: Trace) -> list[str]:
+    names = ["start"]
+    for round, letter in enumerate(_phases(trace, _unseen(trace))):
+        name = f"round {round}"
+        phase = _phase_name(trace, round)
+        if phase and letter != "v":  # as in the player, a round that only moves data has no phase
+            name += f", {phase}"
+        names.append(name)
+    return names
+
+
+def _cells(trace: Trace, round: int, chunks: Sequence[int]) -> Spec:
+    """How many ranks' inputs each chunk holds after a round, and its first element."""
+    shape = trace.ranks, len(chunks)
+    counts = np.full(shape, None)
+    labels = np.full(shape, "", object)
+    hovers = np.full(shape, "", object)
+    held = trace.holds(round) if trace.provenance else None
+    for rank in range(trace.ranks):
+        values = _values(trace, rank, round)
+        for column, chunk in enumerate(chunks):
+            lines = [f"rank {rank}, {trace.name_of(chunk)}"]
+            if held and held[rank][chunk] is not None:
+                counts[rank, column] = len(set(held[rank][chunk]))
+                lines.append(f"inputs: {_slots(held[rank][chunk], trace.ranks)}")
+            if values[chunk].size:
+                first = values[chunk][0].item()
+                labels[rank, column] = _short(first)
+                lines.append(f"first element: {first}")
+            hovers[rank, column] = "<br>".join(lines)
+    return {"type": "heatmap", "z": counts.tolist(), "text": labels.tolist(), "hovertext": hovers.tolist()}
+
+
+def _values(trace: Trace, rank: int, round: int) -> Sequence[Array]:
+    """The recorded first elements of each chunk. `trace.buffers` would build the whole buffers."""
+    if trace._recorded is None:
+        return [UNKNOWN] * trace.nchunks
+    values: Sequence[Array] = trace._recorded.numbers.held(rank, trace.by_rank(rank), round)
+    return values
+
+
+def _short(value: complex) -> str:
+    if not value.imag and abs(value) < 1e8 and value.real % 1 == 0:  # the digits of a default sum name its inputs
+        return f"{value.real:.0f}"
+    return f"{value:.6g}"
+
+
+def _arrows(trace: Trace, round: int, chunks: Sequence[int]) -> Spec:
+    """Three points for each arrow: its sender, its receiver and a gap. Unknown contents go beside the grid."""
+    columns = defaultdict(list)
+    for event, _ in trace._rows_in(round):
+        if event.kind != "send":
+            continue
+        if not event.chunks and len(chunks) == trace.nchunks:
+            columns[trace.nchunks].append(event)
+        for chunk in sorted(set(event.chunks or ()).intersection(chunks)):
+            columns[chunk].append(event)
+
+    arrows: Spec = {"type": "scatter", "x": [], "y": [], "hovertext": [], "marker": {"symbol": []}}
+    for column, sends in columns.items():
+        offset, width = WHOLE_CELL
+        if trace.ranks <= LABELLED and column < trace.nchunks:
+            offset, width = BESIDE_VALUE
+        lanes = _lanes(sends)
+        for send, lane in zip(sends, lanes):
+            x = column + offset + width * (lane + 0.5) / (max(lanes) + 1)
+            words = f"rank {send.rank} → rank {send.peer}, {plural(send.nbytes, 'byte')}"
+            head = "triangle-down" if send.peer > send.rank else "triangle-up"
+            arrows["x"] += [x, x, None]
+            arrows["y"] += [send.rank, send.peer, None]
+            arrows["hovertext"] += [words, words, ""]
+            arrows["marker"]["symbol"] += ["line-ew", head, head]
+    return arrows
+
+
+def _lanes(sends: Sequence[Event]) -> list[int]:
+    """For each arrow of one column, the first lane in which it touches no other."""
+    taken: dict[int, set[int]] = defaultdict(set)
+    lanes = []
+    for send in sends:
+        top, bottom = sorted((send.rank, send.peer))
+        rows = set(range(top, bottom + 1))
+        lane = 0
+        while taken[lane] & rows:
+            lane += 1
+        taken[lane] |= rows
+        lanes.append(lane)
+    return lanes
+
+
+def _style(figure: go.Figure, trace: Trace, chunks: Sequence[int]) -> None:
+    grid, arrows = figure.data
+    grid.update(name="chunks", x=list(chunks), y=list(range(trace.ranks)), xgap=1, ygap=1, hoverinfo="text")
+    grid.update(zmin=1, zmax=max(2, trace.ranks), colorscale=[tint(BLUE, 0.12), tint(BLUE, 0.75)])
+    grid.colorbar.update(title="inputs held", dtick=max(1, trace.ranks // 4), thickness=14, outlinewidth=0)
+    if not trace.provenance:  # the values stand on the page itself
+        grid.update(showscale=False, textfont_color=GREY)
+    arrows.update(name="messages", mode="lines+markers", hoverinfo="text", showlegend=False)
+    arrows.update(line_color=shade(PHASES["send"]), marker_size=6)
+    if trace.ranks <= LABELLED:
+        grid.update(texttemplate="%{text}" + 3 * "\N{NO-BREAK SPACE}", xgap=3, ygap=3)  # clear of the arrows
+        arrows.update(marker_size=12)
+
+
+def _page(trace: Trace, chunks: Sequence[int], title: str) -> Spec:
+    head, _, subtitle = title.partition("\n")
+    head = head or f"{trace.algorithm} on {plural(trace.ranks, 'rank')}"
+    lines = [literal(line) for line in textwrap.wrap(subtitle or _key(trace), 90)]
+    named = chunks[:: 1 + len(chunks) // 17]
+    right = chunks[-1] + 0.5
+    if not all(event.chunks for event in trace.events):
+        right += 1
+    bare = {"showgrid": False, "zeroline": False, "ticks": ""}
+    ticks = {"tickvals": list(named), "ticktext": [trace.name_of(chunk) for chunk in named]}
+    return {
+        "title": {"text": literal(head), "subtitle": {"text": "<br>".join(lines), "font": {"size": 13, "weight": 400}}},
+        "xaxis": {**bare, **ticks, "side": "top", "range": [chunks[0] - 0.5, right]},
+        "yaxis": {**bare, "tickprefix": "rank ", "dtick": 1 + trace.ranks // 13, "range": [trace.ranks - 0.5, -0.5]},
+        "margin": {"t": 70 + 17 * len(lines), "l": 70, "r": 20, "b": 80},
+        "height": 400,
+    }
+
+
+def _key(trace: Trace) -> str:
+    sentences = ["Arrows are the round's messages."]
+    if trace._recorded is not None and trace.ranks <= LABELLED:
+        sentences.append("Each number is a chunk's first element after the round.")
+    if trace.op == "mean":
+        sentences.append("The division comes after the last round.")
+    if trace.failure:
+        sentences.append("This run failed.")
+    elif trace._wrong:
+        sentences.append("The result of this run is wrong.")
+    return " ".join(sentences)
+
+
+def _controls(names: list[str], active: int) -> Spec:
+    """The slider names the round and its phase, which leaves the title to the user."""
+    steps = [{"label": name, "method": "animate", "args": [[name], JUMP]} for name in names]
+    slider = {"steps": steps, "active": active, "x": 0, "y": 0, "pad": {"t": 8, "l": 140}, "bgcolor": FAINT}
+    slider |= {"font": {"color": CLEAR, "size": 1}, "tickcolor": GREY}  # the labels are too long for its ticks
+    slider["currentvalue"] = {"font": {"color": GREY, "size": 14}}
+    play = {"label": "Play", "method": "animate", "args": [None, PLAY]}
+    pause = {"label": "Pause", "method": "animate", "args": [[None], JUMP]}
+    menu = {"type": "buttons", "buttons": [play, pause], "direction": "right", "showactive": False}
+    menu |= {"x": 0, "y": 0, "xanchor": "left", "yanchor": "top", "pad": {"t": 26}}
+    menu |= {"bgcolor": "white", "font": {"color": "black"}}  # Plotly makes a button light under the pointer
+    return {"sliders": [slider], "updatemenus": [menu]}
