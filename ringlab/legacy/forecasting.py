@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from ..programs.launch import launch
 from ..ranks.progress import Progress
+from ..runs._network_notes import all_but, warn_of_ignored
 from ..timing.bench.ours import one_allreduce
 from ..timing.bench.stopwatch import most_repeats, warm_ups
 from ..timing.cost import ALLREDUCES, seconds
@@ -138,6 +139,8 @@ def forecast(wire="pipe", ranks=(2, 4, 8), sizes=SIZES, algorithm="ring", networ
     if networks is not None and not isinstance(networks, dict):
         raise BadInput(f"networks={given.shown(networks)} is not a dict", "give {ranks: what rl.measure returned}")
     networks, measured = {p: need(network) for p, network in (networks or {}).items()}, {}
+    for network in networks.values():
+        warn_of_ignored(network, all_but("gamma", "ports"))
     with Progress("measuring messages and additions", len(ranks), "numbers of ranks") as progress:
         for p in ranks:
             measured[p] = networks[p] if p in networks else measure(wire, p, progress=False)

@@ -11,6 +11,7 @@ from ..ranks.supervision.reports import Story
 from ..ranks.supervision.supervisor import Supervisor
 from ..ranks.worker.alone import by_reference
 from ..runs import recording
+from ..runs._network_notes import warn_without_gamma
 from ..runs.arguments import asked_or_of, check_call, check_count, check_function, check_options, check_world
 from ..runs.post_mortem import failure_of
 from ..runs.real import check_clocks, emulation
@@ -125,6 +126,7 @@ def launch(
     backend = backend_of(wire)
     ranks = check_count(ranks, virtual=backend.simulated)
     check_world(world, ranks, virtual=backend.simulated)
+    warn_without_gamma(network)
     # User algorithms that are known here can be probed, so that the player shows their chunks.
     about = {"algorithm": name_of(program), "functions": [one for one in (*args, *_used_by(program)) if callable(one)]}
     if backend.simulated:

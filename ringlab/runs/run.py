@@ -17,6 +17,7 @@ from ..wires import ENGINES
 from ..wires.choice import AUTO, choose
 from ..wires.network import need, of
 from . import post_mortem
+from ._network_notes import warn_of_bandwidth, warn_without_gamma
 from ._recorded import Logs
 from ._summary import summarize
 from .arguments import asked_or_of, check_call, check_inputs, check_options, check_size, check_world, resolve
@@ -132,6 +133,10 @@ def run(
         ranks, wire = len(views) if inputs is None else ranks, launcher.carrier
     wanted, wire = asked_or_of(world, ranks, wire)
     backend = backend_of(wire)
+    if backend.simulated:
+        warn_of_bandwidth(of(network))
+    else:
+        warn_without_gamma(network)
     limits = given.limits(check_options(wire, timeout), deadline)
     arrays = check_inputs(inputs, wanted, 8 if size is None else size, virtual=backend.simulated)
     if inputs is None and hasattr(function, "input_dtype"):  # a homework adapter

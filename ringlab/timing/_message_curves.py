@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 import numpy as np
 
+from ..runs._network_notes import all_but, assumptions, warn_of_bandwidth
 from ..verdicts.units import in_bytes, in_unit
 from ..views.figures.plot import Plot, plot
 from ..wires.network import Network
@@ -31,8 +32,13 @@ def message_curves(network: Network, points: Sequence[Point]) -> Plot:
         for point in chosen:
             model = in_unit(fixed + per_byte * point.nbytes)
             rows.append(f"{name:<12} {in_bytes(point.nbytes):>10} {model:>10} {in_unit(point.seconds):>10}")
+    warn_of_bandwidth(network)
+    title = TITLE
+    if note := assumptions(network, all_but("gamma")):
+        title += f" {note}"
+        rows.append(note)
     chart = plot(
-        None, lines, dots, title=TITLE, xlabel="size m", ylabel="time", logx=True, logy=True, xunit="B", yunit="s"
+        None, lines, dots, title=title, xlabel="size m", ylabel="time", logx=True, logy=True, xunit="B", yunit="s"
     )
     chart.text = "\n".join(rows)
     return chart

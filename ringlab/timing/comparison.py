@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
+from ..runs._network_notes import all_but, assumptions, warn_of_bandwidth, warn_of_ignored
 from ..runs.arguments import algorithm_name, builtin_name, check_count, check_options, resolve
 from ..runs.run import _unrecorded
 from ..runs.sandbox import run_virtual
@@ -126,6 +127,9 @@ def compare(names=None, nbytes: float | Fraction = 10**6, network=None, ranks=8,
         check_count(ranks, wire == "virtual")
         given.room(ranks * given.number("nbytes", nbytes, "bytes"), "the inputs of a measured run")
     cost.cost("ring", ranks, nbytes)  # says what is wrong with the numbers
+    warn_of_bandwidth(network)
+    if network.eager:  # a limit in bytes means nothing for the small buffer
+        warn_of_ignored(network, ["eager"])
     names = [names] if isinstance(names, str) or callable(names) else names
     names = list(cost.ALLREDUCES) if names is None else given.several("names", names, "algorithms")
     rows = [_row(name, nbytes, network, ranks, wire) for name in names]
@@ -234,7 +238,7 @@ def winners(
     Returns
     -------
     A figure
-        It displays itself in a notebook, and has `save`, as a `Player` does.
+        It displays itself in a notebook, and has `save` and `to_plotly`, as a `Player` does.
 
     Raises
     ------
@@ -278,7 +282,8 @@ def winners(
         text += f"\nat {in_bytes(sizes[-1])}: a {tie} for {ties} of {len(ranks)} rank counts"
     if losing := [name for name in names if not any(name in cell for row in close for cell in row)]:
         text += f"\nnowhere: {', '.join(losing)}"
-    return winners_map([[winning.index(name) for name in row] for row in found], ranks, sizes, winning, text, title)
+    grid = [[winning.index(name) for name in row] for row in found]
+    return winners_map(grid, ranks, sizes, winning, text, title, assumptions(network, all_but("gamma")))
 
 
 def _in_words(fastest, ranks, sizes):

@@ -7,6 +7,9 @@ alpha: seconds per message.  beta: seconds per byte (1 / bandwidth, one directio
 nbytes: S, the size of one rank's buffer. With whole numbers and Fractions all results are exact. The formulas stand in
 `closed_forms.py`, the names are those of `rl.ALGORITHMS` and of a few collectives that are no all-reduce. Nonsense
 raises BadInput, which names the argument.
+
+A formula that returns one value also takes arrays of p, nbytes, alpha, beta and gamma. It broadcasts them, and returns
+a NumPy array.
 """
 
 import inspect
@@ -15,19 +18,20 @@ from fractions import Fraction
 from numbers import Rational
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from ..runs._network_notes import LONGEST, warn_of_ignored
 from ..runs.arguments import algorithm_name
 from ..verdicts import BadInput, given
 from ..verdicts._spellings import COST_NAMES, no_attribute
 from ..verdicts.door import door, unknown_argument
 from ..verdicts.given import whole
 from ..wires.network import Network, need
+from ._elementwise import elementwise, is_array
 from .closed_forms import ALLREDUCES, OWN_PORTS, WITH_SWITCH, Cost, Question
 from .collectives import OTHERS, POWERS_ONLY
 
 __all__ = ["Bounds", "Cost", "busiest_port", "bytes_per_rank", "cost", "critical_bytes", "lower_bounds", "rounds"]
 __all__ += ["algbw", "busbw", "crossover", "fastest", "half_peak", "in_network_gain", "seconds", "switch_point"]
 
-LONGEST = 3600  # seconds per message, per byte or per byte added: nobody waits longer
 # for one port per rank and equal links; of two that take equally long the first one wins
 RIVALS = ("doubling", "halving", "ring", "torus", "pass_around", "direct", "tree", "star", "pipelined_star")
 _FORMS = ALLREDUCES | OTHERS
@@ -91,8 +95,8 @@ def cost(
     if ports is None:
         ports = _ports(algorithm, network)
     for name, value in (("p", p), ("nbytes", nbytes)):
-        if isinstance(value, (list, tuple, range)) or getattr(value, "ndim", 0) != 0:
-            advice = "call it once for each value, or draw the curve with rl.curves"
+        if is_array(value):
+            advice = "rl.cost.seconds takes arrays, and rl.curves draws the curve"
             raise BadInput(f"{name}={given.shown(value)} is not a single number", advice)
     ranks = whole("p", p, 1, given.MOST_RANKS)
     if algorithm in POWERS_ONLY and ranks & (ranks - 1):
@@ -115,6 +119,7 @@ def cost(
     return _FORMS[algorithm](Question(ranks, size, alpha, beta, gamma, ports, options))
 
 
+@elementwise()
 @door
 def seconds(
     algorithm, p, nbytes, alpha=None, beta=None, gamma: float | Fraction = 0, ports=None, *, network=None, **options
@@ -124,7 +129,12 @@ def seconds(
     >>> round(seconds("ring", 64, 100e6, alpha=5e-6, beta=1 / 10e9), 4)
     0.0203
 
-    Fractions give an exact result:
+    Like every formula that returns one value, it broadcasts arrays, lists, ranges and pandas columns:
+
+    >>> seconds("ring", [2, 8, 64], 100e6, alpha=5e-6, beta=1 / 10e9).round(4)
+    array([0.01  , 0.0176, 0.0203])
+
+    For single numbers, Fractions give an exact result:
 
     >>> seconds("ring", 8, 640_000, Fraction(1, 10**6), Fraction(1, 10**10))
     Fraction(63, 500000)
@@ -133,6 +143,7 @@ def seconds(
     return cost(algorithm, p, nbytes, alpha, beta, gamma, ports, network=network, **options).seconds
 
 
+@elementwise(int)
 @door
 def rounds(algorithm, p, ports=None, **options):
     """The number of messages on the critical path: the time with alpha = 1 and beta = 0.
@@ -143,15 +154,22 @@ def rounds(algorithm, p, ports=None, **options):
     return int(seconds(_name(algorithm, rounds, options), p, 0, 1, 0, 0, ports, **options))
 
 
+@elementwise()
 @door
 def critical_bytes(algorithm, p, nbytes, ports=None, **options):
-    """The bytes on the critical path: the time with alpha = 0 and beta = 1."""
+    """The bytes on the critical path: the time with alpha = 0 and beta = 1.
+
+    An integer `nbytes` gives an exact Fraction. For a float, write `1e6` or `float(nbytes)`.
+    """
     return seconds(_name(algorithm, critical_bytes, options), p, nbytes, 0, 1, 0, ports, **options)
 
 
+@elementwise()
 @door
 def bytes_per_rank(algorithm, p, nbytes, **options):
     """The bytes that the busiest rank sends, not counting a switch. Exact if p divides the number of elements.
+
+    An integer `nbytes` gives a Fraction. For a float, write `1e6` or `float(nbytes)`.
 
     >>> bytes_per_rank("ring", 8, 64), bytes_per_rank("star", 8, 64)
     (Fraction(112, 1), Fraction(448, 1))
@@ -159,9 +177,10 @@ def bytes_per_rank(algorithm, p, nbytes, **options):
     return cost(algorithm, p, nbytes, **options).sent
 
 
+@elementwise()
 @door
 def busiest_port(algorithm, p, nbytes, ports=None, **options):
-    """The bytes in plus out of the busiest network interface.
+    """The bytes in plus out of the busiest network interface: a Fraction for an integer `nbytes`, or a float.
 
     >>> [int(busiest_port("star", p, 1)) for p in (2, 4, 8)]
     [2, 6, 14]
@@ -192,11 +211,12 @@ def lower_bounds(p, nbytes, alpha=None, beta=None, gamma: float | Fraction = 0, 
     two ranks, recursive doubling meets the first two bounds at once; with more, no built-in algorithm does.
     """
     p, nbytes = whole("p", p, least=1), _size(nbytes)
-    alpha, beta, gamma = _link(network, alpha, beta, gamma)
+    alpha, beta, gamma = _link(network, alpha, beta, gamma, ignored=["ports"])
     share = nbytes / p
     return Bounds((p - 1).bit_length() * alpha, 2 * (p - 1) * share * beta, (p - 1) * share * gamma)
 
 
+@elementwise()
 @door
 def crossover(nbytes, alpha=None, beta=None, *, network=None):
     """The number of ranks at which a ring's latency term equals its bandwidth term.
@@ -210,8 +230,9 @@ def crossover(nbytes, alpha=None, beta=None, *, network=None):
     return _size(nbytes) * (beta + gamma / 2) / _positive("alpha", alpha)
 
 
+@elementwise()
 @door
-def half_peak(alpha=None, beta=None, p=1, *, network=None):
+def half_peak(alpha=None, beta=None, p: Any = 1, *, network=None):
     """The size at which the latency and bandwidth terms are equal: alpha / beta for a message, p times that for a ring.
 
     >>> half_peak(Fraction(1, 10**6), Fraction(1, 16_384_000_000))     # 16 KiB take 1 us at 16.4 GB/s
@@ -224,18 +245,20 @@ def half_peak(alpha=None, beta=None, p=1, *, network=None):
     return p * alpha / _positive("beta", beta)
 
 
+@elementwise()
 @door
 def switch_point(few, many, p, alpha=None, beta=None, *, network=None, **options):
     """The size in bytes above which algorithm `many` beats `few`, which has fewer rounds. None if it never does.
 
     The order matters: name the algorithm for small buffers first, as in `("tree", "ring")`. Additions are not counted.
+    In an array of results, None is NaN.
 
     `options` are `ports` and those of `cost`; each applies to whichever of the two algorithms takes it.
 
     >>> round(switch_point("doubling", "halving", 64, 1e-6, 1 / 12.5e9))
     18605
     """
-    alpha, beta, _ = _link(network, alpha, beta)
+    alpha, beta, _ = _link(network, alpha, beta, ignored=["gamma"])
     _positive("beta", beta)
     few, many = algorithm_name(few, _FORMS), algorithm_name(many, _FORMS)
     for option in options.keys() - {"ports", *OPTIONS.get(few, ()), *OPTIONS.get(many, ())}:
@@ -259,6 +282,7 @@ def switch_point(few, many, p, alpha=None, beta=None, *, network=None, **options
     return max(0, more_latency / less_per_byte)
 
 
+@elementwise(str)
 @door
 def fastest(p, nbytes, alpha=None, beta=None, gamma: float | Fraction = 0, names=RIVALS, *, network=None):
     """Return the name of the fastest algorithm among `names`. A tie goes to the first.
@@ -271,6 +295,7 @@ def fastest(p, nbytes, alpha=None, beta=None, gamma: float | Fraction = 0, names
     return next(name for name, time in zip(names, times) if time <= least)
 
 
+@elementwise()
 @door
 def algbw(nbytes, seconds):
     """The algorithm bandwidth of nccl-tests, in bytes per second: nbytes / seconds.
@@ -281,6 +306,7 @@ def algbw(nbytes, seconds):
     return _size(nbytes) / _positive("seconds", seconds)
 
 
+@elementwise()
 @door
 def busbw(collective, p, nbytes, seconds):
     """The bus bandwidth of nccl-tests, in bytes per second and rank: `algbw` times a factor for the collective.
@@ -297,6 +323,7 @@ def busbw(collective, p, nbytes, seconds):
     return rate * factor if isinstance(rate, Rational) else rate * float(factor)
 
 
+@elementwise()
 @door
 def in_network_gain(p, nvls=False):
     """A ring's bytes per worker over those of in-network reduction: 2(p-1)/p, or 2(p-1)/(p+1) with `nvls`.
@@ -330,7 +357,7 @@ def _unknown(option, caller, options):
     return unknown_argument(caller.__name__, option, [*names, *options])
 
 
-def _link(network, alpha, beta, gamma=0):
+def _link(network, alpha, beta, gamma=0, ignored=()):
     """(alpha, beta, gamma), from a network or from the numbers themselves."""
     if network is not None:
         if any(value is not None and given.as_number(value) != 0 for value in (alpha, beta, gamma)):
@@ -338,6 +365,7 @@ def _link(network, alpha, beta, gamma=0):
         network = need(network)
         if not network.plain:
             raise BadInput("the closed forms need a network with identical links", "rl.compare simulates any network")
+        warn_of_ignored(network, ["multiport", "eager", *ignored])
         alpha, beta, gamma = network.alpha, network.beta, network.gamma
     elif alpha is None or beta is None or isinstance(alpha, Network):
         raise BadInput(

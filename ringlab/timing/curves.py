@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 import numpy as np
 
+from ..runs._network_notes import all_but, assumptions
 from ..runs.arguments import algorithm_name
 from ..verdicts import BadInput, given
 from ..verdicts.door import door
@@ -25,7 +26,7 @@ from ._message_curves import message_curves
 from .closed_forms import WITH_SWITCH
 from .measured import Measured, Point
 from .nccl import Log
-from .panel_model import panel_model
+from .panel_model import opening_index, panel_model
 
 SIZES = (10**6, 25 * 10**6, 10**8, 10**9)
 RANKS = (2, 8, 64, 512)
@@ -55,7 +56,8 @@ def curves(
     Parameters
     ----------
     network
-        A `Network` or its name. Its alpha, beta, gamma and ports are used. The default is "400G".
+        A `Network` or its name. Its alpha, beta, gamma and ports are used; if it has more, such as a slow link, the
+        figure says that this is ignored. The default is "400G".
     against
         "ranks" or "bytes": the x axis of the chart and of the text table.
     ranks
@@ -78,7 +80,7 @@ def curves(
     Returns
     -------
     A figure
-        It displays itself in a notebook, prints as a table, and has `save`, as a `Player` does.
+        It displays itself in a notebook, prints as a table, and has `save` and `to_plotly`, as a `Player` does.
 
     Examples
     --------
@@ -105,7 +107,7 @@ def curves(
     nbytes = _states("nbytes", nbytes, [point[1] for point in points] or SIZES)
     ranks = [given.whole("ranks", p, 1, given.MOST_RANKS) for p in ranks]
     for size in nbytes:
-        cost.seconds(algorithm, 2, size, 0, 0)
+        cost.cost(algorithm, 2, size)
     states = nbytes if against == "ranks" else ranks
     rows = Rows()
     if on_axis is not None:
@@ -138,7 +140,11 @@ def curves(
             "use 2 ranks or more, a positive alpha, beta and nbytes, and gamma = 0 for algorithms other than the ring",
         )
     model = panel_model(network, against, ranks, nbytes, points, algorithm)
-    return CostPanel(figure, model, view, ranks if own_ranks else ())
+    return CostPanel(figure, model, view, ranks if own_ranks else (), _note(network))
+
+
+def _note(network):
+    return assumptions(network, all_but("gamma", "ports"))
 
 
 def figure_of(states, against, points, algorithm, rows=None):
@@ -149,11 +155,14 @@ def figure_of(states, against, points, algorithm, rows=None):
         groups.append(panel.traces())
         tables.append(panel.table(rows or Rows()))
         names.append(in_bytes(state) if against == "ranks" else f"{state}")
-    active = min(2, len(states) - 1) if len(states) > 2 else 0
+    active = opening_index(against, len(states))
     traces, shown = one_at_a_time(groups, active)
     look = _layout(against, algorithm, bool(points) and any(t.get("yaxis") == "y2" for t in traces))
     if not any(y for trace in traces for y in trace["y"]):
         look["title"]["text"] = "Nothing to draw: this all-reduce takes no time"
+    if note := _note(states[0][0]):
+        look["title"]["text"] += f"\n{note}"
+        tables.insert(0, note)
     if len(states) > 1:
         label = "each rank's buffer" if against == "ranks" else "ranks"
         look["sliders"] = [slider(label, names, [(step, {}) for step in shown], active)]
@@ -322,7 +331,7 @@ def _points(points, algorithm):
                 ) from None
             found.append((p, size, took, took))
     for i, (p, size, took, middle) in enumerate(found):
-        cost.seconds("ring", p, size, 0, 0)  # says what is wrong with them
+        cost.cost("ring", p, size)  # says what is wrong with them
         given.number(f"points[{i}]", took, "seconds", above=0)
         found[i] = given.as_count(p), given.as_number(size), took, middle
     found = [point for point in found if point[1] > 0]  # the others have no place on a logarithmic axis

@@ -20,6 +20,7 @@ from ..algorithms import (
     rabenseifner_allreduce,
     ring_allreduce,
 )
+from ..runs._network_notes import warn_of_bandwidth, warn_of_ignored
 from ..runs.arguments import algorithm_name
 from ..runs.simulate import simulate
 from ..verdicts import BadInput, given
@@ -96,7 +97,10 @@ def seconds(algorithm, ranks, nbytes, network):
     near, size = (network.alpha, network.beta), given.number("nbytes", nbytes, "bytes")
     far = network.groups[1:] if network.groups else near
     size = Fraction(size) if isinstance(size, Rational) else size
-    return FORMS[algorithm][0](p, size, group, near, far) if p > 1 else 0
+    total = FORMS[algorithm][0](p, size, group, near, far) if p > 1 else 0
+    warn_of_bandwidth(network)
+    warn_of_ignored(network, ["eager"])
+    return total
 
 
 def played(algorithm, ranks, nbytes, network):

@@ -28,7 +28,8 @@ def panel_model(
     """Return the panel's data. The time must be linear in alpha, beta and gamma, and the first two positive."""
     alpha, beta, gamma = float(network.alpha), float(network.beta), float(network.gamma)
     measured = [(int(p), float(size), float(seconds)) for p, size, seconds, _ in points if p > 1]
-    p, size = int(ranks[len(ranks) // 2]), float(nbytes[-2:][0])
+    p = int(ranks[opening_index("bytes", len(ranks))])
+    size = float(nbytes[opening_index("ranks", len(nbytes))])
     rate = float(f"{1 / beta:.15g}")  # 50e9 again, not its neighbour
     octaves = min(17, max(12, math.ceil(math.log2(16 * size * beta / alpha))))  # well past the crossover
     counts = {*(2**k for k in range(1, octaves + 1)), *map(int, ranks), *(point[0] for point in measured)}
@@ -51,6 +52,13 @@ def panel_model(
         points=measured,
         links=LINKS,
     )
+
+
+def opening_index(against: str, count: int) -> int:
+    """Which of `count` sizes a chart against ranks opens with, or which number of ranks a chart against bytes."""
+    if against == "ranks":
+        return max(0, count - 2)
+    return count // 2
 
 
 def _stops(*values: float) -> list[float]:

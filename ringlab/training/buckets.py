@@ -8,6 +8,7 @@ backward is over, which is when the optimiser would begin.
 import math
 from typing import NamedTuple
 
+from ..runs._network_notes import warn_of_rate
 from ..verdicts import BadInput, given
 from ..verdicts._abbreviation import abbreviated
 from ..verdicts.units import MIB, in_mib, in_unit
@@ -123,6 +124,7 @@ def ring_seconds(nbytes, ranks, alpha, beta):
     """The time of a ring all-reduce: 2(P-1) messages of nbytes/P, at `alpha` seconds each and `beta` per byte."""
     ranks, nbytes = given.whole("ranks", ranks), given.number("nbytes", nbytes, "bytes")
     alpha, beta = given.number("alpha", alpha, "seconds"), given.number("beta", beta, "seconds")
+    warn_of_rate("beta", beta)
     return rounds.ring_seconds(ranks, nbytes, alpha, beta)
 
 

@@ -7,12 +7,14 @@ its weights before it returns: a learner's `scores` runs where it can be stopped
 """
 
 import contextlib
+import os
 import time
 from dataclasses import dataclass, replace
 
 import numpy as np
 
 from ..programs.launch import launch
+from ..runs._network_notes import warn_without_gamma
 from ..runs.recording import counted
 from ..verdicts import BadInput
 from ..verdicts.compat import accepts_old_call, training_arguments
@@ -211,6 +213,7 @@ def _launch_epoch(ranks, wire, job, timeout, network):
     """(what each rank returned, bytes sent by all, seconds of the slowest)."""
     if wire == "virtual":
         network = ROUNDS if network is None else of(network).check(ranks)
+        warn_without_gamma(network)
         return launch(_all_in_one, 1, "pipe", args=(ranks, network, *job), timeout=timeout, progress=False)[0]
     returned = launch(measured_epoch, ranks, wire, args=job, timeout=timeout, progress=False, network=network)
     return returned, sum(returned.sent), returned.seconds
@@ -236,7 +239,7 @@ def _bar(epochs, progress, done=0):
         from tqdm.auto import tqdm
     except ImportError:
         progress = False
-    if not progress:
+    if not progress or os.environ.get("RINGLAB_PROGRESS") == "off":
         yield lambda loss, accuracy: None
         return
     with tqdm(total=epochs, initial=done, unit="epoch") as bar:

@@ -6,6 +6,7 @@ emulated links. The rest are closed forms. F: arithmetic per second and device, 
 """
 
 import time
+import warnings
 from fractions import Fraction
 from functools import partial
 from typing import NamedTuple
@@ -13,6 +14,7 @@ from typing import NamedTuple
 import numpy as np
 
 from ..programs.launch import launch
+from ..runs._network_notes import all_but, warn_of_bandwidth, warn_of_ignored
 from ..runs.arguments import algorithm_name
 from ..runs.run import run
 from ..timing.comparison import with_switch
@@ -166,7 +168,7 @@ def sweep(
     given.choice("wire", wire, ("virtual", "pipe", "model"))
     most = {"virtual": given.VIRTUAL_RANKS, "pipe": given.MAX_RANKS}.get(wire)
     ranks = [given.whole("ranks", p, 1, most) for p in given.several("ranks", ranks, "numbers of ranks")]
-    network = alike("network", network)
+    network = alike("network", network, used=("ports", "multiport"))
     compute, nbytes = (
         given.number("compute", compute, "seconds", above=0),
         given.number("nbytes", nbytes, "bytes", above=0),
@@ -227,7 +229,8 @@ def _on_the_virtual_wire(algorithm, p, nbytes, network):
     p, network = with_switch(algorithm, p, network)
     numbers = VIRTUAL_PARTS * p
     scaled = network.but(beta=network.beta * nbytes / (8 * numbers))
-    return run(algorithm, [np.ones(numbers)] * p, ranks=p, wire="virtual", network=scaled).seconds
+    with warnings.catch_warnings(action="ignore", category=UserWarning):  # `alike` has checked the user's network
+        return run(algorithm, [np.ones(numbers)] * p, ranks=p, wire="virtual", network=scaled).seconds
 
 
 def _between_processes(p, work, nbytes, network):
@@ -363,11 +366,13 @@ def bubble(stages, microbatches):
     return Fraction(stages - 1, microbatches + stages - 1)
 
 
-def alike(name, network, advice="give alpha and beta only, as in rl.Network(alpha, beta)"):
+def alike(name, network, advice="give alpha and beta only, as in rl.Network(alpha, beta)", used=()):
     """`network`, when its links are all alike: a formula that knows one alpha and one beta would leave out the rest."""
     network = need(network)
     if not network.plain:
-        raise BadInput(f"{name}= has links that are not all alike", advice)
+        raise BadInput(f"{name}= has links that are not all alike", advice, "rl.compare simulates any network")
+    warn_of_bandwidth(network)
+    warn_of_ignored(network, all_but(*used))
     return network
 
 

@@ -9,6 +9,7 @@ from typing import Any, ParamSpec, TypeVar
 
 import numpy as np
 
+from ...runs._network_notes import warn_of_bandwidth
 from ...runs.run import run
 from ...verdicts import BadInput, given
 from ...wires.dtypes import dtype_of, short_name
@@ -81,4 +82,5 @@ def setting_of(
     second = TREE if first == RING else RING
     if beside is not None:
         second = Algorithm.of(beside, "beside")
+    warn_of_bandwidth(of(network))
     return Setting(first, second, ranks, size, dtype, of(network).check(ranks), Fault.of(slow, fault, ranks))

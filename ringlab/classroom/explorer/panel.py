@@ -69,7 +69,7 @@ def explore(
     algorithm
         A name from `rl.ALGORITHMS`, or your own `f(chunks, rank, send, recv)`. If it fails, the panel explains why.
     wire
-        The transport for "Run on real processes". With "virtual", that button uses "pipe".
+        The transport for *Run on real processes*. With "virtual", that button uses "pipe".
     network
         A `Network`, a name such as "InfiniBand NDR", a speed such as "25 GB/s", or None to count rounds.
     dtype

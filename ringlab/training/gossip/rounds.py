@@ -9,6 +9,7 @@ from ... import algorithms
 from ...algorithms.push_sum import push
 from ...programs.launch import launch
 from ...ranks.reduction import numbers
+from ...runs._network_notes import warn_without_gamma
 from ...runs.arguments import check_options
 from ...runs.postconditions import judge_mean
 from ...runs.simulate import play_ours
@@ -212,6 +213,7 @@ def run(
         ranks = given.ranks(graph.ranks)
         told = launch(_on_a_rank, ranks, wire, args=(job,), network=network, timeout=timeout, progress=False)
     else:
+        warn_without_gamma(network)
         end = time.thread_time() + limits.whole
         try:
             told, _ = play_ours(graph.ranks, of(network), lambda virtual, rank: _virtually(virtual, rank, job, end))

@@ -8,6 +8,7 @@ from typing import NamedTuple
 import numpy as np
 
 from ...programs.launch import launch
+from ...runs._network_notes import warn_without_gamma
 from ...runs.arguments import builtin_name
 from ...runs.simulate import play_ours
 from ...verdicts import BadInput, Deadlock, given
@@ -160,6 +161,7 @@ def routes(
     steps, local = given.whole("steps", steps, most=MAX_STEPS), given.whole("local", local)
     batch = given.whole("batch", batch, most=MAX_BATCH)
     network = Network.preset("10 GbE") if network is None else need(network)
+    warn_without_gamma(network)
     sites = _sites(sites, network.check(ranks), ranks)
     share, compute = given.number("share", share, most=1), given.number("compute", compute, "seconds")
     (_, labels), _ = split(*digits())
