@@ -7,15 +7,20 @@ from typing import Any
 from docutils import nodes
 from latex2mathml.converter import convert
 
+from ringlab import __version__
+
 sys.path.insert(0, str(Path(__file__).parent))
 
-project = html_title = "ringlab"
+project = "ringlab"
+version = release = __version__
+html_title = f"{project} {version}"
 html_theme = "furo"
 html_show_copyright = False
 html_math_renderer = "mathml"
 html_static_path = ["_site/static"]
 html_css_files = ["manual.css"]
-html_js_files = ["figures.js"]
+html_js_files = ["figures.js", ("search.js", {"defer": "defer"})]
+html_use_index = False  # the reference has its own
 html_copy_source = False
 templates_path = ["_site/templates"]
 smartquotes = False  # curly quotes and dashes would break strings and flags that are copied

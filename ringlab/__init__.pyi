@@ -1,3 +1,5 @@
+import typing
+
 from . import algorithms as algorithms
 from . import compression as compression
 from . import faults as faults
@@ -46,17 +48,14 @@ from .classroom.claims import claims as claims
 from .classroom.exercises.deadlock import hang as hang
 from .classroom.explorer.panel import explore as explore
 from .classroom.explorer.routes import compare_routes as compare_routes
-from .classroom.judge.checking import check as check
 from .classroom.judge.hinting import hint as hint
 from .classroom.judge.verdict import Verdict as Verdict
 from .classroom.poll.joining import join_class as join_class
 from .classroom.predicting import guess as guess
-from .classroom.predicting import predict as predict
 from .classroom.progress import progress as progress
 from .classroom.resetting import reset as reset
 from .programs.communicator.comm import Comm as Comm
 from .programs.communicator.stream import Request as Request
-from .programs.launch import launch as launch
 from .programs.world import World as World
 from .ranks.pool import close as close
 from .ranks.remarks import LowPrecision as LowPrecision
@@ -65,20 +64,15 @@ from .ranks.remarks import Overflow as Overflow
 from .ranks.remarks import ThreadEnded as ThreadEnded
 from .ranks.remarks import WrappedAround as WrappedAround
 from .runs.result import Run as Run
-from .runs.run import run as run
 from .timing import bench as bench
 from .timing import cost as cost
 from .timing.circle import in_a_circle as in_a_circle
 from .timing.cluster_fit import fit_cluster as fit_cluster
-from .timing.comparison import compare as compare
 from .timing.comparison import winners as winners
-from .timing.curves import curves as curves
-from .timing.measuring import measure as measure
 from .timing.nccl import A100 as A100
 from .timing.nccl import read_nccl as read_nccl
 from .trace.events import Event as Event
 from .trace.trace import Trace as Trace
-from .trace.trace import load as load
 from .training import buckets as buckets
 from .training import federated as federated
 from .training import gossip as gossip
@@ -112,11 +106,9 @@ from .views import filling as filling
 from .views import hop_curves as hop_curves
 from .views import journey as journey
 from .views import link_map as link_map
-from .views import live as live
 from .views import paths as paths
 from .views import plot as plot
 from .views import roads as roads
-from .views import show as show
 from .views import show_drift as show_drift
 from .views import skyline as skyline
 from .views import still_image as still_image
@@ -130,3 +122,27 @@ from .views.player.player import Player as Player
 from .wires.network import Network as Network
 
 __version__: str
+
+# Type checkers read the first branch. The lazy loader reads both, and keeps the later import of a name.
+if typing.TYPE_CHECKING:
+    from ._api import check as check
+    from ._api import compare as compare
+    from ._api import curves as curves
+    from ._api import launch as launch
+    from ._api import live as live
+    from ._api import load as load
+    from ._api import measure as measure
+    from ._api import predict as predict
+    from ._api import run as run
+    from ._api import show as show
+else:
+    from .classroom.judge.checking import check as check
+    from .classroom.predicting import predict as predict
+    from .programs.launch import launch as launch
+    from .runs.run import run as run
+    from .timing.comparison import compare as compare
+    from .timing.curves import curves as curves
+    from .timing.measuring import measure as measure
+    from .trace.trace import load as load
+    from .views import live as live
+    from .views import show as show

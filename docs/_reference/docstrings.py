@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 WIDTH = 76  # characters of code that fit the built manual's column
 LIST_SECTIONS = ("Parameters", "Other Parameters", "Attributes", "Returns", "Raises", "Yields", "Warns")
 IMPORTS = {"Fraction(": "from fractions import Fraction", "np.": "import numpy as np", "rl.": "import ringlab as rl"}
+EMPHASIS = r"(?<![\w*])\*[A-Za-z][\w ]*\w\*(?![\w*])"  # a title, or the label of a control
 NAME_OUTSIDE_TEXT = re.compile(r"""("[^"\n]*"|'[^'\n]*'|#.*)|(?<![\w.])([A-Za-z]\w*)\b(?!=| = )""")
 
 
@@ -16,7 +17,7 @@ def escaped(text: str) -> str:
     """Set string values as code, and escape Markdown syntax outside code spans."""
     text = re.sub(r"``([^`]+)``", r"`\1`", text)
     text = re.sub(r'(`[^`]*`)|(?:\w+=)?"[^"`\n]*"', lambda found: found[1] or f"`{found[0]}`", text)
-    return re.sub(r"(`[^`]*`)|[*<$\[]", lambda found: found[1] or "\\" + found[0], text)
+    return re.sub(rf"(`[^`]*`|{EMPHASIS})|[*<$\[]", lambda found: found[1] or "\\" + found[0], text)
 
 
 def table(header: tuple[str, str], rows: list[tuple[str, str]]) -> str:
@@ -39,7 +40,14 @@ def parameter_text(parameter: inspect.Parameter) -> str:
     return re.sub(r"<[^>]* at 0x\w+>", "...", text)
 
 
-def signature(name: str, function: Callable[..., object]) -> str:
+def unbreakable(parameter: str) -> str:
+    """A parameter that stays on one line. A default that is too long for that is left to its description."""
+    if len(parameter) >= WIDTH - 4:
+        return parameter.partition("=")[0] + "=..."
+    return parameter.replace(" ", "\N{NO-BREAK SPACE}")
+
+
+def signature(name: str, function: Callable[..., object], result: str | None = None) -> str:
     """A signature on one line or, if that is too long, wrapped between its parameters."""
     parts: list[str] = []
     for parameter in inspect.signature(function).parameters.values():
@@ -48,10 +56,11 @@ def signature(name: str, function: Callable[..., object]) -> str:
             parts.append("*")
         if parameter.name != "self":
             parts.append(parameter_text(parameter))
-    text = f"{name}({', '.join(parts)})"
+    end = f") -> {result}" if result else ")"
+    text = f"{name}({', '.join(parts)}{end}"
     if len(text) > WIDTH:
-        lines = textwrap.wrap(", ".join(parts), WIDTH - 4, break_on_hyphens=False)
-        text = "\n    ".join([f"{name}(", *lines]) + "\n)"
+        lines = textwrap.wrap(", ".join(map(unbreakable, parts)), WIDTH - 4, break_on_hyphens=False)
+        text = "\n    ".join([f"{name}(", *lines]).replace("\N{NO-BREAK SPACE}", " ") + f"\n{end}"
     return f"```text\n{text}\n```"
 
 
@@ -86,22 +95,28 @@ def paragraphs(text: str, public: dict[str, str]) -> Iterator[str]:
             yield escaped(re.sub("::$", ":", block))
 
 
-def list_item(item: str) -> str:
+def list_item(item: str, types: dict[str, str]) -> str:
     """One parameter, attribute or exception, with the paragraphs and the list that it may contain."""
     names, _, description = item.partition("\n")
     label = re.sub(r"^(\*\*?)?\w+(?=,|$)|(?<=, )\w+(?=,|$)", r"`\g<0>`", names)  # names are code, descriptions not
+    kinds = [types.get(name) for name in names.split(", ")]
+    if len(set(kinds)) > 1:
+        for name in types:
+            label = label.replace(f"`{name}`", f"`{name}` (`{types[name]}`)")
+    elif kinds[0]:
+        label += f" (`{kinds[0]}`)"
     parts = re.split(r"\n\s*\n|\n(?=\s*- )", description)
     text = "\n\n  ".join(escaped(" ".join(part.split())) for part in parts)
     return f"- {label}: {text}".rstrip(": ")
 
 
-def blocks(docstring: str, public: dict[str, str]) -> Iterator[str]:
+def blocks(docstring: str, public: dict[str, str], types: dict[str, str]) -> Iterator[str]:
     """A docstring as Markdown blocks. `public` has the paths of the names that its examples may use."""
     summary, *sections = re.split(r"^(\w[\w ]*)\n-{3,}\n", docstring, flags=re.M)
     yield from paragraphs(summary, public)
     for title, body in zip(sections[::2], sections[1::2]):
         yield f"**{title}**"
         if title in LIST_SECTIONS:
-            yield "\n".join(list_item(item) for item in re.split(r"\n+(?=\S)", body.strip()))
+            yield "\n".join(list_item(item, types) for item in re.split(r"\n+(?=\S)", body.strip()))
         else:
             yield from paragraphs(body, public)

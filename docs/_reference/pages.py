@@ -11,6 +11,7 @@ from collections.abc import Iterator
 import ringlab as rl
 
 from . import docstrings
+from .annotations import types_of
 from .entries import SETTINGS, Entry, all_entries, older_names, topics
 
 FIRST_NAMES = dict(re.findall(r"^    (\w+) {3,}(.+)", (rl.__doc__ or "").partition("Start with")[2], re.M))
@@ -102,9 +103,12 @@ def summary_table(caption: str, entries: list[Entry]) -> str:
 def section(entry: Entry, level: int) -> Iterator[str]:
     yield f"{'#' * level} {entry.title}"
     only_returned = inspect.isclass(entry.value) and entry.path not in SETTINGS["constructed"]
+    types = types_of(entry)
     if callable(entry.value) and not only_returned:
-        yield docstrings.signature(entry.name, entry.value)
-    yield from linked(list(docstrings.blocks(entry.docstring, names_in_examples(entry))), entry)
+        yield docstrings.signature(entry.name, entry.value, types.get("return"))
+    elif "return" in types:
+        yield f"Type: `{types['return']}`"
+    yield from linked(list(docstrings.blocks(entry.docstring, names_in_examples(entry), types)), entry)
     if len(entry.members) > 6:
         yield summary_table("Member", list(entry.members))
     for member in entry.members:

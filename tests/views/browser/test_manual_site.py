@@ -26,7 +26,7 @@ def manual(tmp_path_factory):
 def started(page, count):
     figures = page.locator(".live-figure")
     expect(figures).to_have_count(count)
-    for figure in figures.all():
+    for figure in figures.filter(has=page.locator("script")).all():  # a plain chart has no controls
         expect(figure.get_by_role("button").first).to_be_visible()
     return figures
 
@@ -72,3 +72,12 @@ def test_the_manual_links_to_the_book_beside_it(opened, manual):
         assert link.evaluate("(link) => link.href") == (manual.parent / "index.html").as_uri()
     link = opened(manual / "lessons.html").get_by_role("link", name=re.compile("^00"))
     assert link.evaluate("(link) => link.href") == (manual.parent / "00_start_here.html").as_uri()
+
+
+def test_a_search_for_a_name_lists_its_entry_first(page, manual):
+    page.context.unroute_all()  # the manual is read from files
+    anchors = {"rl.run": "rl-run", "run": "rl-run", "rl.Run": "class-rl-run", "Network": "class-rl-network"}
+    anchors |= {"run.error": "run-error", "cost.seconds": "rl-cost-seconds", "show_drift": "rl-show-drift"}
+    for query, anchor in anchors.items():
+        page.goto(f"{(manual / 'search.html').as_uri()}?q={query}")
+        expect(page.locator("ul.search li > a").first).to_have_attribute("href", re.compile(f"#{anchor}$"))
