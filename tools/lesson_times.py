@@ -11,7 +11,7 @@ import nbformat
 from nbformat import NotebookNode
 
 NOTEBOOKS = Path(__file__).resolve().parents[1] / "notebooks"
-LESSONS = sorted(path for path in NOTEBOOKS.glob("*.ipynb") if path.stem != "explorer")
+LESSONS = sorted(path for path in NOTEBOOKS.glob("*.ipynb") if path.stem not in ("explorer", "recipes"))
 MINUTES = {
     "word": 1 / 130,
     "line of code": 1 / 10,

@@ -21,7 +21,7 @@ from ._tour import TOUR
 
 FOLDER, AT_HOME = "my-lessons", "ringlab-lessons"
 FIRST = "00_start_here.ipynb"  # of the course as it is shipped; a teacher may drop or rename any notebook
-_EXPLORER = "explorer.ipynb"
+_TOOLS = ("explorer.ipynb", "recipes.ipynb")  # these ask nothing, and are not lessons
 WRITTEN = ".ringlab-copies.json"  # in the learner's folder: file -> what its copy was when we wrote it
 ROOT = Path(__file__).resolve().parents[3]
 PACKED = Path(__file__).resolve().with_name("lessons")  # where a wheel has them, see `packing.py`
@@ -36,8 +36,8 @@ def masters_folder():
 
 
 def _notebooks(folder: Path) -> list[Path]:
-    """The notebooks in a folder, in the order of the course: by name, with the explorer last."""
-    return sorted(folder.glob("[!.]*.ipynb"), key=lambda path: (path.name == _EXPLORER, path.name))
+    """The notebooks in a folder, in the order of the course: by name, with the explorer and the recipes last."""
+    return sorted(folder.glob("[!.]*.ipynb"), key=lambda path: (path.name in _TOOLS, path.name))
 
 
 def _short_name(name: str) -> str:
@@ -52,7 +52,7 @@ def _has_number(name: str, number: str) -> bool:
 
 def _lessons(folder: Path) -> list[Path]:
     """The notebooks in a folder, without the explorer and the tour, which stand beside the course."""
-    return [path for path in _notebooks(folder) if path.name != _EXPLORER and path.stem != TOUR]
+    return [path for path in _notebooks(folder) if path.name not in _TOOLS and path.stem != TOUR]
 
 
 def copies_folder():
@@ -177,7 +177,7 @@ def _has_work(copy, written):
 def _is_lesson(path):
     """Whether a notebook is a lesson: by its name, by its metadata or, in older copies, by its numbered title."""
     try:
-        if path.name != _EXPLORER and (masters_folder() / path.name).exists():
+        if path.name not in _TOOLS and (masters_folder() / path.name).exists():
             return True
         return path.match("[0-9]*_*") or "lesson" in json.loads(path.read_bytes())["metadata"]["ringlab"]
     except (OSError, ValueError, LookupError, TypeError, RecursionError):

@@ -155,7 +155,7 @@ def refresh(path):
         timeout=SECONDS,
         kernel_name=KERNEL["name"],
         record_timing=False,
-        store_widget_state=False,
+        store_widget_state=True,  # nbclient needs it for a cell that draws inside a widget; `cleaned` drops it
         extra_arguments=["--IPKernelApp.log_level=ERROR"],  # else each says that it talks without encryption, in here
         resources={"metadata": {"path": str(path.parent)}},
     )

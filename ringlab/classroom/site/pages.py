@@ -186,8 +186,10 @@ def site(folder, published=None, repository=""):
     if index.exists() and MARK not in index.read_text(encoding="utf-8", errors="replace"):
         raise BadInput(f"{folder} has another index.html already", "name a new folder: ringlab export -o site")
     guides = [*masters.glob("*.md"), *masters.parent.glob("docs/teaching*.md")]
+    guides = [path for path in guides if path.name != "README.md"]  # the book has its own contents page
+    tools = [path for path in copies._notebooks(masters) if path.name in copies._TOOLS]
     chapters = copies._lessons(masters)
-    sources = [*chapters, *masters.glob(f"{TOUR}.ipynb"), *masters.glob("explorer.ipynb"), *sorted(guides)]
+    sources = [*chapters, *masters.glob(f"{TOUR}.ipynb"), *tools, *sorted(guides)]
     pages = {source.name: quote(_page_name(source)) for source in sources}
     deck = {f"{DECK}.{suffix}": name for suffix, name in DECK_FORMS.items() if (folder / f"{DECK}.{suffix}").is_file()}
     pages |= {f"../{address}": address for address in deck}

@@ -1,0 +1,38 @@
+"""In JupyterLab, the recipes' Plotly animation steps both ways in its new style, and their sliders work."""
+
+import pytest
+from playwright.sync_api import expect
+
+pytestmark = pytest.mark.browser
+
+
+def test_the_animation_and_the_sliders(lesson, page):
+    notebook = lesson("recipes").run_all()
+    assert notebook.cells_in_red() == []
+
+    def cell_with(code):
+        (number,) = (at for at in notebook.code() if code in "".join(notebook.cells()[at]["source"]))
+        notebook.cell(number).scroll_into_view_if_needed()
+        return notebook.cell(number)
+
+    steps = cell_with("steps =")
+    rail, arrows = steps.locator(".slider-rail-touch-rect"), steps.locator(".scatterlayer .js-line")
+    rail.click()  # the middle of the slider is the end of the reduce-scatter
+    expect(arrows).to_have_count(4)
+    expect(arrows.first).to_have_css("stroke", "rgb(255, 140, 0)")
+    expect(steps.locator(".heatmap-label").nth(1)).to_have_text(str(2 + 6 + 10 + 14))
+    rail.click(position={"x": 3, "y": 10})
+    expect(arrows).to_have_count(0)
+    expect(steps.locator(".gtitle")).to_contain_text("My ring")
+
+    player = cell_with("rl.live")
+    player.locator(".noUi-handle").press("End")
+    expect(player.locator(".ringlab-player")).to_have_attribute("data-step", "8")
+
+    cost = cell_with("widgets.interact")
+    cost.locator(".noUi-handle").first.press("End")
+    on_two_ranks = 2 * 0.2 + 1.2  # milliseconds, for 200 µs and 12 MB
+    page.wait_for_function(
+        "([cell, y]) => Math.abs(cell.querySelector('.js-plotly-plot')?._fullData?.[0].y[0] - y) < 1e-9",
+        arg=[cost.element_handle(), on_two_ranks],
+    )
