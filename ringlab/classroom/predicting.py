@@ -17,7 +17,7 @@ from . import ledger
 from ._running_cell import question_above
 from .answering import how_far, number_in, one_line, orders, plain, same, several_choices
 from .claims import claims
-from .poll.codes import code_of
+from .poll.codes import CODE, LETTERS, code_of
 from .progress import lessons
 from .question_ids import guesses_by_id, question_id
 
@@ -140,6 +140,13 @@ class Prediction:
     def code(self):
         """The guess as a code to read out, such as 03-2B: lesson 03, question 2, choice B; None before there is one."""
         return None if self.guessed is None else code_of(self.id, self.guessed, lessons(retired=True))
+
+    def _poll_note(self):
+        """The sentence that gives an open guess as a code, if the id has the form for one. It reads no lesson."""
+        if self.guessed is None or self.answer is not None:
+            return ""
+        choice = f"={self.guess}" if isinstance(self, Number) else LETTERS[self.guessed : self.guessed + 1]
+        return f" Code for a class poll: {self.id}{choice}" if CODE.fullmatch(self.id + choice) else ""
 
     @property
     def urged(self):
@@ -297,7 +304,7 @@ class Prediction:
         if self.guessed is not None:
             said = f"You said {self.labels[self.guessed]}."
             todo = "Run this cell (Shift+Enter) to change it." if self.answer is None else f"The answer: {self.answer}."
-            said = stills.paragraphs(stills.escape(f"{said} {todo}"))
+            said = stills.paragraphs(stills.escape(f"{said} {todo}{self._poll_note()}"))
         return stills.question(self.question, self.labels, self.guessed) + (said or self._how_to_type(self.choices[0]))
 
     def _how_to_type(self, example):
@@ -339,7 +346,7 @@ class Said(Prediction):
             return "Make a guess to see the answer." if self.urged else ""
         said = f"You said {self.labels[self.guessed]}."
         if self.answer is None:
-            return f"{said} You can change your guess until you run the answer cell."
+            return f"{said} You can change your guess until you run the answer cell.{self._poll_note()}"
         return f"{said} The answer: {self.answer}. {self._judged()}".strip()
 
     def still(self):

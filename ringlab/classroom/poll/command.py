@@ -8,8 +8,9 @@ from ...verdicts import BadInput
 from .. import progress
 from ..jsonfiles import write_whole
 from . import showing
+from ._wordings import unify
 from .codes import question_called
-from .gathering import current, gather
+from .gathering import _stored_votes, current, gather
 
 EVERY = 2  # seconds between two looks
 
@@ -57,9 +58,13 @@ def show(options, lessons, first=True):
 
 def look(options, lessons):
     """The View of the folder as it is now."""
+    lessons, warnings = unify(lessons, _stored_votes(options.folder))
     gathered = gather(options.folder, lessons, options.codes)
     question = named(options.question, lessons) if options.question else current(gathered)
-    return showing.view(gathered, lessons, question)
+    shown = showing.view(gathered, lessons, question)
+    if warning := warnings.get(question):
+        return shown._replace(summary=f"{shown.summary}.\n{warning}")
+    return shown
 
 
 def named(text, lessons):

@@ -75,6 +75,17 @@ def gather(folder, lessons, codes=()):
     return Gathered(seats, guesses, left_out)
 
 
+def _stored_votes(folder):
+    """The guesses in the seats' files, worded as the students saw them: a dict id -> list of StoredGuess."""
+    votes = {}
+    for name in sorted(filter(_is_seat, os.listdir(folder)))[:MOST] if folder else ():
+        predictions = parsed(read_plain(Path(folder, name))[0] or "").get("predictions")
+        if isinstance(predictions, dict):
+            for key, guess in guesses_by_id(predictions).items():
+                votes.setdefault(key, []).append(guess)
+    return votes
+
+
 def _guesses(words, lessons):
     """The Guess of each code, and what is wrong with the others."""
     guesses, wrong = [], []

@@ -77,7 +77,8 @@ def _places(seats, lessons):
     for asked in lessons:
         for code, text in zip(asked.codes, asked.questions):
             here = [seat.name for seat in seats if seat.last[1] == text]
-            found += [(code.replace("-", " question "), here, None)] * bool(here)
+            place = code.replace("-", " question "), here, None
+            found += [place] * bool(here and place not in found)
         for name in asked.exercises:
             here = [seat.name for seat in seats if seat.last[1] == name and not seat.exercises.get(name)]
             solved = sum(seat.exercises.get(name) is True for seat in seats)

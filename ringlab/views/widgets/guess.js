@@ -55,8 +55,9 @@ function render({ model, el }) {
       button.firstChild.textContent = mark;
     });
     const said = guess >= 0 ? `You said ${labels[guess]}` : "No guess this time";
+    const poll = (guess === model.get("guess") && model.get("poll")) || "";
     if (answer) status.textContent = guess >= 0 && guess === right ? `${said}, and that is the answer.` : `${said}. The answer: ${answer}.`;
-    else if (guess >= 0) status.textContent = `${said}. You can change your guess until you run the answer cell.`;
+    else if (guess >= 0) status.textContent = `${said}. You can change your guess until you run the answer cell.${poll}`;
     else status.textContent = model.get("urged") ? "Make a guess to see the answer." : "";
   }
 

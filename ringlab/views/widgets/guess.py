@@ -22,6 +22,7 @@ class Buttons(Widget):
     right = traitlets.Int(-1).tag(sync=True)  # which choice is the answer
     answer = traitlets.Unicode("").tag(sync=True)  # its text, empty until revealed
     urged = traitlets.Bool(False).tag(sync=True)  # whether the answer waits for a guess
+    poll = traitlets.Unicode("").tag(sync=True)  # the sentence with the code of the guess
 
     def __init__(self, prediction):
         super().__init__(question=prediction.question, labels=list(prediction.labels))
@@ -43,6 +44,7 @@ class Buttons(Widget):
         with self.hold_sync():
             self.guess, self.right = (-1 if i is None else i for i in (asked.guessed, asked.right))
             self.answer, self.urged = asked.answer or "", asked.urged
+            self.poll = asked._poll_note()
 
 
 class Typed(Widget):

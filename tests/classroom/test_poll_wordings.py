@@ -1,0 +1,59 @@
+"""A guess shows its code, and a poll counts every vote when questions were adapted."""
+
+import itertools
+import json
+from argparse import Namespace
+
+import pytest
+
+import ringlab as rl
+from ringlab.classroom import predicting, progress
+from ringlab.classroom.poll import codes, command
+
+ORIGINAL = progress.Asked("03_ring", "", ("With 4 ranks?",), (), (("3", "6"),), ("03-1",))
+ADAPTED = progress.Asked("homework", "", ("With 5 ranks?",), (), (("4", "8", "10"),), ("03-1",))
+
+
+def poll(folder, lessons, voters, question=None):
+    """Each voter takes the last choice of the question in the given lesson."""
+    for seat, asked in enumerate(voters):
+        (text,), (choices,) = asked.questions, asked.choices
+        entry = {"said": choices[-1], "id": asked.ids[0], "choice": len(choices) - 1}
+        stored = {"seat": str(seat), "last": ["predictions", text], "predictions": {text: entry}}
+        (folder / f"seat-{seat}.json").write_text(json.dumps(stored), encoding="utf-8")
+    return command.look(Namespace(folder=folder, codes=[], question=question), lessons)
+
+
+@pytest.mark.parametrize("adapted", [ADAPTED, ADAPTED._replace(questions=ORIGINAL.questions)])
+@pytest.mark.parametrize(("old", "new"), [(1, 0), (0, 1), (2, 1), (1, 2)])
+def test_one_id_with_two_wordings_is_reported_and_keeps_all_votes(tmp_path, adapted, old, new):
+    most = ORIGINAL if old > new else adapted
+    for lessons, question in itertools.product(itertools.permutations([ORIGINAL, adapted]), (None, "03-1")):
+        shown = poll(tmp_path, lessons, [ORIGINAL] * old + [adapted] * new, question)
+        assert (shown.question, shown.bars[0].label) == (most.questions[0], most.choices[0][0])
+        assert [bar.votes for bar in shown.bars] == [0, old, new]
+        assert all(word in shown.summary for word in ("03-1", "03_ring", "homework"))
+
+
+def test_a_wording_that_only_students_have_is_reported(tmp_path):
+    assert "03-1" not in poll(tmp_path, [ORIGINAL], [ORIGINAL]).summary
+    assert "except for 2" in poll(tmp_path, [ORIGINAL], [ORIGINAL, ADAPTED, ADAPTED]).summary
+
+
+def test_a_new_id_separates_the_votes_even_if_only_the_choices_changed(tmp_path):
+    renamed = ADAPTED._replace(questions=ORIGINAL.questions, ids=("22-1",))
+    for question, votes in (("03-1", [0, 1]), ("22-1", [0, 0, 2])):
+        shown = poll(tmp_path, [ORIGINAL, renamed], [ORIGINAL, renamed, renamed], question)
+        assert [bar.votes for bar in shown.bars] == votes
+
+
+def test_every_question_of_the_course_shows_a_code_that_the_poll_reads(monkeypatch):
+    monkeypatch.setattr(predicting, "_answered", {})
+    monkeypatch.setattr(predicting, "_asked", {})
+    lessons = progress.lessons(retired=True)
+    for asked in lessons:
+        for key, text, choices in zip(asked.keys, asked.questions, asked.choices, strict=True):
+            question = rl.predict(text, choices, id=key) if choices else rl.predict(text, number="", id=key)
+            question.guess = said = choices[-1] if choices else "2.5"
+            (code,) = codes.found_in(question.still().replace("<", " <"))
+            assert codes.read_code(code, lessons) == (text, said)
