@@ -58,11 +58,11 @@ class Evidence:
         if not lesson.exercises and not self.matches(lesson):  # one line, rl.explore(), is all of the explorer
             return False
         found = self.code | self.defined
-        expected = self._solved_copy(lesson)
+        expected = self.solved_copy(lesson)
         return 2 * len(expected & found) >= len(expected)
 
     def has_all_of(self, lesson: Lesson) -> bool:
-        return self._solved_copy(lesson) <= self.code | self.defined
+        return self.solved_copy(lesson) <= self.code | self.defined
 
     def is_copy_of(self, lesson: Lesson) -> bool:
         """Whether the notebook began as this lesson, unlike a script that holds nothing but answers."""
@@ -91,7 +91,7 @@ class Evidence:
             return 0
         return count
 
-    def _solved_copy(self, lesson: Lesson) -> frozenset[str]:
+    def solved_copy(self, lesson: Lesson) -> frozenset[str]:
         """The master's statements, with the answers' names in place of their stubs."""
         expected = self.given_code(lesson)
         for exercise in lesson.exercises:

@@ -1,23 +1,31 @@
 """The rule that chooses a submission's master. The manual states it in docs/grading.md.
 
 1. The candidates are the masters that the notebook *fits*: it has one of their exercises, or half of their code.
-2. If any of them was assigned, the others drop out.
+2. An adaptation drops out if the notebook is its original: it has what the teacher cut, and nothing that the teacher
+   added. If any of the rest was assigned, the others drop out.
 3. The rest are compared in pairs, by what only one of the two has. If exactly one is never ruled out, it is the master.
 4. Otherwise the submission goes to review.
 
-A hand-out keeps the lesson id, and often the file name, of the lesson that it was adapted from. So those never count
-against an adaptation, and they never overrule the exercises or the code.
+A hand-out keeps the lesson id, and often the file name, of the lesson that it was adapted from. So those alone never
+count against an adaptation, and they never overrule the exercises or the code.
 """
 
 from collections.abc import Collection, Sequence, Set
 
 from ._evidence import MIN_MATCHES, Evidence
+from ._original import functions, is_original
 from .asked import Lesson
 
 
-def choose(evidence: Evidence, masters: Sequence[Lesson], assigned: Collection[str]) -> list[Lesson]:
-    """Return the notebook's master. Several mean that it needs review, and none that it is a copy of none."""
+def choose(
+    evidence: Evidence, masters: Sequence[Lesson], assigned: Collection[str], shipped: Sequence[Lesson] = ()
+) -> list[Lesson]:
+    """Return the notebook's master. Several mean that it needs review, and none that it is a copy of none.
+
+    `shipped` are further lessons that a master may have been adapted from.
+    """
     candidates = _fitting(evidence, masters)
+    candidates = _without_adaptations(evidence, candidates, [*candidates, *shipped])
     candidates = _assigned(candidates, assigned)
     left = [one for one in candidates if not _is_ruled_out(evidence, one, candidates)]
     return left or candidates
@@ -29,6 +37,10 @@ def _fitting(evidence: Evidence, masters: Sequence[Lesson]) -> list[Lesson]:
         return fitting
     # Little is left of this notebook, or it is a script whose functions have names of their own.
     return [one for one in masters if evidence.matches(one) or evidence.has_label_of(one) or evidence.has_check_of(one)]
+
+
+def _without_adaptations(evidence: Evidence, candidates: list[Lesson], originals: list[Lesson]) -> list[Lesson]:
+    return [one for one in candidates if not any(is_original(evidence, original, one) for original in originals)]
 
 
 def _assigned(candidates: list[Lesson], assigned: Collection[str]) -> list[Lesson]:
@@ -44,8 +56,8 @@ def _is_ruled_out(evidence: Evidence, master: Lesson, candidates: Sequence[Lesso
 
 
 def _by_exercises(evidence: Evidence, master: Lesson, rival: Lesson) -> bool:
-    only_master = _functions(master) - _functions(rival)
-    only_rival = _functions(rival) - _functions(master)
+    only_master = functions(master) - functions(rival)
+    only_rival = functions(rival) - functions(master)
     return _favours(evidence.defined, only_rival, over=only_master)
 
 
@@ -62,7 +74,7 @@ def _as_pasted_in(evidence: Evidence, master: Lesson, rival: Lesson) -> bool:
     by_id = evidence.has_id_of(rival) and not evidence.has_id_of(master)
     if not by_id and not evidence.has_name_of(rival):
         return False
-    if not evidence.resembles(rival) or not _functions(rival) <= evidence.defined:
+    if not evidence.resembles(rival) or not functions(rival) <= evidence.defined:
         return False
     if master.shipped_as:  # an unedited lesson is nobody's adaptation
         return True
@@ -79,7 +91,3 @@ def _favours(found: Set[str], own: Set[str], over: Set[str]) -> bool:
     if not over:
         return has_own
     return has_own and lacks_other
-
-
-def _functions(lesson: Lesson) -> set[str]:
-    return {name for exercise in lesson.exercises for name in exercise.answers}

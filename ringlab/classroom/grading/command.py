@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
 from ...verdicts import BadInput, given, machine
-from ...verdicts.wording import plural
+from ...verdicts.wording import listed, plural
 from ..lab import copies
 from . import asked, batch, checks, editions, files, gradebook, identity, lockdown, spreadsheet, tables
 from .assignment import Assignment, choose_exercises, choose_lessons
@@ -21,6 +21,7 @@ from .roster import CANVAS, CANVAS_COLUMNS, LAYOUTS, MOODLE, MOODLE_COLUMNS, Ros
 
 OUTPUTS = ("csv", "moodle", "canvas", "decisions")
 MIN_ATTEMPTS = 3  # failures of everyone that cast doubt on a test
+MAX_NAMED = 8  # files in one line of the summary
 UNLOCKED = "Note: this system cannot sandbox students' code. Grade on Linux or in WSL what you would not run yourself."
 NO_GROUPS = (
     "Without --roster, group work cannot be told from individual work. If this is a group assignment, "
@@ -178,6 +179,7 @@ class _Job:
             lines.append(f"Exercises and points: {counted}. Extra inputs from --seed {self.seed}.")
         if len({lesson for lesson, _ in points}) > 1 and not self.assignment.lessons:
             lines.append("Every lesson that anyone handed in counts. To choose, add --lesson 03, for example.")
+            lines += _sources_of_points(grades, points)
         if self.undated:
             lines.append(
                 f"--due was not applied to {plural(len(self.undated), 'student')} without a submission time"
@@ -221,6 +223,18 @@ class _Job:
             for grade in grades
             for exercise, reason in grade.pending.items()
         ] + [{"file": names[file], "reason": owner.note} for file, owner in self.owners.items() if owner.note]
+
+
+def _sources_of_points(grades: Sequence[Grade], points: Mapping[tuple[str, str], float]) -> Iterator[str]:
+    """Yield a line for each lesson that counts, with the files that brought it in."""
+    entries = [entry for grade in grades for entry in grade.entries if entry.file and not entry.mark.pasted]
+    for lesson in dict.fromkeys(lesson for lesson, _ in points):
+        worth = sum(weight for (home, _), weight in points.items() if home == lesson)
+        names = sorted({entry.file for entry in entries if entry.mark.lesson == lesson})
+        if len(names) > MAX_NAMED:
+            names[MAX_NAMED:] = [f"{len(names) - MAX_NAMED} more"]
+        source = listed(names) if names else "an older copy"
+        yield f"  {lesson} adds {worth:g} to everyone's total, because of {source}."
 
 
 def _deadline(text: str | None) -> datetime.datetime | None:

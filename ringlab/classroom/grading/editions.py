@@ -13,6 +13,7 @@ from pathlib import Path
 
 from ...verdicts import BadInput
 from ...verdicts.atomic_write import atomic_write
+from ..lab import copies
 from . import _evidence, _recognition, asked
 from ._evidence import Evidence
 from .asked import Exercise, Lesson
@@ -56,7 +57,25 @@ def _candidates(evidence: Evidence, current: Sequence[Lesson], assigned: Collect
         masters = [
             one for one in masters if evidence.resembles(one) or (one.name in assigned and evidence.answered(one))
         ]
-    return _recognition.choose(evidence, masters, assigned)
+    if all(one.shipped_as for one in masters):
+        return _recognition.choose(evidence, masters, assigned)
+    return _recognition.choose(evidence, masters, assigned, [_closest_shipped(evidence)])
+
+
+def _closest_shipped(evidence: Evidence) -> Lesson:
+    """Return the closest of ringlab's own lessons, whether or not it is among the masters."""
+    closest = _closest(evidence, list(released()), ())
+    return _closest(evidence, [*_installed(closest.name), closest], ())
+
+
+@functools.cache
+def _installed(name: str) -> list[Lesson]:
+    """Return today's edition of a lesson, if this installation has it unedited."""
+    try:
+        found = map(asked.lesson, copies.masters_folder().glob(f"{name}.ipynb"))
+        return [one for one in found if one.shipped_as]
+    except (FileNotFoundError, BadInput):
+        return []
 
 
 def _unedited(current: Sequence[Lesson]) -> dict[str, Lesson]:

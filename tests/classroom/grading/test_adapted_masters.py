@@ -10,8 +10,9 @@ import pytest
 from bank.handed_in import SETUP, STAR, STAR_CHECK, STAR_STUB, code, lessons, released_copy, rows, save
 
 from ringlab import __main__
-from ringlab.classroom.grading import asked, judge, statements
+from ringlab.classroom.grading import asked, files, gradebook, judge, statements
 from ringlab.classroom.grading.assignment import Assignment
+from ringlab.classroom.grading.decisions import Decision
 from ringlab.classroom.lab import masters
 from ringlab.classroom.lab.copies import ROOT, without_outputs
 
@@ -121,6 +122,15 @@ def solved(notebook):
     return [cell.source.replace("return None", "return 1 + 1") for cell in cells]
 
 
+def graded(paths, known, name):
+    """The grade of a student who hands in these files."""
+    assignment = Assignment([name], optional=True)
+    found = files.collect(list(map(str, paths)), paths[0].parent, [])
+    marks = {file: list(judge.judge(file.path, known, 0, assignment)) for file in found}
+    on_time = dict.fromkeys(found, gradebook.Lateness())
+    return gradebook.grade(None, on_time, marks, assignment.points(known, ()), 0, Decision())
+
+
 @pytest.mark.parametrize("rounds", [1, pytest.param(12, marks=pytest.mark.night)])
 @pytest.mark.parametrize("path", sorted(ROOT.glob("notebooks/[0-9t]*.ipynb")), ids=lambda path: path.stem[:4])
 def test_a_homework_is_graded_as_what_was_handed_out(tmp_path, due, monkeypatch, path, rounds):
@@ -150,6 +160,36 @@ def test_a_homework_is_graded_as_what_was_handed_out(tmp_path, due, monkeypatch,
         as_before = due(copy, lessons())
         assert due(copy, course, [parent.name]) == as_before, seed
         assert due(copy, course) in ([as_before] if differs else [as_before, {"LOOK"}]), seed
+        untouched = [cell.source for cell in original.cells if cell.cell_type == "code"]
+        for cells in (untouched, solved(original)) if differs else ():
+            stem = rng.choice(["ada", parent.name])
+            wrong = save(tmp_path / "in" / f"{stem}.ipynb", *cells, "print(5)", **original.metadata)
+            right = save(tmp_path / "in" / f"{name}.ipynb", *solved(notebook), **notebook.metadata)
+            known = rng.choice([[master], course])
+            alone, beside = (graded(paths, known, name) for paths in ([wrong], [wrong, right]))
+            assert alone.pending and not beside.pending, seed
+            assert {one.file for one in beside.entries if one.mark.exercise} == {str(right)}, seed
+
+
+@pytest.mark.parametrize("name", ["homework", "09_low_precision"])
+@pytest.mark.parametrize("kept", [2, None])
+def test_a_worked_example_does_not_answer_the_exercise_made_from_it(tmp_path, due, name, kept):
+    cells, test = shipped("09")[1], "assert tree_sum(np.ones(4)) == 4"
+    (example,) = (cell for cell in cells if "def tree_sum(" in cell["source"])
+    given = [cell for cell in cells[:kept] if cell is not example]
+    known = asked.lessons(save(tmp_path / f"{name}.ipynb", *given, "def tree_sum(x): pass", test))
+    copy = tmp_path / "in" / f"{name}.ipynb"
+    assert due(save(copy, *cells), known, [name]) == {"NO_LESSON"}
+    for answer in ([example, test], ["def tree_sum(x): return 4", *cells], ["def tree_sum(x) return 4"]):
+        assert (name, "tree_sum") in due(save(copy, *given, *answer), known, [name])
+
+
+def test_the_summary_names_the_file_that_raised_the_total(tmp_path, capsys):
+    for learner, number in (("ada", "02"), ("bob", "09")):
+        save(tmp_path / f"{learner}.ipynb", *shipped(number)[1])
+    __main__.main(["grade", str(tmp_path), "--jobs", "1"])
+    (line,) = (line for line in capsys.readouterr().out.splitlines() if "09_low_precision" in line)
+    assert "bob.ipynb" in line and "ada.ipynb" not in line
 
 
 @pytest.mark.parametrize(
