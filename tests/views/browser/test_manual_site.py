@@ -74,10 +74,11 @@ def test_the_manual_links_to_the_book_beside_it(opened, manual):
     assert link.evaluate("(link) => link.href") == (manual.parent / "00_start_here.html").as_uri()
 
 
-def test_a_search_for_a_name_lists_its_entry_first(page, manual):
-    page.context.unroute_all()  # the manual is read from files
+def test_a_search_for_a_name_lists_its_entry_first(browser, manual):
+    page = browser.new_page(offline=True)  # not `opened`: from files, Sphinx fails to fetch its excerpts
     anchors = {"rl.run": "rl-run", "run": "rl-run", "rl.Run": "class-rl-run", "Network": "class-rl-network"}
     anchors |= {"run.error": "run-error", "cost.seconds": "rl-cost-seconds", "show_drift": "rl-show-drift"}
     for query, anchor in anchors.items():
         page.goto(f"{(manual / 'search.html').as_uri()}?q={query}")
         expect(page.locator("ul.search li > a").first).to_have_attribute("href", re.compile(f"#{anchor}$"))
+    page.close()
