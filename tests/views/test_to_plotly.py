@@ -68,6 +68,17 @@ def test_unknown_values_stay_blank_and_their_messages_go_beside_the_grid():
     assert list(steps(size=2).frames[-1].data[0].text[0]).count("") == 2  # two chunks are empty
 
 
+def test_values_are_drawn_even_if_their_inputs_are_not_traced():
+    def flags(chunks, rank, send, recv):
+        send(bool(chunks[0][0] > 5), 1 - rank)
+        recv(1 - rank)
+        return chunks
+
+    grid = steps(flags, ranks=2).data[0]
+    assert np.array_equal(grid.text, [["1", "1"], ["10", "10"]])
+    assert None not in np.ravel(grid.z) and not grid.showscale
+
+
 def test_the_options_of_the_player_are_kept_and_a_title_stays_text():
     run = rl.run("ring", wire="virtual")
     figure = rl.show(run, round=1, follow=2, title="<b> $1$").to_plotly()

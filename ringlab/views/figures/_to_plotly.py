@@ -33,9 +33,11 @@ def _unlocked(axis: Spec) -> Spec:
     axis.pop("ticktext", None)
     if is_log(axis) or axis.get("dtick") != 1:  # a step of 1 counts ranks or rounds
         axis.pop("dtick", None)
-    if axis.get("ticksuffix") in UNITS:  # on a logarithmic axis, Plotly would label 2 ms as "2s"
-        unit = axis.pop("ticksuffix")
+    unit = axis.get("ticksuffix")
+    if unit in UNITS:
         axis |= {"exponentformat": "SI", "minexponent": 1}
+    if unit in UNITS and is_log(axis):  # Plotly would label 2 ms as "2s", so the unit moves to the title
+        axis |= {"ticksuffix": "", "exponentformat": "power"}
         if title := axis.get("title"):
             axis["title"] = {**title, "text": f"{title['text']} [{unit}]".strip()}
     return axis

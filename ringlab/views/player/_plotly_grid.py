@@ -88,6 +88,8 @@ def _cells(trace: Trace, round: int, chunks: Sequence[int]) -> Spec:
                 first = values[chunk][0].item()
                 labels[rank, column] = _short(first)
                 lines.append(f"first element: {first}")
+                if not held:  # Plotly hides a heat map without any z, and its labels with it
+                    counts[rank, column] = 0
             hovers[rank, column] = "<br>".join(lines)
     return {"type": "heatmap", "z": counts.tolist(), "text": labels.tolist(), "hovertext": hovers.tolist()}
 
@@ -154,8 +156,7 @@ def _style(figure: go.Figure, trace: Trace, chunks: Sequence[int]) -> None:
     grid.update(name="chunks", x=list(chunks), y=list(range(trace.ranks)), xgap=1, ygap=1, hoverinfo="text")
     grid.update(zmin=1, zmax=max(2, trace.ranks), colorscale=[tint(BLUE, 0.12), tint(BLUE, 0.75)])
     grid.colorbar.update(title="inputs held", dtick=max(1, trace.ranks // 4), thickness=14, outlinewidth=0)
-    if not trace.provenance:  # the values stand on the page itself
-        grid.update(showscale=False, textfont_color=GREY)
+    grid.update(showscale=trace.provenance)
     arrows.update(name="messages", mode="lines+markers", hoverinfo="text", showlegend=False)
     arrows.update(line_color=shade(PHASES["send"]), marker_size=6)
     if trace.ranks <= LABELLED:
@@ -186,6 +187,8 @@ def _key(trace: Trace) -> str:
     sentences = ["Arrows are the round's messages."]
     if trace._recorded is not None and trace.ranks <= LABELLED:
         sentences.append("Each number is a chunk's first element after the round.")
+    if not trace.provenance:
+        sentences.append("Which inputs the messages carry is not known.")
     if trace.op == "mean":
         sentences.append("The division comes after the last round.")
     if trace.failure:

@@ -185,7 +185,8 @@ class Player(Saveable):
 
         It has a frame for the start and for each round, and keeps the player's `round`, `follow` and `title`. The
         first trace is a heat map named "chunks": `z` counts the ranks whose inputs a chunk holds, and `text` is its
-        first element. Both are blank where they are not known. The second trace, "messages", has the arrows.
+        first element. What is not known stays blank; in a run whose inputs are not traced, `z` is 0 under each value.
+        The second trace, "messages", has the arrows.
 
         Raises
         ------
