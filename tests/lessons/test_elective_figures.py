@@ -59,9 +59,9 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     "Compression shortens a step only on slow links": lambda x, y: all(
         np.sign(y[name] - y["uncompressed"]).tolist() == [-1, 1]
         and y[name] == pytest.approx(y[f"{name}, line"][[0, -1]], rel=0.01)
-        for name in ("int8, all-to-all", "one-bit, all-to-all", "top 1% + feedback")
+        for name in ("int8", "one-bit + feedback", "top 1% + feedback")
     ),
-    "One-bit training does best with shared": lambda x, y: rises(
+    "Of the three places, 'shared'": lambda x, y: rises(
         np.array([y[name].min() for name in ("uncompressed", "shared", "local", "after")])
     ),
     "Power iteration approaches": lambda x, y: all(
