@@ -12,7 +12,7 @@ from ..trace._numbers import Array
 from ..trace.provenance import Provenance
 from ..verdicts import WrongResult
 from ..wires.dtypes import format_of, is_float, is_short
-from ._assess import all_equal, assess, code_of, lost_values
+from ._assess import MAX_UNSEEN, all_equal, assess, code_of, lost_values
 from ._dry_run import Findings, times_counted
 from ._error import typical_error
 from ._wording import TEST_THE_CODE, Summary, clauses, quote, words_for
@@ -71,6 +71,8 @@ def _of_gossip(spec: RunSpec, outcome: Outcome, outputs: Sequence[Array], overfl
     found = dataclasses.replace(found, loss=Loss.APPROXIMATION, error=error)
     if converged or _is_coarse(spec):
         words = clauses("every rank holds an approximate mean", found.error_text("mean"))
+    elif error > MAX_UNSEEN:  # the mean is small beside the inputs
+        words = clauses(words, found.error_text("mean"))
     return Summary(found, words)
 
 

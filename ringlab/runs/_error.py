@@ -8,7 +8,7 @@ import numpy as np
 from ..algorithms.chunks import REDUCE
 from ..trace._numbers import Array
 
-BLOCK = 2**14  # elements that are widened at a time, so that they stay in the cache
+BLOCK = 2**14  # elements
 HEADROOM = 2.0**64  # rescales values whose sum or norm is too large or too small for float64
 TINY = 2.0**-1000  # a norm below this has lost digits to underflow
 
@@ -40,6 +40,11 @@ def typical_error(
     return _relative_error(_times(inputs, 1 / HEADROOM), _times(outputs, 1 / HEADROOM), op, ranks, precise)
 
 
+def blocks(size: int) -> list[slice]:
+    """Cut a flat array into parts whose temporaries stay in the cache."""
+    return [slice(begin, begin + BLOCK) for begin in range(0, size, BLOCK)]
+
+
 def all_finite(arrays: Sequence[Array]) -> Array:
     """Return a flat mask of the elements that are finite in every array."""
     finite = np.ones(arrays[0].size, bool)
@@ -52,8 +57,7 @@ def _relative_error(inputs: Sequence[Array], outputs: Sequence[Array], op: str, 
     """NaN if a value, a sum or a norm is not finite."""
     size, errors = 0.0, [0.0] * len(outputs)
     with np.errstate(all="ignore"):
-        for begin in range(0, inputs[0].size, BLOCK):
-            block = slice(begin, begin + BLOCK)
+        for block in blocks(inputs[0].size):
             exact = _reduced([array[block] for array in inputs], op, precise)
             if op == "mean":
                 exact = exact / ranks

@@ -95,8 +95,8 @@ def quote(difference: Difference, spec: RunSpec, outputs: Sequence[Array]) -> st
     right = np.asarray(expected)
     if spec.op == "mean":
         right = right / spec.ranks
-    if output[index] == right:
-        return f"rank {rank}, element {index} was wrong before its conversion to {output.dtype.name}"
+    if output[index] == right:  # a conversion has hidden the difference
+        return f"rank {rank} computed a wrong result in {spec.dtypes.sum.name}"
     return f"rank {rank}, element {index}: {output[index]}, the {spec.op} is {right}"
 
 

@@ -10,6 +10,7 @@ import numpy as np
 
 from ..algorithms.chunks import REDUCE
 from ..wires.dtypes import format_of, is_float, is_short
+from ._error import blocks
 
 WIDE = 0.1  # a share of sum|x| beyond which the tolerance is worth narrowing
 UNSCALED = (1.0, 1.0)
@@ -36,7 +37,18 @@ class Reference(NamedTuple):
         """Index of the first wrong element of a flat result, or None; None as well when the sizes differ."""
         if mine.shape != self.values.shape:
             return None
+        for block in blocks(mine.size):
+            part = Reference._make(field[block] if isinstance(field, np.ndarray) else field for field in self)
+            index = part._first_in_block(mine[block])
+            if index is not None:
+                return block.start + index
+        return None
+
+    def _first_in_block(self, mine):
         with np.errstate(all="ignore"):
+            if self.tolerance is not None and self.values.dtype.kind == mine.dtype.kind == "f":
+                if (np.abs(mine - self.values) <= self._tolerance_for(mine)).all():  # the usual case
+                    return None
             right = (mine == self.values) | ((mine != mine) & (self.values != self.values))
             if self.tolerance is not None:
                 far = np.maximum(mine, self.values) - np.minimum(mine, self.values)  # unsigned numbers have no minus
@@ -78,12 +90,14 @@ def reference(buffers, op, wire_dtype, scales=UNSCALED):
     if op in ("max", "min") and not narrow and scales == UNSCALED:
         return Reference(_reduced(buffers, op))
     wide = np.result_type(dtype, np.float64)
-    total, weight = buffers[0].astype(wide), np.abs(buffers[0]).astype(np.float64)
+    total, weight = buffers[0].astype(wide), np.abs(buffers[0]).astype(np.float64, copy=False)
     forms = [format_of(dtype)] + [format_of(wire_dtype)] * narrow
     with np.errstate(all="ignore"):
-        for buffer in buffers[1:]:
-            REDUCE[op](total, buffer, out=total)
-            weight += np.abs(buffer)
+        for block in blocks(total.size):
+            part, its_weight = total[block], weight[block]
+            for buffer in buffers[1:]:
+                REDUCE[op](part, buffer[block], out=part)
+                its_weight += np.abs(buffer[block])
         share = rounding_share(len(buffers), {dtype, wire_dtype})
         tolerance = share * weight
         if op in ("max", "min"):  # an extreme is rounded only once, however often it is sent

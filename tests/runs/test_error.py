@@ -59,6 +59,15 @@ def test_edge_cases(inputs, form, error):
     assert run("star", inputs, dtype=form).error == pytest.approx(error)
 
 
+def test_a_wrong_element_is_found_in_a_later_block():
+    def spoils_the_last(chunks, rank, send, recv):
+        rl.ring_allreduce(chunks, rank, send, recv)
+        chunks[-1][-1] += 1
+        return chunks
+
+    assert f"element {BLOCK + 8}: 1112" in str(run(spoils_the_last, size=BLOCK + 9).verdict)
+
+
 def test_nan_where_there_is_nothing_to_compare():
     assert math.isnan(run(lambda chunks, rank, send, recv: [chunk[:1] for chunk in chunks]).error)
     assert math.isnan(run(rl.reduce, ranks=65).error)
