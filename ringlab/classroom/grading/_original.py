@@ -23,7 +23,7 @@ def is_original(evidence: Evidence, original: Lesson, master: Lesson) -> bool:
     # Without a new exercise, cells that were pasted back in look just like the original, so any doubt is a tie.
     if len(cut) < MIN_MATCHES and cut.isdisjoint(functions(original)):
         return False
-    if evidence.has_name_of(master) or not evidence.has_label_of(original):
+    if evidence.has_name_of(master) or not _keeps_order(evidence, original):
         return False
     return len(present) >= NEARLY_ALL * len(cut)
 
@@ -31,6 +31,13 @@ def is_original(evidence: Evidence, original: Lesson, master: Lesson) -> bool:
 def functions(lesson: Lesson) -> set[str]:
     """Return the names of the functions that students write."""
     return {name for exercise in lesson.exercises for name in exercise.answers}
+
+
+def _keeps_order(evidence: Evidence, original: Lesson) -> bool:
+    """Whether the original's statements stand in their original order, as far as that is known."""
+    shared = evidence.code.intersection(original.order)
+    found = dict.fromkeys(one.fingerprint for one in evidence.notebook.parsed[0] if one.fingerprint in shared)
+    return list(found) == sorted(shared, key=original.order.index)
 
 
 def _has_addition(evidence: Evidence, original: Lesson, master: Lesson) -> bool:

@@ -6,8 +6,8 @@
 3. The rest are compared in pairs, by what only one of the two has. If exactly one is never ruled out, it is the master.
 4. Otherwise the submission goes to review.
 
-A hand-out keeps the lesson id, and often the file name, of the lesson that it was adapted from. So those alone never
-count against an adaptation, and they never overrule the exercises or the code.
+A hand-out keeps the lesson id, and often the file name, of the lesson that it was adapted from. So those never count
+against an adaptation, and they never overrule the exercises or the code.
 """
 
 from collections.abc import Collection, Sequence, Set

@@ -82,6 +82,7 @@ class Lesson:
     errors: tuple[str, ...] = ()  # cells with a stub or a test that are not valid Python
     unused: tuple[str, ...] = ()  # code that its author may take for part of an exercise, and why it is not
     shipped_as: str = ""  # the name of the shipped lesson with exactly this code; empty for a teacher's own
+    order: tuple[str, ...] = field(default=(), compare=False, repr=False)  # of `fingerprints`; unknown for a release
 
 
 def masters(place: str | Path) -> list[Path]:
@@ -108,9 +109,8 @@ def lesson(path: Path) -> Lesson:
     found = tuple(exercises.values())
     errors, unused = tuple(master.errors()), tuple(master.unused(found))
     shipped_as = _shipped.recorded().get(_shipped.digest(notebook), "")
-    return Lesson(
-        path.stem, notebook.fingerprints, found, notebook.lesson_id, errors=errors, unused=unused, shipped_as=shipped_as
-    )
+    order = tuple(statement.fingerprint for statement in notebook.parsed[0])
+    return Lesson(path.stem, notebook.fingerprints, found, notebook.lesson_id, "", errors, unused, shipped_as, order)
 
 
 def checker(node: ast.AST, known: Aliases) -> str:
