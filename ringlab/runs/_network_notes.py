@@ -1,6 +1,6 @@
 """What a call says about the parts of a network that it does not model, and about a bandwidth given as beta.
 
-A figure or a table includes the sentence of `assumptions`. A call that returns only numbers gives it as a warning.
+A figure includes the text of `assumptions`. Any other call gives it as a warning.
 """
 
 from collections.abc import Collection

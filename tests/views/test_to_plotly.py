@@ -6,6 +6,7 @@ from collections import Counter
 import ml_dtypes
 import numpy as np
 import plotly.graph_objects as go
+import plotly.io as pio
 import pytest
 
 import ringlab as rl
@@ -160,6 +161,12 @@ def test_axes_follow_added_data_unless_limits_or_names_were_chosen():
     layout = rl.plot([1, 2], {"a": [1, 2]}, ylim=(0, 5), xunit="s").to_plotly().layout
     assert (layout.xaxis.range, layout.xaxis.tickvals, layout.yaxis.range) == (None, None, (0, 5))
     assert rl.timeline(rl.run("ring", wire="virtual")).to_plotly().layout.yaxis.ticktext[0] == "rank 0"
+
+
+def test_a_users_default_template_applies(monkeypatch):
+    monkeypatch.setattr(pio.templates, "default", "plotly_dark")
+    for figure in (steps(), rl.curves().to_plotly()):
+        assert figure.layout.template == pio.templates["plotly_dark"] and figure.layout.paper_bgcolor is None
 
 
 def test_a_live_player_knows_its_last_step():

@@ -51,7 +51,7 @@ def _has_number(name: str, number: str) -> bool:
 
 
 def _lessons(folder: Path) -> list[Path]:
-    """The notebooks in a folder, without the explorer and the tour, which stand beside the course."""
+    """The notebooks in a folder, without the tour, the recipes and the explorer, which stand beside the course."""
     return [path for path in _notebooks(folder) if path.name not in _TOOLS and path.stem != TOUR]
 
 

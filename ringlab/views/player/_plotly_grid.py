@@ -19,7 +19,7 @@ from ...trace.trace import Trace
 from ...verdicts import BadInput
 from ...verdicts.wording import plural
 from .._heading import literal
-from .._plotly import CLEAR, FAINT, Spec, plotly_figure
+from .._plotly import CLEAR, FAINT, TITLE, Spec, plotly_figure
 from ..palette import BLUE, GREY, PHASES, shade, tint
 from .encoding import DRAWN, _phases, _unseen
 
@@ -128,11 +128,10 @@ def _arrows(trace: Trace, round: int, chunks: Sequence[int]) -> Spec:
         for send, lane in zip(sends, lanes):
             x = column + offset + width * (lane + 0.5) / (max(lanes) + 1)
             words = f"rank {send.rank} → rank {send.peer}, {plural(send.nbytes, 'byte')}"
-            head = "triangle-down" if send.peer > send.rank else "triangle-up"
             arrows["x"] += [x, x, None]
             arrows["y"] += [send.rank, send.peer, None]
             arrows["hovertext"] += [words, words, ""]
-            arrows["marker"]["symbol"] += ["line-ew", head, head]
+            arrows["marker"]["symbol"] += ["line-ew", "arrow", "line-ew"]  # without an outline, "line-ew" is not drawn
     return arrows
 
 
@@ -158,7 +157,7 @@ def _style(figure: go.Figure, trace: Trace, chunks: Sequence[int]) -> None:
     grid.colorbar.update(title="inputs held", dtick=max(1, trace.ranks // 4), thickness=14, outlinewidth=0)
     grid.update(showscale=trace.provenance)
     arrows.update(name="messages", mode="lines+markers", hoverinfo="text", showlegend=False)
-    arrows.update(line_color=shade(PHASES["send"]), marker_size=6)
+    arrows.update(line_color=shade(PHASES["send"]), marker_size=7, marker_angleref="previous", marker_line_width=0)
     if trace.ranks <= LABELLED:
         grid.update(texttemplate="%{text}" + 3 * "\N{NO-BREAK SPACE}", xgap=3, ygap=3)  # clear of the arrows
         arrows.update(marker_size=12)
@@ -168,6 +167,7 @@ def _page(trace: Trace, chunks: Sequence[int], title: str) -> Spec:
     head, _, subtitle = title.partition("\n")
     head = head or f"{trace.algorithm} on {plural(trace.ranks, 'rank')}"
     lines = [literal(line) for line in textwrap.wrap(subtitle or _key(trace), 90)]
+    below = {"text": "<br>".join(lines), "font": {"size": 13, "weight": 400}}
     named = chunks[:: 1 + len(chunks) // 17]
     right = chunks[-1] + 0.5
     if not all(event.chunks for event in trace.events):
@@ -175,11 +175,11 @@ def _page(trace: Trace, chunks: Sequence[int], title: str) -> Spec:
     bare = {"showgrid": False, "zeroline": False, "ticks": ""}
     ticks = {"tickvals": list(named), "ticktext": [trace.name_of(chunk) for chunk in named]}
     return {
-        "title": {"text": literal(head), "subtitle": {"text": "<br>".join(lines), "font": {"size": 13, "weight": 400}}},
+        "title": {**TITLE, "text": literal(head), "subtitle": below},
         "xaxis": {**bare, **ticks, "side": "top", "range": [chunks[0] - 0.5, right]},
         "yaxis": {**bare, "tickprefix": "rank ", "dtick": 1 + trace.ranks // 13, "range": [trace.ranks - 0.5, -0.5]},
-        "margin": {"t": 70 + 17 * len(lines), "l": 70, "r": 20, "b": 80},
-        "height": 400,
+        "margin": {"t": 72 + 20 * len(lines), "l": 70, "r": 20, "b": 80},
+        "height": 390 + 20 * len(lines),
     }
 
 
