@@ -120,6 +120,7 @@ def _arrows(trace: Trace, round: int, chunks: Sequence[int]) -> Spec:
             columns[chunk].append(event)
 
     arrows: Spec = {"type": "scatter", "x": [], "y": [], "hovertext": [], "marker": {"symbol": []}}
+    arrows["uid"] = f"messages{round}"  # or Plotly reuses the lines, which stay invisible if their fade-in is cut short
     for column, sends in columns.items():
         offset, width = WHOLE_CELL
         if trace.ranks <= LABELLED and column < trace.nchunks:
