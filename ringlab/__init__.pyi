@@ -1,5 +1,30 @@
 import typing
 
+# Type checkers read the first branch. The lazy loader reads both, and prefers the module that is first named later,
+# so this block must stay at the top.
+if typing.TYPE_CHECKING:
+    from ._api import check as check
+    from ._api import compare as compare
+    from ._api import curves as curves
+    from ._api import launch as launch
+    from ._api import live as live
+    from ._api import load as load
+    from ._api import measure as measure
+    from ._api import predict as predict
+    from ._api import run as run
+    from ._api import show as show
+else:
+    from .classroom.judge.checking import check as check
+    from .classroom.predicting import predict as predict
+    from .programs.launch import launch as launch
+    from .runs.run import run as run
+    from .timing.comparison import compare as compare
+    from .timing.curves import curves as curves
+    from .timing.measuring import measure as measure
+    from .trace.trace import load as load
+    from .views import live as live
+    from .views import show as show
+
 from . import algorithms as algorithms
 from . import compression as compression
 from . import faults as faults
@@ -122,27 +147,3 @@ from .views.player.player import Player as Player
 from .wires.network import Network as Network
 
 __version__: str
-
-# Type checkers read the first branch. The lazy loader reads both, and keeps the later import of a name.
-if typing.TYPE_CHECKING:
-    from ._api import check as check
-    from ._api import compare as compare
-    from ._api import curves as curves
-    from ._api import launch as launch
-    from ._api import live as live
-    from ._api import load as load
-    from ._api import measure as measure
-    from ._api import predict as predict
-    from ._api import run as run
-    from ._api import show as show
-else:
-    from .classroom.judge.checking import check as check
-    from .classroom.predicting import predict as predict
-    from .programs.launch import launch as launch
-    from .runs.run import run as run
-    from .timing.comparison import compare as compare
-    from .timing.curves import curves as curves
-    from .timing.measuring import measure as measure
-    from .trace.trace import load as load
-    from .views import live as live
-    from .views import show as show

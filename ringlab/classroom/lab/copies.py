@@ -104,6 +104,8 @@ def make(masters=None, folder=None):
         place = master.relative_to(masters)
         if master.is_dir() or any(part.startswith(".") for part in place.parts):
             continue
+        if place == Path("README.md"):  # the repository's index, whose links lead out of the lab
+            continue
         copy, name = folder / place, place.as_posix()
         copy.parent.mkdir(parents=True, exist_ok=True)
         known = written.get(name, {})
