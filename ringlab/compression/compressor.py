@@ -32,6 +32,11 @@ class Compressor:
         """Whether the mean over many lots is right. Single draws may then be off by more than there was to send."""
         return False
 
+    @property
+    def _is_builtin(self):
+        """Whether all its arithmetic is ours, so that an infinity is an overflow rather than a mistake."""
+        return type(self).__module__.startswith(f"{__package__}.")
+
     def parts(self, x: Any, where: tuple) -> list:
         """The arrays that tell of the vector `x`, which has an element at least; `where` is for who draws lots."""
         raise NotImplementedError

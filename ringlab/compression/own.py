@@ -17,6 +17,7 @@ class Own(Compressor):
 
     squeeze: Callable[[Any], Any] = lambda x: x
     expand: Callable[[Any], Any] = lambda message: message
+    _is_builtin = False
 
     def parts(self, x, where):
         """What `squeeze` gives, whatever it is, and a byte for each that it would say without any."""

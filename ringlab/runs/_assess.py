@@ -232,10 +232,6 @@ def _is_collective(function: object) -> bool:
     return function in ALGORITHMS.values() or hasattr(function, "postcondition")
 
 
-def _is_builtin_compressor(method: object) -> bool:
-    return type(method).__module__.startswith("ringlab.compression.") and not hasattr(method, "squeeze")
-
-
 def _as_compressed(
     found: Assessment, probe: Provenance | None, findings: Findings, results: _Results
 ) -> Assessment | None:
@@ -253,7 +249,7 @@ def _as_compressed(
     methods = [getattr(spec.function, "method", None), *spec.wraps]
     spills, largest = results.reference.spills, format_of(spec.dtypes.result).largest
     too_large = (spills is not None and spills.any()) or np.abs(results.reference.values).max() > largest
-    if too_large or any(map(_is_builtin_compressor, methods)):
+    if too_large or any(getattr(method, "_is_builtin", False) for method in methods):
         return dataclasses.replace(found, loss=Loss.OVERFLOW)
     return None
 

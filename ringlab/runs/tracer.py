@@ -167,7 +167,7 @@ class _RankTracer:
         self.rewritten: list[int | None] = []
         self.pending: tuple[int, int] | None = None
         self.error: tuple[int, int, BaseException] | None = None  # round, rank, exception
-        self.factors: set[float] = set()
+        self.factors: set[float] = {1.0} if compact else set()
         self.borrowed: set[str] = set()
         self.delegated: list[int] = []
         self._sent: dict[int, list[tuple[NDArray[Any], bytes]]] = {}  # by event: each array, and what it held then
@@ -296,6 +296,7 @@ class _RankTracer:
                 factor = float(np.abs(array).max(initial=0))
                 if 0 < factor < np.inf:
                     self.factors.add(factor)
+                    return  # one chunk stands for the message
 
     def _chunks_under(self, array: NDArray[Any]) -> range:
         if not array.size or not np.may_share_memory(array, self.rows):

@@ -289,7 +289,7 @@ BUGS = [
     ),
     Bug(
         "a changed sum is called complete",
-        "runs/_summary.py",
+        "runs/_wording.py",
         "counts is None or set(counts) == {1}",
         "counts is None",
         "numerics/test_numerics_runs.py::test_a_complete_sum_that_was_changed_is_called_wrong",
@@ -2056,8 +2056,8 @@ BUGS = [
     Bug(
         "the symptom is red",
         "classroom/_feedback/report.py",
-        "style, guilty) for",
-        "style, True) for",
+        "style, guilty, cell_width) for",
+        "style, True, cell_width) for",
         "classroom/test_feedback.py::test_only_a_line_that_has_to_change_is_red",
     ),
     Bug(
