@@ -95,7 +95,7 @@ def run(
         A `World` whose processes do the run. Its size and wire become the defaults.
     deadline
         Seconds for the whole run. By default, only code that seems to send without end is stopped; see
-        "Reliability and security" in the manual.
+        *Reliability and security* in the manual.
     hosts
         For wire="mpi", a hostfile or a list of hosts.
     engines
