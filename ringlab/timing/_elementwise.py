@@ -85,6 +85,8 @@ def _evaluate(formula: Callable[..., object], arguments: dict[str, object], arra
         for position, values in enumerate(np.broadcast(*arrays.values())):
             arguments.update(zip(arrays, values))
             try:
+                if any(map(is_array, values)):
+                    raise BadInput("the rows of an array must be equally long")
                 results.flat[position] = formula(**arguments)
             except BadInput as error:
                 elements = [_element(name, array, results.shape, position) for name, array in arrays.items()]

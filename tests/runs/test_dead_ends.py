@@ -45,7 +45,7 @@ def test_the_number_of_ranks(function, keyword, ours):
         (lambda: rl.check("ring", inputs=[X]), "rl.run(f, inputs)"),
         (lambda: rl.cost.seconds("ring", 8, size=1), "mean nbytes="),
         (lambda: rl.cost.seconds("ring", 8, 1, 1e-6, bandwidth=1e9), "beta=1 / bandwidth"),
-        (lambda: rl.cost.seconds("ring", np.arange(2, 5), 1, 1, 1), "once for each value"),
+        (lambda: rl.cost.cost("ring", np.arange(2, 5), 1, 1, 1), "rl.cost.seconds takes arrays"),
         (lambda: rl.curves(alpha=1e-6), "network=rl.Network("),
         (lambda: rl.curves(points=[run()]), "run.seconds"),
     ],
@@ -65,7 +65,7 @@ def test_keywords_and_values(call, advice):
         (lambda: rl.cost, "time", "rl.cost.seconds"),
         (run, "result", "run.outputs"),
         (rl.curves, "savefig", 'save("name.svg")'),
-        (rl.curves, "update_layout", "Figure(chart.data, chart.layout)"),
+        (rl.curves, "update_layout", "to_plotly()"),
     ],
 )
 def test_names_are_no_aliases(owner, name, advice):
