@@ -188,6 +188,11 @@ def test_the_dry_run_does_not_confirm_what_ran_differently():
     assert run.verdict is not None or "rl.check" in run.words
 
 
+def test_the_goal_of_gossip_is_the_mean():
+    player = rl.show(rl.run(rl.exponential_gossip, wire="virtual"))
+    assert "mean" in player._playback.captions[0].phase(player._playback.stops[0])[1]
+
+
 def test_copies_of_equal_inputs_are_not_called_the_mean():
     run = rl.run(ring_with(adds=0), np.ones((4, 4)), wire="virtual")
     assert run.verdict is not None and "mean" not in run.words

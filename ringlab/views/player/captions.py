@@ -21,6 +21,7 @@ class Captions:
         self.neighbours = all(move.dst == (move.src + 1) % run.ranks for move in run.moves)
         self.centred = bool(plan.get("centre"))
         self.held = run.data.get("held", f"the {self.op}")
+        self.goal = "mean" if self.held.endswith("mean") else self.op  # gossip averages by itself
 
     def labels(self, scene: Scene) -> Labels:
         run, centre = self.run, self.run.note(scene.stop, self.follow) or self.phase(scene.stop)
@@ -43,7 +44,7 @@ class Captions:
         if kind in ("start", "done") and run.succeeded:
             return (
                 "all-reduce",
-                f"goal: the {self.op} on every rank" if kind == "start" else f"every rank has {self.held}",
+                f"goal: the {self.goal} on every rank" if kind == "start" else f"every rank has {self.held}",
             )
         if kind not in ("turn", "round") or not run.phase(t):
             return "", ""

@@ -110,7 +110,8 @@ export function phaseCaption(run, { stop, done }, follow) {
   const blamed = kind === "failed" && blamedLanding(run);
   const sum = blamed && arithmeticOf(run, blamed);
   if (sum && sum.length <= 18) return [sum, `${chunkName(run, run.failure.chunk)} on rank ${blamed.dst}`];
-  if (kind === "start") return succeeded(run) ? ["all-reduce", `goal: the ${run.op} on every rank`] : ["", ""];
+  const goal = run.held?.endsWith("mean") ? "mean" : run.op; // gossip averages by itself
+  if (kind === "start") return succeeded(run) ? ["all-reduce", `goal: the ${goal} on every rank`] : ["", ""];
   if (kind === "turn") return [phaseOf(run, t), "finished"];
   if (kind === "done" && succeeded(run)) return ["all-reduce", `every rank has ${heldText(run)}`];
   if (kind !== "round" || !phaseOf(run, t)) return ["", ""];
