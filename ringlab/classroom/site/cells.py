@@ -25,6 +25,12 @@ from .formulas import Formulas
 HERE = Path(__file__).parent
 PRIORITY = ["text/html", "text/markdown", "image/svg+xml", "text/latex", "image/png", "image/jpeg", "text/plain"]
 IMAGE = re.compile(r"""(<img[^>]*\ssrc=["'])([^"':]+)""")  # that lies beside the notebook
+# A heading such as "Steps" must not take the id of one of the page's controls.
+_PAGE_IDS = {
+    name
+    for template in ("page.html.j2", "lesson.html.j2")
+    for name in re.findall(r' id="([\w-]+)"', (HERE / template).read_text(encoding="utf-8"))
+}
 _NOTEBOOK_SCRIPT = re.compile(r'<script class="ringlab-notebook">.*?</script>', re.DOTALL)
 
 
@@ -59,7 +65,7 @@ class Renderer(IPythonRenderer):
     def heading(self, text, level, **attributes):
         letters = html.unescape(re.sub("<[^>]+>", "", text))
         anchor = "-".join(re.findall(r"\w+", letters.lower())) or "part"
-        if any(anchor == other for _, other, _ in self.headings):
+        if anchor in _PAGE_IDS or any(anchor == other for _, other, _ in self.headings):
             anchor = f"{anchor}-{len(self.headings)}"
         self.headings.append((level, anchor, plain_text(text)))
         return f'<h{level} id="{anchor}">{text}</h{level}>\n'
