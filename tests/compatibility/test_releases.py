@@ -21,6 +21,7 @@ from ringlab.classroom import claims, ledger
 from ringlab.programs.communicator.comm import Comm
 from ringlab.timing.bench import former
 from ringlab.trace.trace import Trace
+from ringlab.verdicts._renamed import FORMER_NAMES
 
 RELEASES = Path(__file__).with_name("releases")
 # The two releases disagree on the order of these parameters. A signature shows one order, so the other is called below.
@@ -59,7 +60,8 @@ def check_parameters(function, recorded):
     """The longest and the shortest call of that release both bind, with positional parameters in the same order."""
     signature, (positional, _, rest) = inspect.signature(function), recorded.partition("*")
     positional, keywords = positional.split(), [word for word in f"*{rest}".split() if word[0] != "*"]
-    assert list(signature.parameters)[: len(positional)] == [word.rstrip("=") for word in positional]
+    for now, then in zip(signature.parameters, positional):
+        assert then.rstrip("=") in (now, FORMER_NAMES.get(now))  # test_one_name.py calls the former names
     signature.bind(*positional, **{word.rstrip("="): 0 for word in keywords})
     signature.bind(
         *[word for word in positional if "=" not in word], **{word: 0 for word in keywords if "=" not in word}
