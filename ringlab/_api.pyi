@@ -87,7 +87,9 @@ def live(
     beside: _Traced | None = None,
     source: bool | None = None,
     *,
+    round: int | None = None,
     follow: int | None = None,
+    title: str | None = None,
 ) -> LivePlayer: ...
 def check(
     f: _Algorithm | tuple[Any, Any],
@@ -140,7 +142,7 @@ def curves(
     view: str | None = None,
 ) -> PlotlyBox: ...
 def compare(
-    names: _Algorithm | Iterable[_Algorithm] | None = None,
+    algorithms: _Algorithm | Iterable[_Algorithm] | None = None,
     nbytes: float | Fraction = 1000000,
     network: Network | str | None = None,
     ranks: SupportsIndex = 8,

@@ -4,10 +4,12 @@ import functools
 from typing import NamedTuple
 
 from .. import algorithms
+from ..algorithms import sites_allreduce
 from ..runs.run import run
 from ..trace.source import name_of
 from ..training.scaling import alike
 from ..verdicts import BadInput, Deadlock, given
+from ..verdicts._renamed import renamed
 from ..verdicts.door import door
 from ..wires.network import Network, need
 
@@ -104,14 +106,15 @@ class Trials(list):
         )
 
 
+@renamed("algorithms")
 @door
-def who_can_run(network, ranks, names=None, size=None):
-    """Simulate each algorithm in `names` (names or functions) on a network. Returns `Trials`: which ones finish."""
-    names = TRIED if names is None else given.several("names", names, "algorithms")
+def who_can_run(network, ranks, algorithms=None, size=None):
+    """Simulate each of `algorithms` (names or functions) on a network. Returns `Trials`: which ones finish."""
+    names = TRIED if algorithms is None else given.several("algorithms", algorithms, "algorithms")
     network, trials = need(network).check(ranks), Trials()
     for name in names:
         text = name if isinstance(name, str) else name_of(name).removesuffix("_allreduce")
-        if name is algorithms.sites_allreduce and network.groups:  # its sites are those of the network
+        if name is sites_allreduce and network.groups:  # its sites are those of the network
             name = functools.partial(name, group=min(ranks, network.groups[0]))
         try:
             seconds = run(

@@ -12,11 +12,12 @@ from numpy.typing import NDArray
 from ..ranks.progress import Progress
 from ..verdicts import BadInput, given
 from ..wires.network import need
+from ._exact_float import ordinary_numbers
 
 Parameters = ParamSpec("Parameters")
 Arrays = Mapping[str, NDArray[np.object_]]
 
-NUMERIC = ("p", "nbytes", "alpha", "beta", "gamma", "seconds")
+NUMERIC = ("ranks", "nbytes", "alpha", "beta", "gamma", "seconds")
 MAX_ELEMENTS = 1_000_000
 
 
@@ -45,7 +46,7 @@ def elementwise(dtype: type = float) -> Callable[[Callable[Parameters, object]],
                 return formula(*args, **options)
             return _evaluate(formula, arguments, arrays).astype(dtype)
 
-        return called
+        return ordinary_numbers(called)
 
     return decorate
 
@@ -71,7 +72,7 @@ def _common_shape(arrays: Arrays) -> tuple[int, ...]:
         shape = np.broadcast_shapes(*(array.shape for array in arrays.values()))
     except ValueError:
         shapes = " and ".join(f"{name} of shape {array.shape}" for name, array in arrays.items())
-        advice = "for a grid, make one of them a column, as in np.array(p)[:, None]"
+        advice = "for a grid, make one of them a column, as in np.array(ranks)[:, None]"
         raise BadInput(f"{shapes} cannot be broadcast together", advice) from None
     _check_size(shape)
     return shape
@@ -96,7 +97,7 @@ def _evaluate(formula: Callable[..., object], arguments: dict[str, object], arra
 
 
 def _element(name: str, array: NDArray[np.object_], shape: tuple[int, ...], position: int) -> str:
-    """The element that broadcasting to `shape` puts at a flat position, such as "p[2]=0"."""
+    """The element that broadcasting to `shape` puts at a flat position, such as "ranks[2]=0"."""
     places = np.unravel_index(position, shape)[-array.ndim :]
     index = [int(place) % length for place, length in zip(places, array.shape)]
     return f"{name}{index}={given.shown(array[tuple(index)])}"

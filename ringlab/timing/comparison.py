@@ -17,6 +17,7 @@ from ..runs.run import _unrecorded
 from ..runs.sandbox import run_virtual
 from ..trace import source
 from ..verdicts import BadInput, given
+from ..verdicts._renamed import renamed
 from ..verdicts._spellings import TABLE_NAMES, suggests
 from ..verdicts.door import door
 from ..verdicts.units import in_bytes, in_unit
@@ -24,6 +25,7 @@ from ..verdicts.wording import plural
 from ..views.figures.figures import bars, winners_map
 from ..wires.network import Network, need
 from . import cost
+from ._exact_float import ordinary_numbers
 from .closed_forms import WITH_SWITCH
 
 ELEMENTS = 4  # per chunk of the small buffer, so that it can be halved twice
@@ -101,13 +103,14 @@ class Comparison:
         return bars(self)
 
 
+@renamed("algorithms")
 @door
-def compare(names=None, nbytes: float | Fraction = 10**6, network=None, ranks=8, wire=None):
+def compare(algorithms=None, nbytes: float | Fraction = 10**6, network=None, ranks=8, wire=None):
     """Simulate several all-reduces on one network, and return their costs as a `Comparison`.
 
     Parameters
     ----------
-    names
+    algorithms
         Names from `rl.ALGORITHMS`, or functions `f(chunks, rank, send, recv)`. By default, all built-in algorithms.
         They run with their default options, so "parameter_server" has two servers; "star" is the case of one.
     nbytes
@@ -130,12 +133,13 @@ def compare(names=None, nbytes: float | Fraction = 10**6, network=None, ranks=8,
     warn_of_bandwidth(network)
     if network.eager:  # a limit in bytes means nothing for the small buffer
         warn_of_ignored(network, ["eager"])
-    names = [names] if isinstance(names, str) or callable(names) else names
-    names = list(cost.ALLREDUCES) if names is None else given.several("names", names, "algorithms")
+    names = [algorithms] if isinstance(algorithms, str) or callable(algorithms) else algorithms
+    names = list(cost.ALLREDUCES) if names is None else given.several("algorithms", names, "algorithms")
     rows = [_row(name, nbytes, network, ranks, wire) for name in names]
     return Comparison(rows, nbytes, network, ranks)
 
 
+@ordinary_numbers
 def _row(name, nbytes, network, ranks, wire):
     function = resolve(name)
     label = name if isinstance(name, str) else source.name_of(function)
@@ -207,10 +211,11 @@ def port_bytes(trace, network):
     )
 
 
+@renamed("algorithms")
 @door
 def winners(
     network=None,
-    names=cost.RIVALS,
+    algorithms=cost.RIVALS,
     ranks=range(2, 66),
     smallest: float = 1,
     largest: float = 10**9,
@@ -224,7 +229,7 @@ def winners(
     ----------
     network
         A `Network` or its name. Its alpha, beta and gamma are used. The default is 1 µs and 12.5 GB/s.
-    names
+    algorithms
         The algorithms to compare. The default is all that are designed for equal links and one port per rank.
     ranks
         The numbers of ranks: one column each.
@@ -247,7 +252,8 @@ def winners(
     """
     network = Network(1e-6, 1 / 12.5e9) if network is None else network
     ranks = ranks[: MAX_EVALUATIONS + 1] if isinstance(ranks, range) else ranks  # refused below, without listing it
-    names, ranks = given.several("names", names, "algorithms"), given.several("ranks", ranks, "numbers of ranks")
+    names = given.several("algorithms", algorithms, "algorithms")
+    ranks = given.several("ranks", ranks, "numbers of ranks")
     smallest, largest = (
         given.number(f"{end}est", x, "bytes", above=0) for end, x in (("small", smallest), ("larg", largest))
     )

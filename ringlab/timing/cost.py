@@ -8,8 +8,8 @@ nbytes: S, the size of one rank's buffer. With whole numbers and Fractions all r
 `closed_forms.py`, the names are those of `rl.ALGORITHMS` and of a few collectives that are no all-reduce. Nonsense
 raises BadInput, which names the argument.
 
-A formula that returns one value also takes arrays of p, nbytes, alpha, beta and gamma. It broadcasts them, and returns
-a NumPy array.
+A formula that returns one value also takes arrays of ranks, nbytes, alpha, beta and gamma. It broadcasts them, and
+returns a NumPy array.
 """
 
 import inspect
@@ -21,11 +21,13 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from ..runs._network_notes import LONGEST, warn_of_ignored
 from ..runs.arguments import algorithm_name
 from ..verdicts import BadInput, given
+from ..verdicts._renamed import renamed
 from ..verdicts._spellings import COST_NAMES, no_attribute
 from ..verdicts.door import door, unknown_argument
 from ..verdicts.given import whole
 from ..wires.network import Network, need
 from ._elementwise import elementwise, is_array
+from ._exact_float import ordinary_numbers
 from .closed_forms import ALLREDUCES, OWN_PORTS, WITH_SWITCH, Cost, Question
 from .collectives import OTHERS, POWERS_ONLY
 
@@ -56,10 +58,12 @@ BUS_FACTORS: dict = {  # nccl-tests: doc/PERFORMANCE.md, and for the last four t
 }
 
 
+@renamed("ranks")
+@ordinary_numbers
 @door
 def cost(
     algorithm,
-    p,
+    ranks,
     nbytes,
     alpha: float | Fraction = 0,
     beta: float | Fraction = 0,
@@ -75,8 +79,8 @@ def cost(
     ----------
     algorithm
         A name or a function from `rl.ALGORITHMS`, or another collective such as "reduce_scatter" or "broadcast".
-    p
-        The number of ranks. For "switch" and "nvls", the last one is the switch.
+    ranks
+        The number of ranks, p. For "switch" and "nvls", the last one is the switch.
     nbytes
         The buffer size per rank.
     alpha, beta, gamma
@@ -90,24 +94,27 @@ def cost(
         `columns` for "torus"; `group` and `across=(alpha, beta)` between nodes for "hierarchical" and "leader";
         `servers` (2 by default) for "parameter_server"; `pieces` per chunk for "switch".
     """
-    algorithm = _name(algorithm, cost, options)
+    return _cost(_name(algorithm, cost, options), ranks, nbytes, alpha, beta, gamma, ports, network, options)
+
+
+def _cost(algorithm, ranks, nbytes, alpha, beta, gamma, ports, network, options):
     alpha, beta, gamma = _link(network, alpha, beta, gamma)
     if ports is None:
         ports = _ports(algorithm, network)
-    for name, value in (("p", p), ("nbytes", nbytes)):
+    for name, value in (("ranks", ranks), ("nbytes", nbytes)):
         if is_array(value):
             advice = "rl.cost.seconds takes arrays, and rl.curves draws the curve"
             raise BadInput(f"{name}={given.shown(value)} is not a single number", advice)
-    ranks = whole("p", p, 1, given.MOST_RANKS)
+    ranks = whole("ranks", ranks, 1, given.MOST_RANKS)
     if algorithm in POWERS_ONLY and ranks & (ranks - 1):
-        raise BadInput(f"p={p}: {algorithm} needs a power of two")
+        raise BadInput(f"ranks={ranks}: {algorithm} needs a power of two")
     if ports is not None:
         given.choice("ports", ports, (1, "per-neighbour"))
     for name in ("columns", "group", "servers", "pieces"):
         if options.get(name) is not None:
             options[name] = whole(name, options[name], least=1)
             if name in ("columns", "group") and ranks % options[name]:
-                raise BadInput(f"{name}={options[name]} does not divide p={ranks}")
+                raise BadInput(f"{name}={options[name]} does not divide ranks={ranks}")
     if options.get("across") is not None:
         across = options["across"]
         if not isinstance(across, (tuple, list)) or len(across) != 2:
@@ -119,12 +126,13 @@ def cost(
     return _FORMS[algorithm](Question(ranks, size, alpha, beta, gamma, ports, options))
 
 
+@renamed("ranks")
 @elementwise()
 @door
 def seconds(
-    algorithm, p, nbytes, alpha=None, beta=None, gamma: float | Fraction = 0, ports=None, *, network=None, **options
+    algorithm, ranks, nbytes, alpha=None, beta=None, gamma: float | Fraction = 0, ports=None, *, network=None, **options
 ):
-    """The time of `algorithm` on `p` ranks with `nbytes` each and identical links. See `cost` for the arguments.
+    """The time of `algorithm` on `ranks` ranks with `nbytes` each and identical links. See `cost` for the arguments.
 
     >>> round(seconds("ring", 64, 100e6, alpha=5e-6, beta=1 / 10e9), 4)
     0.0203
@@ -140,52 +148,51 @@ def seconds(
     Fraction(63, 500000)
     """
     algorithm = _name(algorithm, seconds, options)
-    return cost(algorithm, p, nbytes, alpha, beta, gamma, ports, network=network, **options).seconds
+    return _cost(algorithm, ranks, nbytes, alpha, beta, gamma, ports, network, options).seconds
 
 
+@renamed("ranks")
 @elementwise(int)
 @door
-def rounds(algorithm, p, ports=None, **options):
+def rounds(algorithm, ranks, ports=None, **options):
     """The number of messages on the critical path: the time with alpha = 1 and beta = 0.
 
     >>> [int(rounds(name, 8)) for name in ("star", "tree", "doubling", "halving", "ring", "direct")]
     [14, 6, 3, 6, 14, 14]
     """
-    return int(seconds(_name(algorithm, rounds, options), p, 0, 1, 0, 0, ports, **options))
+    return int(seconds(_name(algorithm, rounds, options), ranks, 0, 1, 0, 0, ports, **options))
 
 
+@renamed("ranks")
 @elementwise()
 @door
-def critical_bytes(algorithm, p, nbytes, ports=None, **options):
-    """The bytes on the critical path: the time with alpha = 0 and beta = 1.
+def critical_bytes(algorithm, ranks, nbytes, ports=None, **options):
+    """The bytes on the critical path: the time with alpha = 0 and beta = 1."""
+    return seconds(_name(algorithm, critical_bytes, options), ranks, nbytes, 0, 1, 0, ports, **options)
 
-    An integer `nbytes` gives an exact Fraction. For a float, write `1e6` or `float(nbytes)`.
+
+@renamed("ranks")
+@elementwise()
+@door
+def bytes_per_rank(algorithm, ranks, nbytes, **options):
+    """The bytes that the busiest rank sends, not counting a switch. Exact if the chunks are equally long.
+
+    >>> print(bytes_per_rank("ring", 8, 64), bytes_per_rank("star", 8, 64))
+    112 448
     """
-    return seconds(_name(algorithm, critical_bytes, options), p, nbytes, 0, 1, 0, ports, **options)
+    return cost(algorithm, ranks, nbytes, **options).sent
 
 
+@renamed("ranks")
 @elementwise()
 @door
-def bytes_per_rank(algorithm, p, nbytes, **options):
-    """The bytes that the busiest rank sends, not counting a switch. Exact if p divides the number of elements.
-
-    An integer `nbytes` gives a Fraction. For a float, write `1e6` or `float(nbytes)`.
-
-    >>> bytes_per_rank("ring", 8, 64), bytes_per_rank("star", 8, 64)
-    (Fraction(112, 1), Fraction(448, 1))
-    """
-    return cost(algorithm, p, nbytes, **options).sent
-
-
-@elementwise()
-@door
-def busiest_port(algorithm, p, nbytes, ports=None, **options):
-    """The bytes in plus out of the busiest network interface: a Fraction for an integer `nbytes`, or a float.
+def busiest_port(algorithm, ranks, nbytes, ports=None, **options):
+    """The bytes in plus out of the busiest network interface.
 
     >>> [int(busiest_port("star", p, 1)) for p in (2, 4, 8)]
     [2, 6, 14]
     """
-    return cost(algorithm, p, nbytes, ports=ports, **options).port
+    return cost(algorithm, ranks, nbytes, ports=ports, **options).port
 
 
 class Bounds(NamedTuple):
@@ -202,18 +209,20 @@ class Bounds(NamedTuple):
     compute: Any
 
 
+@renamed("ranks")
+@ordinary_numbers
 @door
-def lower_bounds(p, nbytes, alpha=None, beta=None, gamma: float | Fraction = 0, *, network=None):
-    """Return the `Bounds` ceil(log2 p) alpha, 2(p-1)/p S beta and (p-1)/p S gamma.
+def lower_bounds(ranks, nbytes, alpha=None, beta=None, gamma: float | Fraction = 0, *, network=None):
+    """Return the `Bounds` ceil(log2 p) alpha, 2(p-1)/p S beta and (p-1)/p S gamma, for p ranks of S bytes.
 
     The number of ranks that a value has reached can at most double in a round. Each of the S bytes must be sent p - 1
     times to be reduced and p - 1 times to be distributed, and p ranks share that work (Patarasuk and Yuan 2009). With
     two ranks, recursive doubling meets the first two bounds at once; with more, no built-in algorithm does.
     """
-    p, nbytes = whole("p", p, least=1), _size(nbytes)
+    ranks, nbytes = whole("ranks", ranks, least=1), _size(nbytes)
     alpha, beta, gamma = _link(network, alpha, beta, gamma, ignored=["ports"])
-    share = nbytes / p
-    return Bounds((p - 1).bit_length() * alpha, 2 * (p - 1) * share * beta, (p - 1) * share * gamma)
+    share = nbytes / ranks
+    return Bounds((ranks - 1).bit_length() * alpha, 2 * (ranks - 1) * share * beta, (ranks - 1) * share * gamma)
 
 
 @elementwise()
@@ -230,24 +239,26 @@ def crossover(nbytes, alpha=None, beta=None, *, network=None):
     return _size(nbytes) * (beta + gamma / 2) / _positive("alpha", alpha)
 
 
+@renamed("ranks")
 @elementwise()
 @door
-def half_peak(alpha=None, beta=None, p: Any = 1, *, network=None):
-    """The size at which the latency and bandwidth terms are equal: alpha / beta for a message, p times that for a ring.
+def half_peak(alpha=None, beta=None, ranks: Any = 1, *, network=None):
+    """The size at which the latency and bandwidth terms are equal: alpha / beta, times `ranks` for a ring.
 
     >>> half_peak(Fraction(1, 10**6), Fraction(1, 16_384_000_000))     # 16 KiB take 1 us at 16.4 GB/s
     Fraction(16384, 1)
     """
-    p = whole("p", p, least=1)
+    ranks = whole("ranks", ranks, least=1)
     alpha, beta, gamma = _link(network, alpha, beta)
-    if p > 1:
+    if ranks > 1:
         beta += gamma / 2  # a ring adds half of the bytes that it receives
-    return p * alpha / _positive("beta", beta)
+    return ranks * alpha / _positive("beta", beta)
 
 
+@renamed("ranks")
 @elementwise()
 @door
-def switch_point(few, many, p, alpha=None, beta=None, *, network=None, **options):
+def switch_point(few, many, ranks, alpha=None, beta=None, *, network=None, **options):
     """The size in bytes above which algorithm `many` beats `few`, which has fewer rounds. None if it never does.
 
     The order matters: name the algorithm for small buffers first, as in `("tree", "ring")`. Additions are not counted.
@@ -268,10 +279,10 @@ def switch_point(few, many, p, alpha=None, beta=None, *, network=None, **options
         """(seconds for no bytes, seconds per byte)"""
         own = {key: value for key, value in options.items() if key in ("ports", *OPTIONS.get(name, ()))}
         own.setdefault("ports", _ports(name, network))
-        latency = seconds(name, p, 0, alpha, 0, **own)
+        latency = seconds(name, ranks, 0, alpha, 0, **own)
         if own.get("across") is not None:
             own["across"] = 0, own["across"][1]
-        return latency, seconds(name, p, 1, 0, beta, **own)
+        return latency, seconds(name, ranks, 1, 0, beta, **own)
 
     first, second = line(few), line(many)
     more_latency, less_per_byte = second[0] - first[0], first[1] - second[1]
@@ -282,15 +293,16 @@ def switch_point(few, many, p, alpha=None, beta=None, *, network=None, **options
     return max(0, more_latency / less_per_byte)
 
 
+@renamed("ranks", "algorithms")
 @elementwise(str)
 @door
-def fastest(p, nbytes, alpha=None, beta=None, gamma: float | Fraction = 0, names=RIVALS, *, network=None):
-    """Return the name of the fastest algorithm among `names`. A tie goes to the first.
+def fastest(ranks, nbytes, alpha=None, beta=None, gamma: float | Fraction = 0, algorithms=RIVALS, *, network=None):
+    """Return the name of the fastest of `algorithms`. A tie goes to the first.
 
     The other arguments are those of `cost`.
     """
-    names = [algorithm_name(name, _FORMS) for name in given.several("names", names, "algorithms")]
-    times = [seconds(name, p, nbytes, alpha, beta, gamma, network=network) for name in names]
+    names = [algorithm_name(name, _FORMS) for name in given.several("algorithms", algorithms, "algorithms")]
+    times = [seconds(name, ranks, nbytes, alpha, beta, gamma, network=network) for name in names]
     least = (1 + 1e-12) * min(times)  # equals may differ in their last digits
     return next(name for name, time in zip(names, times) if time <= least)
 
@@ -306,33 +318,36 @@ def algbw(nbytes, seconds):
     return _size(nbytes) / _positive("seconds", seconds)
 
 
+@renamed("ranks")
 @elementwise()
 @door
-def busbw(collective, p, nbytes, seconds):
+def busbw(collective, ranks, nbytes, seconds):
     """The bus bandwidth of nccl-tests, in bytes per second and rank: `algbw` times a factor for the collective.
 
-    The factor is 2(p-1)/p for "allreduce". It is (p-1)/p for "reduce_scatter", "all_gather", "all_to_all", "gather",
-    "scatter" and "hypercube", where `nbytes` is the total size, and 1 for "broadcast", "reduce" and "sendrecv". With
-    in-network reduction the result can exceed the link's bandwidth, because fewer bytes travel than the factor assumes.
+    On p ranks, the factor is 2(p-1)/p for "allreduce". It is (p-1)/p for "reduce_scatter", "all_gather", "all_to_all",
+    "gather", "scatter" and "hypercube", where `nbytes` is the total size, and 1 for "broadcast", "reduce" and
+    "sendrecv". With in-network reduction the result can exceed the link's bandwidth, because fewer bytes travel than
+    the factor assumes.
 
     >>> round(busbw("allreduce", 8, 2**30, 8203.9e-6) / 1e9, 2)
     229.04
     """
     given.choice("collective", collective, BUS_FACTORS)
-    rate, factor = algbw(nbytes, seconds), BUS_FACTORS[collective](whole("p", p, least=1))
+    rate, factor = algbw(nbytes, seconds), BUS_FACTORS[collective](whole("ranks", ranks, least=1))
     return rate * factor if isinstance(rate, Rational) else rate * float(factor)
 
 
+@renamed("ranks")
 @elementwise()
 @door
-def in_network_gain(p, nvls=False):
-    """A ring's bytes per worker over those of in-network reduction: 2(p-1)/p, or 2(p-1)/(p+1) with `nvls`.
+def in_network_gain(ranks, nvls=False):
+    """A ring's bytes per rank over those of in-network reduction: 2(p-1)/p on p ranks, or 2(p-1)/(p+1) with `nvls`.
 
     >>> [str(in_network_gain(p)) for p in (2, 8)], [str(in_network_gain(p, nvls=True)) for p in (2, 4, 8)]
     (['1', '7/4'], ['2/3', '6/5', '14/9'])
     """
-    p = whole("p", p, least=1)
-    return Fraction(2 * (p - 1), p + 1 if given.truth("nvls", nvls) else p)
+    ranks = whole("ranks", ranks, least=1)
+    return Fraction(2 * (ranks - 1), ranks + 1 if given.truth("nvls", nvls) else ranks)
 
 
 if not TYPE_CHECKING:  # or an editor would accept any name

@@ -17,6 +17,7 @@ from ..programs.launch import launch
 from ..runs._network_notes import all_but, warn_of_bandwidth, warn_of_ignored
 from ..runs.arguments import algorithm_name
 from ..runs.run import run
+from ..timing._exact_float import ordinary_numbers
 from ..timing.comparison import with_switch
 from ..verdicts import BadInput, given
 from ..verdicts.units import in_unit
@@ -356,6 +357,7 @@ def fit(per_device=None):
     return slope, max(abs(1 + slope * d - y) / y for d, y in found)
 
 
+@ordinary_numbers
 def bubble(stages, microbatches):
     """The pipeline bubble: the idle fraction (s-1)/(m+s-1) of s stages with m microbatches.
 

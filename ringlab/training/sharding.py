@@ -21,6 +21,7 @@ import numpy as np
 from ..algorithms.chunks import has_mask
 from ..programs.launch import launch
 from ..ranks.reduction import numbers
+from ..timing._exact_float import ordinary_numbers
 from ..verdicts import BadInput, given
 from ..verdicts.wording import plural
 from . import model as network
@@ -33,6 +34,7 @@ NAMES = ("DDP", "ZeRO-1", "ZeRO-2", "ZeRO-3")
 RATE, FIRST, SECOND, SMALL = 1e-3, 0.9, 0.999, 1e-8  # Adam's usual numbers
 
 
+@ordinary_numbers
 def memory(params, ranks, stage, weights=2, gradients=2, state=12):
     """The bytes of model state per device at a ZeRO stage, for `params` parameters. Exact if `params` is.
 
@@ -45,6 +47,7 @@ def memory(params, ranks, stage, weights=2, gradients=2, state=12):
     return sum(parts(params, ranks, stage, weights, gradients, state))
 
 
+@ordinary_numbers
 def parts(params, ranks, stage, weights=2, gradients=2, state=12):
     """The three parts of `memory`: the bytes of the weights, the gradients and the optimizer state.
 

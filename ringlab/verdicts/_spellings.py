@@ -14,7 +14,7 @@ PARTIAL = "give an algorithm its options with functools.partial, as in partial(r
 # For each group of keywords, ours in order of preference. The first that the function has is suggested.
 _KEYWORDS = {
     "p np ranks world_size nprocs nproc nproc_per_node num_procs procs processes num_processes n_processes nranks "
-    "num_ranks workers n_workers num_workers max_workers maxprocs nodes gpus n_gpus num_gpus devices": "ranks p",
+    "num_ranks workers n_workers num_workers max_workers maxprocs nodes gpus n_gpus num_gpus devices": "ranks",
     "size sizes": "size nbytes",
     "s bytes num_bytes size_bytes message_size msg_size buffer_size": "nbytes",
     "numel count length shape elements n_elements num_elements": "size",
@@ -26,7 +26,7 @@ _KEYWORDS = {
     "dest destination": "dst root",
     "src dst source root_rank": "root",
     "reduce_op reduction operation reduce average": "op",
-    "f fn func function target algorithm algorithms algo alg method": "algorithm algorithms program f names",
+    "f fn func function target algorithm algorithms algo alg method": "algorithm algorithms program f",
     "collective": "what algorithm",
     "latency": "alpha",
     "dtype dtypes datatype precision format formats": "dtype dtypes",
@@ -38,17 +38,15 @@ _KEYWORDS = {
 # Keywords that need more than a new name. The advice applies to a function that has the argument in the inner key.
 _KEYWORD_ADVICE = {
     "dtype datatype precision format fp16 half acc_dtype reduce_dtype comm_dtype": {
-        "adopt": 'dtype="fp16" sends and adds in that format; wire_dtype="fp16" only sends in it',
-        "accumulate": 'accumulate="fp16" sends and adds in that format; wire_dtype="fp16" only sends in it',
+        "accumulate": 'dtype="fp16" sends and adds in that format; wire_dtype="fp16" only sends in it',
         "wire_dtype": "wire_dtype= sets the format of the messages",
-        "program": 'choose the format in the program, as in comm.allreduce(x, accumulate="fp16")',
+        "program": 'choose the format in the program, as in comm.allreduce(x, dtype="fp16")',
         "same_bits": 'to try one format, use rl.run(f, dtype="fp16")',
         "nbytes": "nbytes= is the number of elements times their size: 2 bytes for fp16, 4 for fp32",
     },
     "n": {
         "inputs": "ranks= is the number of ranks, and size= the number of elements per rank",
         "ranks": "ranks= is the number of ranks",
-        "p": "p= is the number of ranks",
     },
     "size": {"program": "ranks= is the number of ranks", "same_bits": "ranks= lists the numbers of ranks to try"},
     "numel count": {"nbytes": "nbytes= is the number of elements times their size in bytes"},
@@ -121,10 +119,10 @@ PACKAGE_NAMES = {
 } | {names: f"rl.launch(program), and in it {ours}" for names, ours in COMM_NAMES.items() if names != "allreduce"}
 COST_NAMES = {
     "time predict estimate allreduce allreduce_time ring ring_time ring_allreduce tree star": (
-        "rl.cost.seconds(algorithm, p, nbytes, alpha, beta)"
+        "rl.cost.seconds(algorithm, ranks, nbytes, alpha, beta)"
     ),
-    "steps latency": "rl.cost.rounds(algorithm, p)",
-    "bytes nbytes traffic volume": "rl.cost.bytes_per_rank(algorithm, p, nbytes)",
+    "steps latency": "rl.cost.rounds(algorithm, ranks)",
+    "bytes nbytes traffic volume": "rl.cost.bytes_per_rank(algorithm, ranks, nbytes)",
     "bandwidth bus_bandwidth": "rl.cost.algbw or rl.cost.busbw",
     "plot curve curves": "rl.curves()",
 }
@@ -149,7 +147,6 @@ TRACE_NAMES = {
 TABLE_NAMES = {"plot show save savefig": "figure() for its chart, and figure().save(path) for a file"}
 FIGURE_NAMES = {
     "savefig write_html write_image to_html to_image": 'save("name.svg"), which also writes .png and .html',
-    "show": 'display(figure) in a notebook, or figure.save("name.html") in a script',
 }
 CHART_NAMES = FIGURE_NAMES | {
     "plotly fig figure to_dict update_layout update_traces update_xaxes update_yaxes add_trace add_scatter": (

@@ -7,6 +7,7 @@ is one (truth values, text, NaN). Each check gives the value, or BadInput with t
 import math
 import operator
 import os
+from fractions import Fraction
 from numbers import Rational, Real
 from typing import Any, NamedTuple
 
@@ -128,13 +129,13 @@ def several(name, values, what="values", least=1):
     return found
 
 
-def room(nbytes, what):
+def room(nbytes, what, advice="use smaller ones"):
     """NoResource when this machine has no memory for so many bytes, before anybody asks the system for them."""
     free = machine.free_memory() if nbytes > SMALL else None
     if free is not None and nbytes > free:
         raise NoResource(
             f"{what} need {nbytes / 1e9:,.1f} GB of memory, {free / 1e9:,.1f} GB are free",
-            "use smaller ones; nothing was started",
+            f"{advice}; nothing was started",
         )
 
 
@@ -164,6 +165,8 @@ def as_number(value):
     if isinstance(value, bool) or not isinstance(value, Real):
         return None
     if isinstance(value, Rational):  # always finite; `isfinite` would make a float of it, which may be too small
+        if isinstance(value, float):  # an exact result of `rl.cost`
+            return Fraction(value)
         return value.item() if hasattr(value, "item") else value
     return float(value) if math.isfinite(value) else None
 

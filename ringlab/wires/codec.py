@@ -235,12 +235,12 @@ def _to_json(value, buffers, depth):
         return _text_to_json(value, buffers)
     if isinstance(value, int):
         return int(value) if -JSON_INTS < value < JSON_INTS else {"i": hex(value)}
+    if isinstance(value, Fraction):  # before float, since an exact result of `rl.cost` is both
+        return {"f": [_to_json(part, buffers, depth) for part in (value.numerator, value.denominator)]}
     if isinstance(value, float):
         return float(value)
     if isinstance(value, complex):
         return {"c": [value.real, value.imag]}
-    if isinstance(value, Fraction):
-        return {"f": [_to_json(part, buffers, depth) for part in (value.numerator, value.denominator)]}
     if is_tensor(value):
         return {"T": _to_json(to_numpy(value), buffers, depth)}
     if hasattr(kind, "state_dict"):

@@ -20,7 +20,7 @@ X = np.ones(4)
     ("function", "ours"),
     [
         *((function, "ranks") for function in (rl.run, rl.launch, rl.check, rl.curves, rl.show_drift, rl.World)),
-        *((function, "p") for function in (rl.cost.seconds, rl.cost.rounds, rl.cost.bytes_per_rank, rl.cost.fastest)),
+        *((function, "ranks") for function in (rl.cost.seconds, rl.cost.rounds, rl.cost.busbw, rl.cost.fastest)),
     ],
 )
 def test_the_number_of_ranks(function, keyword, ours):

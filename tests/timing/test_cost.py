@@ -451,9 +451,9 @@ def test_many_small_pieces_bring_the_gain_in_time():
 @pytest.mark.parametrize(
     ("call", "word"),
     [
-        (lambda: cost.seconds("ring", 0, 8, 1, 1), "p=0"),
-        (lambda: cost.seconds("ring", 2.5, 8, 1, 1), "p=2.5"),
-        (lambda: cost.seconds("ring", True, 8, 1, 1), "p=True"),
+        (lambda: cost.seconds("ring", 0, 8, 1, 1), "ranks=0"),
+        (lambda: cost.seconds("ring", 2.5, 8, 1, 1), "ranks=2.5"),
+        (lambda: cost.seconds("ring", True, 8, 1, 1), "ranks=True"),
         (lambda: cost.seconds("ring", 8, -1, 1, 1), "nbytes=-1"),
         (lambda: cost.seconds("ring", 8, float("nan"), 1, 1), "nbytes=nan"),
         (lambda: cost.seconds("ring", 8, "1 MB", 1, 1), "nbytes='1 MB'"),
@@ -468,13 +468,13 @@ def test_many_small_pieces_bring_the_gain_in_time():
         (lambda: cost.seconds("hierarchical", 8, 8, 1, 1, group=3), "group=3"),
         (lambda: cost.seconds("hierarchical", 8, 8, 1, 1, across=(-1, 0)), "across=-1"),
         (lambda: cost.seconds("hierarchical", 8, 8, 1, 1, across=1), "across=1"),
-        (lambda: cost.seconds("halving_reduce_scatter", 6, 8, 1, 1), "p=6"),
+        (lambda: cost.seconds("halving_reduce_scatter", 6, 8, 1, 1), "ranks=6"),
         (lambda: cost.crossover(8, 0, 1), "alpha=0"),
         (lambda: cost.half_peak(1, 0), "beta=0"),
         (lambda: cost.algbw(8, 0), "seconds=0"),
         (lambda: cost.busbw("gossip", 8, 8, 1), "'gossip'"),
-        (lambda: cost.lower_bounds(0, 8, 1, 1), "p=0"),
-        (lambda: cost.in_network_gain(0), "p=0"),
+        (lambda: cost.lower_bounds(0, 8, 1, 1), "ranks=0"),
+        (lambda: cost.in_network_gain(0), "ranks=0"),
     ],
 )
 def test_nonsense_is_refused_by_name(call, word):

@@ -45,6 +45,11 @@ def test_a_grid_equals_the_textbook_formula():
     np.testing.assert_allclose(rl.cost.seconds("ring", p, size, alpha, 1e-10), expected, rtol=1e-14)
 
 
+def test_gamma_takes_an_array():
+    gamma = np.array([0, 1e-10, 1e-9])
+    assert np.allclose(rl.cost.seconds("ring", 4, 1e6, 0, 0, gamma), 3 / 4 * 1e6 * gamma, atol=0)
+
+
 def test_single_numbers_stay_exact_and_a_pair_of_options_is_no_array():
     assert rl.cost.bytes_per_rank("ring", 3, 8192) == Fraction(32768, 3)
     assert rl.cost.seconds("hierarchical", 4, 0, 1, 0, group=2, across=(10, 0)) == 22
@@ -60,7 +65,7 @@ def test_no_switch_point_is_nan_and_no_ranks_give_no_times():
 def test_a_bad_element_is_named(bad):
     with pytest.raises(rl.BadInput) as caught:
         rl.cost.seconds("ring", [[2], [4], [bad]], [1e3, 1e6], network=LINK)
-    assert f"p[2, 0]={bad!r}" in str(caught.value)
+    assert f"ranks[2, 0]={bad!r}" in str(caught.value)
 
 
 @pytest.mark.parametrize(
@@ -69,7 +74,7 @@ def test_a_bad_element_is_named(bad):
         ([2, 4], [1, 2, 3], r"\(2,\).*\(3,\)"),
         (range(2, 10**30), 1, "1,000,000"),
         (np.ones((2000, 1)), np.ones(2000), "1,000,000"),
-        ([2, [4, 8]], 1, r"p\[1\]"),
+        ([2, [4, 8]], 1, r"ranks\[1\]"),
     ],
 )
 def test_shapes_that_do_not_fit_are_refused(p, size, fact):

@@ -139,7 +139,7 @@ def test_points_of_something_else_are_refused(tmp_path):
         (lambda: rl.curves(NETWORK, nbytes=-1), "nbytes=-1"),
         (lambda: rl.curves(NETWORK, points=[]), "points is empty"),
         (lambda: rl.curves(NETWORK, points=[3]), "points[0]=3 is not a point"),
-        (lambda: rl.curves(NETWORK, points=[(0, 8, 1.0)]), "p=0"),
+        (lambda: rl.curves(NETWORK, points=[(0, 8, 1.0)]), "ranks=0"),
         (lambda: rl.curves(NETWORK, points=[(2, 8, 0.0)]), "points[0]=0.0 is not a valid number of seconds"),
         (lambda: rl.curves(NETWORK, points=[(2, 0, 1.0)]), "points is empty, or all are of 0 bytes"),
         (lambda: rl.curves(NETWORK, nbytes=8, points=[(2, 9, 1.0)]), "no point has nbytes=[8]"),

@@ -12,6 +12,7 @@ from ...runs._network_notes import warn_without_gamma
 from ...runs.arguments import builtin_name
 from ...runs.simulate import play_ours
 from ...verdicts import BadInput, Deadlock, given
+from ...verdicts._renamed import renamed
 from ...verdicts.door import door
 from ...verdicts.units import in_bytes, in_unit
 from ...verdicts.wording import plural
@@ -98,9 +99,10 @@ class Routes:
         return crossing(self)
 
 
+@renamed("algorithms")
 @door
 def routes(
-    names=None,
+    algorithms=None,
     ranks=8,
     steps=64,
     network=None,
@@ -125,7 +127,7 @@ def routes(
 
     Parameters
     ----------
-    names
+    algorithms
         Any of "star", "ring", "two_way_ring", "doubling", "hierarchical", "gossip", "push_sum", "one_peer" and
         "federated". By default, all.
     ranks, steps
@@ -154,7 +156,8 @@ def routes(
     wire
         "virtual", or a transport between real processes, whose times are measured on this machine.
     """
-    names = list(ROUTES) if names is None else [names] if isinstance(names, str) else given.several("names", names)
+    names = [algorithms] if isinstance(algorithms, str) else algorithms
+    names = list(ROUTES) if names is None else given.several("algorithms", names)
     names = [given.choice("route", builtin_name(name) or name, ROUTES) for name in names]
     given.choice("wire", wire, WIRES)
     ranks = given.whole("ranks", ranks, 2, 64, "2 to 64 workers share the images")
