@@ -35,6 +35,8 @@ dependencies:
   - tinycss2>=1.2
   - tqdm>=4.66
   - traitlets>=5.7.1
+  - hypothesis>=6.100  # these two are for the tests
+  - pytest-xdist>=3.8
   - pip
   - pip:
       - "-e ."

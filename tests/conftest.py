@@ -7,14 +7,20 @@ import re
 import signal
 import sys
 from collections import Counter
+from importlib.util import find_spec
 
 import pytest
-from hypothesis import settings
 
 from ringlab.ranks import pool
 from ringlab.verdicts import BadInput
 
+try:
+    from hypothesis import settings
+except ImportError:
+    raise pytest.UsageError('The tests need more packages. Install them with: pip install -e ".[quick]"') from None
+
 pytest_plugins = ["hidden_errors"]
+collect_ignore = [] if find_spec("playwright") else ["views/browser"]  # CI names these files, so it never skips them
 
 settings.register_profile("ringlab", deadline=None, derandomize=bool(os.environ.get("CI")), print_blob=True)
 settings.load_profile("ringlab")
