@@ -10,6 +10,7 @@ import time
 from ..runs.run import run
 from ..verdicts import BadInput, given
 from ..verdicts.wording import plural
+from ..views._showing import Showable
 from ..views.figures.plot import plot
 from ..views.widgets import stills
 from ..views.widgets.frontend import Output, in_jupyter, variable_of
@@ -22,7 +23,7 @@ SHOW = 0.2  # seconds between two pictures
 OVER = "The run is over. Press Start for another one."
 
 
-class Live:
+class Live(Showable):
     """A training run in the background.
 
     `start()` begins it, `kill(rank)` kills a process, `wait()` returns the result and `stop()` ends it early.

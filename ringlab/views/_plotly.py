@@ -12,7 +12,7 @@ Spec = dict[str, Any]  # part of a Plotly figure
 
 CLEAR, FAINT = "rgba(0,0,0,0)", "rgba(125,125,133,0.3)"  # both suit a light and a dark page
 AXIS = {"gridcolor": FAINT, "zerolinecolor": FAINT, "linecolor": FAINT, "tickcolor": FAINT}
-PAGE = {"font": {"family": FONT, "size": 13, "color": GREY}, "paper_bgcolor": CLEAR, "plot_bgcolor": CLEAR}
+PAGE: Spec = {"font": {"family": FONT, "size": 13, "color": GREY}, "paper_bgcolor": CLEAR, "plot_bgcolor": CLEAR}
 TITLE = {
     "font": {"size": TITLE_SIZE, "weight": TITLE_WEIGHT},
     "x": 0,
@@ -23,9 +23,9 @@ TITLE = {
 TOOLBAR = {"bgcolor": CLEAR, "color": GREY, "activecolor": GREY}
 
 
-def plotly_figure(data: Sequence[Spec], layout: Spec, frames: Sequence[Spec] = ()) -> go.Figure:
-    """A figure with the course's look, unless the user has chosen a default template."""
+def plotly_figure(data: Sequence[Spec], layout: Spec, frames: Sequence[Spec] = (), **own_look: Spec) -> go.Figure:
+    """A figure with the course's look, changed by `own_look`, unless the user has chosen a default template."""
     if pio.templates.default != "plotly":
         return go.Figure(list(data), layout, list(frames))
     look = {**PAGE, "title": TITLE, "xaxis": AXIS, "yaxis": AXIS, "modebar": TOOLBAR, "hoverlabel": {"namelength": -1}}
-    return go.Figure(list(data), {**layout, "template": {"layout": look}}, list(frames))
+    return go.Figure(list(data), {**layout, "template": {"layout": look | own_look}}, list(frames))

@@ -1,15 +1,17 @@
 """`save`, which all figures share. The file formats are in `saving_formats`, loaded on the first call."""
 
 import os
+import tempfile
 from abc import abstractmethod
 from pathlib import Path
 
 from ..verdicts._spellings import FIGURE_NAMES, suggests
 from ..verdicts.door import door
+from ._showing import Showable
 
 
 @suggests(FIGURE_NAMES)
-class Saveable:
+class Saveable(Showable):
     """A figure that can draw itself at any time of its playback."""
 
     @abstractmethod
@@ -36,13 +38,28 @@ class Saveable:
         """The same animation without its title and caption, laid out in 2.2 : 1 with no label under 1/25 as tall."""
 
     @door
+    def show(self) -> None:
+        """Display the figure, also from a loop or a function. A script opens it in a browser, as a temporary file."""
+        import webbrowser
+
+        from IPython.core.getipython import get_ipython
+
+        if get_ipython() is not None:
+            super().show()
+            return
+        page = Path(tempfile.mkdtemp(prefix="ringlab-figure-"), "figure.html")
+        self.save(page)
+        if not webbrowser.open(page.as_uri()):
+            print(f"{self!r}\nThere is no browser here. The figure is in {page}")
+
+    @door
     def save(
         self, path: str | os.PathLike[str], frame: int | None = None, *, width: int | None = None, slide: bool = False
     ) -> list[Path] | None:
         """Save the figure without its controls, in the format that the suffix names.
 
         A chart or diagram that is not animated is saved as the picture that it opens with, and takes neither `frame`
-        nor `slide`. For an interactive chart, use ``plotly.graph_objects.Figure(chart.data, chart.layout)``.
+        nor `slide`. For an interactive chart, use `to_plotly()`.
 
         Parameters
         ----------

@@ -1,6 +1,7 @@
 """The numbers in the Plotly figures of steps, cost and drift equal those of a calculation in NumPy."""
 
 import math
+import re
 from collections import Counter
 
 import ml_dtypes
@@ -34,6 +35,31 @@ def arrows(frame):
     return Counter(zip(map(round, drawn.x[::3]), drawn.y[::3], drawn.y[1::3]))
 
 
+def outlined(frame):
+    """(rank, chunk) of each box."""
+    corners = re.findall(r"M([-\d.]+),([-\d.]+)H", frame.layout.shapes[0].path)
+    return {(round(float(y)), round(float(x))) for x, y in corners}
+
+
+def test_a_chunk_that_counts_an_input_twice_is_not_outlined():
+    def twice(chunks, rank, send, recv):
+        for _ in range(2):
+            send(chunks[0], 1 - rank)
+            chunks[0] = chunks[0] + recv(1 - rank)
+        return chunks
+
+    assert [outlined(frame) for frame in steps(twice, ranks=2).frames] == [set(), {(0, 0), (1, 0)}, set()]
+
+
+def test_the_steps_have_no_font_size_of_their_own_and_grow_with_the_ranks():
+    figures = [steps(ranks=p) for p in (2, 4, 8, 16)]
+    heights = [figure.layout.height for figure in figures]
+    assert heights == sorted(set(heights))
+    layout = figures[1].layout.to_plotly_json()
+    del layout["template"]["layout"]["font"]
+    assert "'size'" not in repr(layout) and figures[1].data[0].textfont.size is None
+
+
 @pytest.mark.parametrize("p", [1, 2, 5, 13])
 def test_the_frames_of_a_ring_are_those_of_a_ring_in_numpy(p):
     inputs = np.random.default_rng(p).integers(1, 99, (p, 2 * p))
@@ -47,6 +73,7 @@ def test_the_frames_of_a_ring_are_those_of_a_ring_in_numpy(p):
         assert arrows(frame) == Counter(moves)
         assert np.array_equal(np.array(frame.data[0].text, int), state[..., 0])
         assert np.array_equal(frame.data[0].z, state[..., 1])
+        assert outlined(frame) == set(zip(*np.nonzero(state[..., 1] == p)))
         assert ("reduce-scatter" if k < p - 1 else "all-gather") in frame.name
 
 
@@ -159,8 +186,22 @@ def test_an_overflow_leaves_a_gap():
 
 def test_axes_follow_added_data_unless_limits_or_names_were_chosen():
     layout = rl.plot([1, 2], {"a": [1, 2]}, ylim=(0, 5), xunit="s").to_plotly().layout
-    assert (layout.xaxis.range, layout.xaxis.tickvals, layout.yaxis.range) == (None, None, (0, 5))
+    assert (layout.xaxis.range, layout.xaxis.tickvals) == (None, None)
+    assert (layout.yaxis.autorangeoptions.clipmin, layout.yaxis.autorangeoptions.clipmax) == (0, 5)
+    assert rl.plot([4, 64], {"a": [1, 2]}, xticks=[4, 64], logx=True).to_plotly().layout.xaxis.tickvals == (4, 64)
     assert rl.timeline(rl.run("ring", wire="virtual")).to_plotly().layout.yaxis.ticktext[0] == "rank 0"
+
+
+@pytest.mark.parametrize("options", [{}, {"ylim": (1e-9, 1)}, {"panels": ["a", "b"]}, {"vlines": {"here": 2}}])
+def test_a_plot_has_nothing_that_depends_on_the_type_of_an_axis_and_names_each_series_once(options):
+    series = {"a\na note": [1e-3, 1e-2], "b": [1e-7, 1e-6], "c": [1e-5, 1e-4]}
+    figure = rl.plot([1, 4], series, series, logx=True, logy=True, **options).to_plotly()
+    assert not figure.layout.annotations
+    assert all(axis.range is None for axis in (*figure.select_xaxes(), *figure.select_yaxes()))
+    figure.add_scatter(x=[1], y=[1], name="mine")
+    assert figure.layout.showlegend
+    assert sorted(trace.name for trace in figure.data if trace.showlegend is not False) == ["a", "b", "c", "mine"]
+    assert {trace.hovertext for trace in figure.select_traces({"name": "a"})} == {"a note"}
 
 
 def test_a_users_default_template_applies(monkeypatch):

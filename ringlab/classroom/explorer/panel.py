@@ -18,6 +18,7 @@ import traitlets
 from ...verdicts import given
 from ...verdicts.door import door
 from ...verdicts.wording import plural
+from ...views._showing import Showable
 from ...views.built import script
 from ...views.player.player import _still_image
 from ...views.scenes.svg import picture_of
@@ -114,7 +115,7 @@ def _printed_html(setting: Setting) -> str:
     return "".join(parts)
 
 
-class Panel:
+class Panel(Showable):
     """A box of widgets, `panel`, over a still picture that stays in a saved notebook: HTML by `still()`."""
 
     panel: ipywidgets.Box

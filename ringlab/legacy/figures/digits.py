@@ -7,13 +7,14 @@ from html import escape
 
 import numpy as np
 
+from ...views._showing import Showable
 from ...views.figures.panels import TURNS
 from ...views.player.still import COLOURS
 
 SIDE = 32  # pixels of a digit: four frames of four stand side by side on a projector, and two in a narrow notebook
 
 
-class DigitsFigure:
+class DigitsFigure(Showable):
     """HTML for a notebook: one frame per rank with its digits. As text: which rank takes which digits.
 
     images: (n, 64) from 0 paper to 1 ink.  labels: (n,).  Rank r takes r, r + ranks, r + 2 ranks, ...

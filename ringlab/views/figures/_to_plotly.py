@@ -1,7 +1,7 @@
 """Turn a chart, whose axes are fixed for a lesson's page, into a Plotly figure that zooms and chooses its own ticks."""
 
 import copy
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 
 import plotly.graph_objects as go
 
@@ -10,14 +10,11 @@ from .axes import is_log
 from .ticks import UNITS, tick_texts
 
 
-def converted(data: Sequence[Spec], layout: Spec, fitted: Collection[str]) -> go.Figure:
-    """`fitted` names the axes whose range was only fitted to the data, and so should follow any that are added."""
+def converted(data: Sequence[Spec], layout: Spec) -> go.Figure:
     layout = _without(copy.deepcopy(layout), {**PAGE, "dragmode": False})
     for name in layout:
         if name[1:5] == "axis":
             layout[name] = _unlocked(layout[name])
-    for name in fitted:
-        del layout[name]["range"]
     return plotly_figure(data, layout)
 
 

@@ -57,8 +57,6 @@ class Figure(Static):
     `save(path)` writes it to a file, and `to_plotly()` makes a Plotly figure of it.
     """
 
-    _fitted: tuple[str, ...] = ()  # the axes whose range is only fitted to the data
-
     def __init__(self, text, data, layout):
         self.text, self.data, self.layout = text, data, layout
         set_ticks(data, layout)
@@ -73,7 +71,7 @@ class Figure(Static):
         """Return the chart as an ordinary Plotly figure, with zoom, hover and automatic ticks."""
         from ._to_plotly import converted
 
-        return converted(self.data, self.layout, self._fitted)
+        return converted(self.data, self.layout)
 
     def _svg_at(self, seconds):
         return described(picture(self.data, self.layout), self.in_words())

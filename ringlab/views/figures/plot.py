@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from numpy.typing import ArrayLike
@@ -19,6 +19,9 @@ from .figures import INK, Figure
 from .series import PALETTE as PALETTE
 from .series import Look, looks
 from .ticks import UNITS, linear_ticks, log_ticks
+
+if TYPE_CHECKING:
+    import plotly.graph_objects as go
 
 DASHES = {False: ("solid", "dot", "dashdot"), True: ("dash", "longdash", "longdashdot")}  # of lines of one colour
 SYMBOLS = ("circle", "square", "diamond", "triangle-up", "x", "star")
@@ -45,6 +48,27 @@ class Plot(Figure):
     """A figure whose plain text holds no values, so it is the same on every machine. `in_words()` lists them."""
 
     series: Sequence[Series] = ()
+    _xticks: Sequence[float] | None = None  # these two, if the caller chose them
+    _ylim: Sequence[float] | None = None
+
+    def to_plotly(self) -> go.Figure:
+        """Return the chart as an ordinary Plotly figure, whose legend names the series and any that are added."""
+        figure = super().to_plotly()
+        # Plotly places labels and ranges on a logarithmic axis by their logarithms, so they fit only one type of axis.
+        figure.layout.annotations = ()
+        figure.update_xaxes(range=None, tickvals=self._xticks)
+        figure.update_yaxes(range=None)
+        if self._ylim:
+            low, high = self._ylim
+            figure.update_yaxes(autorangeoptions={"include": self._ylim, "clipmin": low, "clipmax": high})
+
+        figure.update_layout(showlegend=True, margin_r=20)
+        notes = {literal(one.name): literal(one._note) for one in self.series if one._note}
+        named = {None}
+        for trace in figure.data:
+            trace.update(legendgroup=trace.name, showlegend=trace.name not in named, hovertext=notes.get(trace.name))
+            named.add(trace.name)
+        return figure
 
     def in_words(self) -> str:
         """Return the text alternative: the description and evenly spaced values of every series."""
@@ -165,8 +189,10 @@ def plot(
     heading = f"{title} ({axes})".replace("\n", ". ") if title else axes
     figure = Plot(f"Figure: {heading}. Series: {'; '.join(names)}. {alt}".strip(), data, layout)
     figure.series = series
-    if not own:
-        figure._fitted = ("xaxis", "yaxis") if ylim is None else ("xaxis",)
+    if xticks is not None:
+        figure._xticks = xaxis["tickvals"]
+    if ylim is not None:
+        figure._ylim = _limits(ylim, logy)
     return figure
 
 

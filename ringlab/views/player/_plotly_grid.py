@@ -1,7 +1,7 @@
 """A run as an animated Plotly figure: a grid of ranks by chunks, with an arrow for each chunk that is sent.
 
-The figure has two traces, the grid and the arrows. A frame holds only their data, so that whatever a user restyles or
-adds stays as the animation plays.
+The figure has two traces, the grid and the arrows, and one shape, the outlines of the complete chunks. A frame holds
+only their data, so that whatever a user restyles or adds stays as the animation plays.
 """
 
 import functools
@@ -19,8 +19,8 @@ from ...trace.trace import Trace
 from ...verdicts import BadInput
 from ...verdicts.wording import plural
 from .._heading import literal
-from .._plotly import CLEAR, FAINT, TITLE, Spec, plotly_figure
-from ..palette import BLUE, GREY, PHASES, shade, tint
+from .._plotly import CLEAR, FAINT, PAGE, TITLE, Spec, plotly_figure
+from ..palette import BLUE, GREEN, GREY, NEUTRALS, PHASES, TITLE_WEIGHT, shade, tint
 from .encoding import DRAWN, _phases, _unseen
 
 MAX_ROUNDS = 500
@@ -41,10 +41,11 @@ def grid_figure(trace: Trace, opening_round: int | None, follow: int | None, tit
     names = _frame_names(trace)
     for round, name in enumerate(trace._with_progress(names, "drawing the frames", "frames"), start=-1):
         data = [_cells(trace, round, chunks), _arrows(trace, round, chunks)]
-        frames.append({"name": name, "data": data, "traces": [0, 1]})
+        frames.append({"name": name, "data": data, "traces": [0, 1], "layout": _outlines(trace, round, chunks)})
     active = 0 if opening_round is None else opening_round + 1
-    layout = {**_page(trace, chunks, title), **_controls(names, active)}
-    figure = plotly_figure(frames[active]["data"], layout, frames)
+    layout = {**_page(trace, chunks, title), **_controls(names, active), **frames[active]["layout"]}
+    font = {**PAGE["font"], "size": 16}
+    figure = plotly_figure(frames[active]["data"], layout, frames, font=font, title={})  # a title scales with the font
     _style(figure, trace, chunks)
     return figure
 
@@ -94,6 +95,19 @@ def _cells(trace: Trace, round: int, chunks: Sequence[int]) -> Spec:
     return {"type": "heatmap", "z": counts.tolist(), "text": labels.tolist(), "hovertext": hovers.tolist()}
 
 
+def _outlines(trace: Trace, round: int, chunks: Sequence[int]) -> Spec:
+    """A box in each cell that holds every rank's input exactly once, as the layout of a frame."""
+    everybody = list(range(trace.ranks))
+    x, y = (0.48, 0.44) if trace.ranks <= LABELLED else (0.36, 0.33)  # from a cell's centre to its box
+    path = "M0,0"
+    for rank, held in enumerate(trace.holds(round) if trace.provenance else ()):
+        for chunk in chunks:
+            if sorted(held[chunk] or ()) == everybody:
+                path += f"M{chunk - x:g},{rank - y:g}H{chunk + x:g}V{rank + y:g}H{chunk - x:g}Z"
+    # The unknown template item hides the shape in any other figure to which a user copies the frames.
+    return {"shapes": [{"path": path, "templateitemname": "complete"}]}
+
+
 def _values(trace: Trace, rank: int, round: int) -> Sequence[Array]:
     """The recorded first elements of each chunk. `trace.buffers` would build the whole buffers."""
     if trace._recorded is None:
@@ -105,7 +119,7 @@ def _values(trace: Trace, rank: int, round: int) -> Sequence[Array]:
 def _short(value: complex) -> str:
     if not value.imag and abs(value) < 1e8 and value.real % 1 == 0:  # the digits of a default sum name its inputs
         return f"{value.real:.0f}"
-    return f"{value:.6g}"
+    return f"{value:.4g}"
 
 
 def _arrows(trace: Trace, round: int, chunks: Sequence[int]) -> Spec:
@@ -154,12 +168,19 @@ def _lanes(sends: Sequence[Event]) -> list[int]:
 def _style(figure: go.Figure, trace: Trace, chunks: Sequence[int]) -> None:
     grid, arrows = figure.data
     grid.update(name="chunks", x=list(chunks), y=list(range(trace.ranks)), xgap=1, ygap=1, hoverinfo="text")
-    grid.update(zmin=1, zmax=max(2, trace.ranks), colorscale=[tint(BLUE, 0.12), tint(BLUE, 0.75)])
+    most = max(2, trace.ranks)
+    edge = 1 - 0.5 / (most - 1)  # half way between all inputs and all but one
+    scale = [(0, tint(BLUE, 0.12)), (edge, tint(BLUE, 0.6)), (edge, tint(GREEN, 0.7)), (1, tint(GREEN, 0.7))]
+    grid.update(zmin=1, zmax=most, colorscale=scale)
     grid.colorbar.update(title="inputs held", dtick=max(1, trace.ranks // 4), thickness=14, outlinewidth=0)
+    grid.colorbar.update(title_side="right", len=0.8, y=0, yanchor="bottom")  # below the legend of an added trace
     grid.update(showscale=trace.provenance)
     arrows.update(name="messages", mode="lines+markers", hoverinfo="text", showlegend=False)
     arrows.update(line_color=shade(PHASES["send"]), marker_size=7, marker_angleref="previous", marker_line_width=0)
+    outlines = figure.layout.shapes[0]
+    outlines.update(name="complete", visible=True, line_color=NEUTRALS["ink"], line_width=1.5)
     if trace.ranks <= LABELLED:
+        outlines.update(line_width=2.5)
         grid.update(texttemplate="%{text}" + 3 * "\N{NO-BREAK SPACE}", xgap=3, ygap=3)  # clear of the arrows
         arrows.update(marker_size=12)
 
@@ -167,20 +188,21 @@ def _style(figure: go.Figure, trace: Trace, chunks: Sequence[int]) -> None:
 def _page(trace: Trace, chunks: Sequence[int], title: str) -> Spec:
     head, _, subtitle = title.partition("\n")
     head = head or f"{trace.algorithm} on {plural(trace.ranks, 'rank')}"
-    lines = [literal(line) for line in textwrap.wrap(subtitle or _key(trace), 90)]
-    below = {"text": "<br>".join(lines), "font": {"size": 13, "weight": 400}}
+    lines = [literal(line) for line in textwrap.wrap(subtitle or _key(trace), 66)]
+    below = {"text": "<br>".join(lines), "font": {"weight": 400}}
+    top = 92 + 26 * len(lines)  # room for a font of 22 px
     named = chunks[:: 1 + len(chunks) // 17]
     right = chunks[-1] + 0.5
     if not all(event.chunks for event in trace.events):
         right += 1
-    bare = {"showgrid": False, "zeroline": False, "ticks": ""}
+    bare = {"showgrid": False, "zeroline": False, "ticks": "", "automargin": True}
     ticks = {"tickvals": list(named), "ticktext": [trace.name_of(chunk) for chunk in named]}
     return {
-        "title": {**TITLE, "text": literal(head), "subtitle": below},
+        "title": {**TITLE, "font": {"weight": TITLE_WEIGHT}, "text": literal(head), "subtitle": below},
         "xaxis": {**bare, **ticks, "side": "top", "range": [chunks[0] - 0.5, right]},
         "yaxis": {**bare, "tickprefix": "rank ", "dtick": 1 + trace.ranks // 13, "range": [trace.ranks - 0.5, -0.5]},
-        "margin": {"t": 72 + 20 * len(lines), "l": 70, "r": 20, "b": 80},
-        "height": 390 + 20 * len(lines),
+        "margin": {"t": top, "l": 70, "r": 20, "b": 110},
+        "height": top + 110 + min(80 + 30 * trace.ranks, 260 + 8 * trace.ranks),
     }
 
 
@@ -188,6 +210,8 @@ def _key(trace: Trace) -> str:
     sentences = ["Arrows are the round's messages."]
     if trace._recorded is not None and trace.ranks <= LABELLED:
         sentences.append("Each number is a chunk's first element after the round.")
+    if trace.provenance and not trace._assessment.copies:
+        sentences.append("Complete chunks are outlined.")
     if not trace.provenance:
         sentences.append("Which inputs the messages carry is not known.")
     if trace.op == "mean":
@@ -202,12 +226,12 @@ def _key(trace: Trace) -> str:
 def _controls(names: list[str], active: int) -> Spec:
     """The slider names the round and its phase, which leaves the title to the user."""
     steps = [{"label": name, "method": "animate", "args": [[name], JUMP]} for name in names]
-    slider = {"steps": steps, "active": active, "x": 0, "y": 0, "pad": {"t": 8, "l": 140}, "bgcolor": FAINT}
-    slider |= {"font": {"color": CLEAR, "size": 1}, "tickcolor": GREY}  # the labels are too long for its ticks
-    slider["currentvalue"] = {"font": {"color": GREY, "size": 14}}
+    slider = {"steps": steps, "active": active, "x": 0, "y": 0, "pad": {"t": 16}, "bgcolor": FAINT}
+    slider |= {"font": {"color": CLEAR}, "tickcolor": GREY}  # the labels are too long for its ticks
+    slider["currentvalue"] = {"font": {"color": GREY, "weight": 700}, "xanchor": "right", "offset": 16}
     play = {"label": "Play", "method": "animate", "args": [None, PLAY]}
     pause = {"label": "Pause", "method": "animate", "args": [[None], JUMP]}
     menu = {"type": "buttons", "buttons": [play, pause], "direction": "right", "showactive": False}
-    menu |= {"x": 0, "y": 0, "xanchor": "left", "yanchor": "top", "pad": {"t": 26}}
+    menu |= {"x": 0, "y": 0, "xanchor": "left", "yanchor": "top", "pad": {"t": 10}}
     menu |= {"bgcolor": "white", "font": {"color": "black"}}  # Plotly makes a button light under the pointer
     return {"sliders": [slider], "updatemenus": [menu]}

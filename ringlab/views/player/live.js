@@ -8,11 +8,13 @@ export default {
   render({ model, el }) {
     const host = document.createElement("div");
     host.className = "ringlab-player";
-    el.replaceChildren(host);
+    const heading = document.createElement("div");
+    el.replaceChildren(heading, host);
     let player = null;
 
     function mount() {
       player?.leave();
+      heading.innerHTML = model.get("_heading"); // escaped by Python
       player = mountRing(host, model.get("data"), { ...model.get("options"), focus: model.get("focus") });
       player.go(model.get("step"));
       player.on(({ s, focus }) => {

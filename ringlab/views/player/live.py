@@ -10,24 +10,30 @@ from typing import TYPE_CHECKING
 
 import traitlets
 
+from ...verdicts.door import door
+from .._heading import title_html
+from .._showing import Showable
 from ..built import script
 from ..widgets.frontend import Output
 from ..widgets.stills import paragraphs
 from ..widgets.widget import Widget
-from .player import Player
+from .playback import stops_of
+from .player import Player, show
 from .still import opening_stop
 
 if TYPE_CHECKING:
     import plotly.graph_objects as go
 
 
-class LivePlayer(Widget):
-    """The player as a widget. You can read, set, observe and link `step` and `focus`.
+class LivePlayer(Widget, Showable):
+    """The player as a widget. You can read, set, observe and link `round`, `step` and `focus`.
 
     Attributes
     ----------
+    round
+        The round that is shown, counted from 0, or -1 at the start. `trace.table` and `trace.buffers` take it.
     step
-        The player's position, from 0 (before the first round) to `steps`.
+        The position of the player's slider, from 0 to `steps`. It also counts the stops between rounds.
     focus
         The rank that the caption describes.
     """
@@ -36,14 +42,37 @@ class LivePlayer(Widget):
     data = traitlets.Dict().tag(sync=True)
     options = traitlets.Dict().tag(sync=True)
     step = traitlets.Int(0).tag(sync=True)
+    round = traitlets.CInt(-1).tag(sync=True)
     focus = traitlets.Int(1).tag(sync=True)
+    _heading = traitlets.Unicode().tag(sync=True)
 
-    def __init__(self, run_or_trace, ask=None, times=False, beside=None, source=None, *, follow=None):
-        self._player = Player(run_or_trace, ask=ask, times=times, beside=beside, source=source, follow=follow)
+    def __init__(self, run_or_trace, ask=None, times=False, beside=None, source=None, **options):
+        self._player = show(run_or_trace, ask, times, beside, source, **options)
         self._times = self._player.times
         options, runs = self._player.options(), self._player._replays
-        step = runs[0].stops.index(opening_stop(runs, options)) if "round" in options else 0
-        super().__init__(data=self._player.data(), options=options, step=step, focus=self._player._focus)
+        self._stops = stops_of(runs)
+        stop = opening_stop(runs, options)
+        if stop not in self._stops:  # of a large run, only the totals are shown
+            stop = self._stops[0]
+        position = {"step": self._stops.index(stop), "round": stop.round, "focus": self._player._focus}
+        heading = title_html(self._player._title)
+        super().__init__(data=self._player.data(), options=options, _heading=heading, **position)
+
+    def _round_at(self, step: int) -> int:
+        return self._stops[min(max(step, 0), self.steps)].round
+
+    @traitlets.validate("round")
+    def _limit_round(self, proposal):
+        return min(max(proposal.value, -1), self._stops[-1].round)
+
+    @traitlets.observe("step")
+    def _follow_step(self, change):
+        self.round = self._round_at(self.step)
+
+    @traitlets.observe("round")
+    def _follow_round(self, change):
+        if self.round != self._round_at(self.step):
+            self.step = [stop.round for stop in self._stops].index(self.round)
 
     def __repr__(self):
         return f"live {self._player!r}"
@@ -60,7 +89,7 @@ class LivePlayer(Widget):
     @property
     def steps(self) -> int:
         """The last value of `step`. It exceeds the rounds, as the player also stops between phases and at the end."""
-        return len(self._player._playback.stops) - 1
+        return len(self._stops) - 1
 
     def to_plotly(self) -> "go.Figure":
         """Return the Plotly figure of `rl.show(...).to_plotly()`."""
@@ -75,18 +104,23 @@ class LivePlayer(Widget):
             frame = min(max(self.step, 0), len(player._playback.stops) - 1)
         player.save(path, frame, width=width)
 
-    def show(self, run_or_trace):
-        """Show another run in the same place, from its start; questions and a second run beside end with the first."""
+    def show(self, run_or_trace=...):
+        """Display the player. With a run, play that in its place from the start, keeping only the option `times`."""
+        if run_or_trace is ...:
+            super().show()
+            return
         self._player = Player(run_or_trace, times=self._times)
+        self._stops = stops_of(self._player._replays)
         with self.hold_sync():
-            self.step, self.options = 0, {}
+            self.step, self.options, self._heading = 0, {}, ""
             self.focus = min(self.focus, self._player.trace.ranks - 1)
             self.data = self._player.data()
 
 
-def live(run_or_trace, ask=None, times=False, beside=None, source=None, *, follow=None):
-    """Return the player of `rl.show` as a widget that Python can control with `step`, `focus` and `show(run)`.
+@door
+def live(run_or_trace, ask=None, times=False, beside=None, source=None, *, round=None, follow=None, title=None):
+    """Return the player of `rl.show` as a widget, whose `round` Python can read, set and observe.
 
     It needs a running kernel. The arguments are those of `rl.show`.
     """
-    return LivePlayer(run_or_trace, ask=ask, times=times, beside=beside, source=source, follow=follow)
+    return LivePlayer(run_or_trace, ask, times, beside, source, round=round, follow=follow, title=title)

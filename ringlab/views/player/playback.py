@@ -18,13 +18,19 @@ WHOLE, QUICKEST = 24.0, 0.2  # a long run is played in about this time, but no r
 RACE = 12.0  # seconds for two runs on one clock
 
 
+def stops_of(runs: Sequence[Replay]) -> list[Stop]:
+    """Where a player of one or two runs stops. Two runs do not stop between their phases."""
+    longest = max(runs, key=lambda run: run.rounds)
+    return [stop for stop in longest.stops if len(runs) == 1 or stop.kind != "turn"]
+
+
 class Playback:
     """One or two runs from start to end. Steps are the stops of the longest run, numbered as in the live player."""
 
     def __init__(self, runs: Sequence[Replay], options: Data, focus: int) -> None:
         self.runs, self.options = runs, {key: value for key, value in options.items() if key != "ask"}
         self.longest = max(runs, key=lambda run: run.rounds)
-        self.stops = [stop for stop in self.longest.stops if len(runs) == 1 or stop.kind != "turn"]
+        self.stops = stops_of(runs)
         self.captions = [
             Captions(run, plan_of(run, options.get("follow")), focus, options.get("follow")) for run in runs
         ]

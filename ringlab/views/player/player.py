@@ -134,7 +134,7 @@ def show(run_or_trace, ask=None, times=False, beside=None, source=None, *, round
 class Player(Saveable):
     """The animation that `rl.show` returns. It displays itself in a notebook, and prints as one line.
 
-    The figures of `rl.curves` and `rl.show_drift`, and all charts, also have `save` and `to_plotly`.
+    The figures of `rl.curves` and `rl.show_drift`, and all charts, also have `show`, `save` and `to_plotly`.
     """
 
     _slide = False
@@ -186,7 +186,7 @@ class Player(Saveable):
         It has a frame for the start and for each round, and keeps the player's `round`, `follow` and `title`. The
         first trace is a heat map named "chunks": `z` counts the ranks whose inputs a chunk holds, and `text` is its
         first element. What is not known stays blank; in a run whose inputs are not traced, `z` is 0 under each value.
-        The second trace, "messages", has the arrows.
+        The second trace, "messages", has the arrows, and the shape named "complete" outlines the complete chunks.
 
         Raises
         ------

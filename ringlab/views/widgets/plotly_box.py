@@ -15,6 +15,7 @@ import plotly.graph_objects as go
 import traitlets
 
 from ...verdicts import BadInput
+from .._showing import Showable
 from ..built import script
 from ..figures.figures import Figure
 from .widget import Widget
@@ -30,7 +31,7 @@ def _for_page(children: Sequence[Any], box: PlotlyBox) -> Any:
     return ipywidgets.widget_serialization["to_json"]([*shown, box.reconnector], box)
 
 
-class PlotlyBox(ipywidgets.VBox):  # type: ignore[misc]
+class PlotlyBox(ipywidgets.VBox, Showable):  # type: ignore[misc]
     """A `VBox` whose figures appear once the page can receive their data."""
 
     children: Any = traitlets.Tuple().tag(sync=True, to_json=_for_page)
