@@ -79,9 +79,8 @@ class Compressor:
         if cast:
             raise BadInput(f"wire_dtype={cast!r} does not go with compression", "leave out one of them")
         if buffers[0].dtype.kind != "f":
-            raise BadInput(
-                f"{buffers[0].dtype} gradients cannot be compressed by {name}", "give floats, as in x.astype('float32')"
-            )
+            advice = "give float32 inputs, as in x.astype('float32'), and leave out dtype= and accumulate="
+            raise BadInput(f"{buffers[0].dtype} gradients cannot be compressed by {name}", advice)
         for rank, buffer in enumerate(buffers):
             (where,) = np.nonzero(~np.isfinite(buffer))
             if len(where):

@@ -65,11 +65,14 @@ def on_integers(arrays, outputs, flat, op, dtypes, argument):
     return [text for text in found if text]
 
 
-def on_floats(arrays, outputs, flat, op, dtypes, argument, failed):
-    """The same for all other arrays. failed: whether the run shows that the code is wrong."""
-    if arrays[0].dtype.kind in "iu":
+def on_floats(arrays, outputs, flat, op, dtypes, argument, failed, default):
+    """The same for sums in floats. failed: whether the run shows that the code is wrong.
+
+    default: whether the inputs are those of `rl.run`, which the caller never chose.
+    """
+    if dtypes.sum.kind in "iu":
         return []
-    text = on_inputs(arrays, op) or on_overflow(arrays, outputs, flat, op, dtypes, argument, failed)
+    text = on_inputs(arrays, op) or on_overflow(arrays, outputs, flat, op, dtypes, argument, failed, default)
     return [text] if text else []
 
 
@@ -99,7 +102,7 @@ def _plainly_finite(array):
         return bool(np.isfinite(array.sum()))
 
 
-def on_overflow(arrays, outputs, flat, op, dtypes, argument, failed):
+def on_overflow(arrays, outputs, flat, op, dtypes, argument, failed, default):
     """A sentence about finite floats in `arrays` of which infinity or NaN came out, or None; also a warning."""
     if all(_plainly_finite(output) or np.isfinite(output).all() for output in outputs):
         return None
@@ -120,9 +123,24 @@ def on_overflow(arrays, outputs, flat, op, dtypes, argument, failed):
             narrow, text = accumulate, "{} overflowed in the sum"
             cure = f"add in a wider format with {argument}='{_wider(narrow, largest)}'"
         cure = _whole_cure(arrays, op, dtypes, _wider(narrow, largest), largest) or cure
+        if unfit := _unfit_input(arrays, narrow):
+            text = f"{unfit} does not fit {{}}"
+        if default:
+            line = f"inputs=np.random.default_rng(0).normal(size={len(arrays), arrays[0].size})"
+            cure = f"by default rank r holds 10^r, so pass random inputs instead:\n{line}"
     ends = format_of(narrow)
     warn(f"{text.format(f'{ends.name} (up to {ends.largest:g})')}: {cure}", Overflow)
     return text.format(ends.name)
+
+
+def _unfit_input(arrays: list[np.ndarray], dtype: np.dtype) -> str:
+    """Name the first input that is not finite once it is converted to `dtype`, or return ""."""
+    for rank, array in enumerate(arrays):
+        with np.errstate(all="ignore"):
+            unfit = array[~np.isfinite(array.astype(dtype))]
+        if unfit.size:
+            return f"rank {rank}'s input {unfit[0].item():g}"
+    return ""
 
 
 def _whole_cure(arrays, op, dtypes, wider, largest):
@@ -163,6 +181,8 @@ def on_fractions(flat):
 
 def _wider(dtype, largest=0):
     """The name of the next wider float that holds `largest`."""
+    if dtype.kind == "c":
+        return "complex128" if dtype.itemsize <= 8 else "clongdouble"
     if is_short(dtype) and largest <= np.finfo(np.float32).max:
         return "float32"
     return "float64" if dtype.itemsize <= 4 else "longdouble"
@@ -255,10 +275,19 @@ def tell_lost(kinds, dtype, ours):
         tell(text, Overflow if "overflow" in kinds else NotFinite)
     elif "overflow" in kinds:
         form = format_of(dtype)
-        cure = f"give comm.allreduce arrays of {_wider(dtype)}, or divide before adding"
+        cure = f"add in {_wider(dtype)}, or divide before adding"
         tell(f"{form.name} (up to {form.largest:g}) overflowed in a sum: {cure}", Overflow)
     elif kinds:
         tell("infinities of both signs were added up: their sum is NaN", NotFinite)
+
+
+def tell_unfit_input(buffer: np.ndarray, array: np.ndarray, rank: int) -> None:
+    """Tell when finite numbers of a rank's input are not finite in `buffer`, its flat copy in another format."""
+    unfit = array.ravel()[np.isfinite(array).ravel() & ~np.isfinite(buffer)]
+    if unfit.size:
+        form = format_of(buffer.dtype)
+        text = f"rank {rank}'s input {unfit[0].item():g} does not fit {form.name} (up to {form.largest:g})"
+        tell(f"{text}: use a wider dtype=", Overflow)
 
 
 def tell_unfit(result, wide):

@@ -1,6 +1,8 @@
 """Arrays in, arrays out: which dtypes can be reduced, what they are added up in, and what the result looks like."""
 
 import math
+import sys
+from collections.abc import Iterable
 from typing import NamedTuple
 
 import numpy as np
@@ -21,8 +23,11 @@ def check_op(op):
     return op
 
 
-def check_array(x, rank):
-    """`x` as an array of numbers (no copy), or BadInput that names the rank and the dtype."""
+def check_array(x, rank, floats=False):
+    """`x` as an array of numbers (no copy), or BadInput that names the rank and the dtype.
+
+    If it will be added as `floats`, integers beyond 64 bits become float64.
+    """
     if isinstance(x, dict):
         way = "reduce its values one by one, or concatenate them into one array"
         raise BadInput(f"rank {rank}'s input is a dict, not an array", way, rank=rank)
@@ -44,6 +49,9 @@ def check_array(x, rank):
     except (TypeError, RuntimeError) as error:
         way = "give one NumPy array or CPU tensor per rank"
         raise BadInput(f"rank {rank}'s input cannot be converted to an array: {error}", way, rank=rank) from None
+    if floats and array.dtype == object and all(type(one) in (int, float) for one in array.flat):
+        if not any(abs(one) > sys.float_info.max for one in array.flat):
+            array = array.astype(np.float64)
     if is_float(array.dtype):
         _need_overflow(array.dtype, f"rank {rank}'s input has dtype {array.dtype}, which")
     if not is_number(array.dtype):
@@ -54,6 +62,26 @@ def check_array(x, rank):
             rank=rank,
         )
     return array
+
+
+def promoted(inputs: Iterable[object], arrays: list[np.ndarray], floats: bool = False) -> list[np.ndarray]:
+    """Give plain lists and numbers the floating-point dtype that NumPy would give them together.
+
+    Arrays keep theirs, unless they will be added as `floats` anyway: then a mixture with integers becomes float64.
+    """
+    dtypes = {array.dtype for array in arrays}
+    kinds = set(map(_kind, dtypes))
+    if floats and len(dtypes) > 1 and kinds in ({0}, {0, 1}):
+        return [array.astype(np.float64) for array in arrays]
+    if len(dtypes) == 1 or not all(np.issubdtype(dtype, np.number) for dtype in dtypes):
+        return arrays
+    common = np.result_type(*dtypes)
+    if not any(dtype.kind in "fc" for dtype in dtypes):  # int64 with uint64 would become float64, and lose digits
+        return arrays
+    for value, array in zip(inputs, arrays, strict=True):
+        if array.dtype != common and not isinstance(value, (list, tuple, range, int, float)):
+            return arrays
+    return [array.astype(common, copy=False) for array in arrays]
 
 
 def numbers(x, name, real=False):
@@ -161,11 +189,14 @@ def check_fit(arrays, dtype, argument, op="sum"):
                 )
 
 
+def _largest_sum(arrays: list[np.ndarray], op: str) -> float:
+    sizes = [np.abs(array.astype(np.float64)) for array in arrays]
+    return float((np.maximum if op in ("max", "min") else np.add).reduce(sizes).max(initial=0))
+
+
 def _check_sums(arrays, dtype, argument, op):
     """The same for a float `dtype`, where what is too large would be infinite, which no integer is."""
-    form = format_of(dtype)
-    sizes = [np.abs(array.astype(np.float64)) for array in arrays]
-    largest = (np.maximum if op in ("max", "min") else np.add).reduce(sizes).max(initial=0)
+    form, largest = format_of(dtype), _largest_sum(arrays, op)
     if largest > form.largest:
         what = "numbers" if op in ("max", "min") else "sums"
         raise BadInput(
@@ -218,6 +249,31 @@ class Dtypes(NamedTuple):
     def cast(self):
         """The name of the dtype to which messages are cast; None when they travel as they are added."""
         return None if self.wire == self.sum else name_of(self.wire)
+
+
+def check_dtype_alone(accumulate: object, wire_dtype: object) -> None:
+    """Refuse the two arguments that a given `dtype=` replaces."""
+    if accumulate is not None or wire_dtype is not None:
+        raise BadInput(
+            "dtype= cannot be combined with accumulate= or wire_dtype=",
+            "use dtype= alone to send and add in one format, or accumulate= with wire_dtype= for two formats",
+        )
+
+
+def choose_dtypes(
+    arrays: list[np.ndarray], op: str, dtype: object, accumulate: object, wire_dtype: object
+) -> tuple[list[np.ndarray], Dtypes, str]:
+    """Return the inputs of `rl.run`, its dtypes, and the name of the argument that gives the dtype of the sums."""
+    argument = "accumulate"
+    if dtype is not None:
+        argument, accumulate = "dtype", same_kind(arrays[0].dtype, dtype, "dtype")
+        integers_as_floats = arrays[0].dtype.kind in "iu" and is_float(accumulate)
+        if integers_as_floats and _largest_sum(arrays, op) > format_of(accumulate).largest:
+            arrays = [array.astype(np.float64) for array in arrays]  # so that they overflow as floats do
+    dtypes = Dtypes.of(arrays[0].dtype, op, accumulate, wire_dtype)
+    check_fit(arrays, dtypes.sum, argument, op)
+    check_fit(arrays, dtypes.wire, "wire_dtype", op)
+    return arrays, dtypes, argument
 
 
 def buffer_of(array, dtype):

@@ -22,12 +22,12 @@ import numpy as np
 from ..algorithms import ALGORITHMS, bugs
 from ..ranks.number_warnings import SHOWN_OFF, wraps_around
 from ..trace._assessment import Assessment, Code, Loss, Outputs
-from ..trace._numbers import Array
+from ..trace._numbers import Array, same_bits
 from ..trace.provenance import Provenance
 from ..trace.source import is_builtin
 from ..wires.dtypes import format_of, is_float, is_short
 from ._dry_run import Findings, final_counts
-from ._error import all_finite, typical_error
+from ._error import EXACT, all_finite, reduced, typical_error
 from .recording import made_every_call
 from .reference import Reference, reference, rounding_share
 from .spec import Outcome, RunSpec
@@ -37,6 +37,7 @@ MAX_UNSEEN = 0.01  # relative error of an element up to which it may look right,
 FAR = 0.05  # typical error beyond which outputs do not look like the sum, or like the mean
 SAME_MEAN = 1e-5  # typical error up to which outputs are the mean in any format
 LOSS_SCALE = 2.0**16  # the largest factor that code without a dry run is assumed to use
+CANCELS = 2.0**10  # a sum this much smaller than its terms is computed exactly, which takes longer
 
 
 class Difference(NamedTuple):
@@ -109,7 +110,7 @@ class _Results:
     ) -> None:
         self.changed_integers = changed_integers
         self.spec, self.is_short = spec, any(map(is_short, spec.dtypes))
-        self.ranks = [rank for rank, mine in enumerate(returned) if not rank or not _same_bits(mine, returned[0])]
+        self.ranks = [rank for rank, mine in enumerate(returned) if not rank or not same_bits(mine, returned[0])]
         self.returned = [returned[rank] for rank in self.ranks]
         self.outputs = [outputs[rank].reshape(-1) for rank in self.ranks]
         self.inputs, buffers, wire = spec.inputs, spec.buffers, spec.dtypes.wire
@@ -174,14 +175,15 @@ class _Results:
 
     def error(self, op: str) -> float:
         """The typical error against the exact `op`, over the elements where every input is finite."""
-        given, values = self.inputs[0].dtype, self.reference.values
-        if given.kind in "iu":
-            reference_is_exact = values.dtype.kind in "iu" and not self.changed_integers
-        else:
-            reference_is_exact = given == self.buffers[0].dtype and given.itemsize <= 4
-        if reference_is_exact:  # which saves adding the inputs again
+        given, values, weight = self.inputs[0].dtype, self.reference.values, self.reference.weight
+        if values.dtype.kind in "iu" and not self.changed_integers:
             return typical_error([values], self.outputs, op, self.spec.ranks)
-        return typical_error(self.inputs, self.outputs, op, precise=_coarsest_unit(self.spec) <= 2**-53)
+        is_large = weight is not None and weight.max(initial=0) / CANCELS < np.abs(values).max(initial=0)
+        if op in ("sum", "mean") and not is_large:
+            return typical_error(self.inputs, self.outputs, op, passes=EXACT)
+        if given == self.buffers[0].dtype and given.itemsize <= 4:  # which saves adding the inputs again
+            return typical_error([values], self.outputs, op, self.spec.ranks)
+        return typical_error(self.inputs, self.outputs, op, passes=int(_coarsest_unit(self.spec) <= 2**-53))
 
     def _overflow(self, lost: Array, finite_in_dry_run: bool) -> Loss:
         """An overflow gives infinity. It gives NaN only where infinities cancel, or in a format that lacks them."""
@@ -201,13 +203,14 @@ class _Results:
             return True
         if values.dtype.kind != "f" or not values.size:
             return False
-        if not self.agree:
+        if not self.agree or self.measured > SHOWN_OFF:
             return True
         if self.measured * math.sqrt(values.size) < SHOWN_OFF:  # this bounds the largest error
             return False
         with np.errstate(all="ignore"):
-            largest = np.nanmax(np.abs(self.returned[0] - values), initial=0)
-            return bool(largest > SHOWN_OFF * np.nanmax(np.abs(values), initial=0))
+            exact = reduced(self.buffers, self.spec.op, EXACT)
+            largest = np.nanmax(np.abs(self.returned[0] - exact), initial=0)
+            return bool(largest > SHOWN_OFF * np.nanmax(np.abs(exact), initial=0))
 
 
 def code_of(spec: RunSpec, probe: Provenance | None, findings: Findings, outcome: Outcome) -> Code:
@@ -307,12 +310,6 @@ def _as_mean(found: Assessment, findings: Findings, results: _Results) -> Assess
 def _coarsest_unit(spec: RunSpec) -> float:
     """The largest unit roundoff among the formats of a run."""
     return max((float(format_of(dtype).u) for dtype in spec.dtypes if is_float(dtype)), default=0.0)
-
-
-def _same_bits(one: Array, other: Array) -> bool:
-    if one.dtype != other.dtype or one.dtype.hasobject:
-        return False
-    return np.array_equal(one.ravel().view(np.uint8), other.ravel().view(np.uint8))
 
 
 def all_equal(arrays: Sequence[Array]) -> bool:

@@ -14,7 +14,7 @@ from ..verdicts import WrongResult
 from ..wires.dtypes import format_of, is_float, is_short
 from ._assess import MAX_UNSEEN, all_equal, assess, code_of, lost_values
 from ._dry_run import Findings, times_counted
-from ._error import typical_error
+from ._error import EXACT, typical_error
 from ._wording import TEST_THE_CODE, Summary, clauses, quote, words_for
 from .postconditions import PROMISES, judge_mean, judge_part, promise_of, unit_of
 from .spec import Outcome, RunSpec
@@ -49,9 +49,9 @@ def summarize_collective(
 
 
 def _of_gossip(spec: RunSpec, outcome: Outcome, outputs: Sequence[Array], overflowed: bool) -> Summary:
-    error = typical_error(spec.inputs, outputs, "mean", precise=True)
+    error = typical_error(spec.inputs, outputs, "mean", passes=EXACT)
     code = code_of(spec, None, Findings(), outcome)
-    found = Assessment(code, ranks_agree=all_equal(outputs), measured=error, averages=True)
+    found = Assessment(code, ranks_agree=all_equal(outputs), measured=error)
     if overflowed:
         found = dataclasses.replace(found, loss=Loss.OVERFLOW)
         if code is Code.CORRECT:

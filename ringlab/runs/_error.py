@@ -1,5 +1,6 @@
 """The typical error of a result: norm(output - exact) / norm(exact) on the worst rank."""
 
+import functools
 import math
 from collections.abc import Sequence
 
@@ -11,20 +12,21 @@ from ..trace._numbers import Array
 BLOCK = 2**14  # elements
 HEADROOM = 2.0**64  # rescales values whose sum or norm is too large or too small for float64
 TINY = 2.0**-1000  # a norm below this has lost digits to underflow
+EXACT = 64  # passes of `_precise_sum` that cover the whole range of float64
 
 
 def typical_error(
-    inputs: Sequence[Array], outputs: Sequence[Array], op: str = "sum", ranks: int | None = None, precise: bool = False
+    inputs: Sequence[Array], outputs: Sequence[Array], op: str = "sum", ranks: int | None = None, passes: int = 0
 ) -> float:
     """Return the largest relative error among the outputs, over the elements where every input is finite.
 
     It is infinite if an output is not finite there, or if the exact result is zero and an output is not.
-    `ranks` is the divisor of a mean whose inputs are already added up. Results in float64 need a `precise` reference.
+    `ranks` is the divisor of a mean whose inputs are already added up. For `passes`, see `_precise_sum`.
     """
     inputs = [array.reshape(-1) for array in inputs]
     outputs = [array.reshape(-1) for array in outputs]
     ranks = ranks or len(inputs)
-    error = _relative_error(inputs, outputs, op, ranks, precise)
+    error = _relative_error(inputs, outputs, op, ranks, passes)
     if not math.isnan(error):
         return error
 
@@ -33,11 +35,11 @@ def typical_error(
         return math.inf
     inputs = [array[finite] for array in inputs]
     outputs = [array[finite] for array in outputs]
-    error = _relative_error(inputs, outputs, op, ranks, precise)
+    error = _relative_error(inputs, outputs, op, ranks, passes)
     if not math.isnan(error):
         return error
 
-    return _relative_error(_times(inputs, 1 / HEADROOM), _times(outputs, 1 / HEADROOM), op, ranks, precise)
+    return _relative_error(_times(inputs, 1 / HEADROOM), _times(outputs, 1 / HEADROOM), op, ranks, passes)
 
 
 def blocks(size: int) -> list[slice]:
@@ -53,12 +55,12 @@ def all_finite(arrays: Sequence[Array]) -> Array:
     return finite
 
 
-def _relative_error(inputs: Sequence[Array], outputs: Sequence[Array], op: str, ranks: int, precise: bool) -> float:
+def _relative_error(inputs: Sequence[Array], outputs: Sequence[Array], op: str, ranks: int, passes: int) -> float:
     """NaN if a value, a sum or a norm is not finite."""
     size, errors = 0.0, [0.0] * len(outputs)
     with np.errstate(all="ignore"):
         for block in blocks(inputs[0].size):
-            exact = _reduced([array[block] for array in inputs], op, precise)
+            exact = reduced([array[block] for array in inputs], op, passes)
             if op == "mean":
                 exact = exact / ranks
             size = math.hypot(size, _norm(exact))
@@ -71,7 +73,7 @@ def _relative_error(inputs: Sequence[Array], outputs: Sequence[Array], op: str, 
     if not size:
         return math.inf
     if size < TINY and max(np.abs(array).max() for array in (*inputs, *outputs)) < 1:
-        return _relative_error(_times(inputs, HEADROOM), _times(outputs, HEADROOM), op, ranks, precise)
+        return _relative_error(_times(inputs, HEADROOM), _times(outputs, HEADROOM), op, ranks, passes)
     return max(errors) / size
 
 
@@ -79,19 +81,27 @@ def _times(arrays: Sequence[Array], factor: float) -> list[Array]:
     return [_wide(array) * factor for array in arrays]
 
 
-def _reduced(terms: Sequence[Array], op: str, precise: bool) -> Array:
-    total = _wide(terms[0])
-    if not precise or op not in ("sum", "mean"):
-        for term in terms[1:]:
-            total = REDUCE[op](total, _wide(term))
-        return total
-    lost = np.zeros_like(total)
-    for term in terms[1:]:  # Knuth's TwoSum finds exactly what each addition rounds away
+def reduced(terms: Sequence[Array], op: str, passes: int) -> Array:
+    if not passes or op not in ("sum", "mean"):
+        return functools.reduce(REDUCE[op], map(_wide, terms))
+    if terms[0].dtype.kind in "iu" and terms[0].itemsize == 8:  # float64 holds each half exactly
+        terms = [half for term in terms for half in (term >> 32 << 32, term & 0xFFFFFFFF)]
+    return _precise_sum(terms, passes)
+
+
+def _precise_sum(terms: Sequence[Array], passes: int) -> Array:
+    """Add the terms and what their additions round away. Each pass gains as many digits as float64 has."""
+    total, lost, losses = _wide(terms[0]), 0.0, []
+    for term in map(_wide, terms[1:]):
         before, total = total, total + term
         added = total - before
-        lost += (before - (total - added)) + (term - added)
-    lost += total
-    return lost
+        loss = (before - (total - added)) + (term - added)  # Knuth's TwoSum, which is exact
+        lost += loss
+        if passes > 1:
+            losses.append(loss)
+    if losses and (sum(map(np.abs, losses)) > 2**-20 * np.abs(total)).any():
+        return _precise_sum([*losses, total], passes - 1)
+    return total + lost
 
 
 def _wide(values: Array) -> Array:

@@ -28,7 +28,7 @@ def describe_formats(spec: RunSpec, outcome: Outcome) -> list[str]:
         arguments.append(f'{spec.sum_argument}="{short_name(given)}"')
     if wire.itemsize > given.itemsize and wire != sums:
         arguments.append(f'wire_dtype="{short_name(given)}"')
-    if not arguments:
+    if not arguments or (spec.compressed and given.kind != "f"):  # compressors refuse such sums
         return [text]
     advice = f"{' with '.join(arguments)} keeps them in {given.name}"
     return [f"{given.name} inputs were {text}, then converted back", advice]

@@ -26,7 +26,7 @@ def summarize(spec: RunSpec, probe: Provenance | None, outcome: Outcome, outputs
         summary = _of_allreduce(spec, probe, outcome, outputs, changed_integers=bool(remarks))
     else:
         summary = summarize_collective(spec, probe, outcome, outputs, changed_integers=bool(remarks))
-    remarks += number_warnings.on_floats(*numbers, failed=summary.assessment.failed)
+    remarks += number_warnings.on_floats(*numbers, summary.assessment.failed, spec.default_inputs)
     remarks += never_struck(spec.wraps, probe, outcome.programs, backend_of(spec.wire).simulated)
     remarks += describe_formats(spec, outcome)
     if advice := _advice(summary.assessment, spec, outcome):

@@ -2,16 +2,17 @@
 
 import functools
 import inspect
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Mapping
 
 import numpy as np
 
 from ..algorithms import ALGORITHMS
 from ..ranks.backend import backend_of
-from ..ranks.reduction import check_array
+from ..ranks.reduction import check_array, promoted
 from ..trace import source
 from ..verdicts import BadInput, Mismatch, given
 from ..verdicts.wording import listed, plural, with_article
+from ..wires.dtypes import dtype_of, is_float
 from ..wires.tensors import to_numpy
 
 KINDS = {  # functions that are no plain ones, by the flags of their code
@@ -118,8 +119,8 @@ def check_call(function, count, takes):
         ) from None
 
 
-def check_inputs(inputs, ranks, size, virtual=False):
-    """The inputs as arrays of one shape and dtype; BadInput or Mismatch else."""
+def check_inputs(inputs, ranks, size, virtual=False, dtype=None):
+    """The inputs as arrays of one shape and dtype; BadInput or Mismatch else. `dtype` is that of `rl.run`."""
     if inputs is None:
         ranks, size = check_count(ranks, virtual), given.whole("size", size, 0)
         given.room(8 * ranks * size, f"{ranks} inputs of {size} numbers")
@@ -128,11 +129,12 @@ def check_inputs(inputs, ranks, size, virtual=False):
     unordered = isinstance(inputs, (str, bytes, Mapping, set, frozenset))
     if unordered or not hasattr(inputs, "__len__") or (isinstance(inputs, np.ndarray) and not inputs.ndim):
         raise BadInput(f"inputs is {with_article(type(inputs).__name__)}", "give a list with one array per rank")
-    arrays = [check_array(x, rank) for rank, x in enumerate(inputs)]
+    floats = dtype is not None and is_float(dtype_of(dtype))
+    arrays = [check_array(x, rank, floats) for rank, x in enumerate(inputs)]
     if not arrays:
         raise BadInput("inputs is empty", "give a list with one array per rank")
     check_count(len(arrays), virtual, "len(inputs)")
-    arrays = promoted(inputs, arrays)
+    arrays = promoted(inputs, arrays, floats)
     for rank, array in enumerate(arrays):
         for what, mine, first in (
             ("shape", array.shape, arrays[0].shape),
@@ -147,20 +149,6 @@ def check_inputs(inputs, ranks, size, virtual=False):
                     peer=0,
                 )
     return arrays
-
-
-def promoted(inputs: Iterable[object], arrays: list[np.ndarray]) -> list[np.ndarray]:
-    """Give plain lists and numbers the floating-point dtype that NumPy would give them together. Arrays keep theirs."""
-    dtypes = {array.dtype for array in arrays}
-    if len(dtypes) == 1 or not all(np.issubdtype(dtype, np.number) for dtype in dtypes):
-        return arrays
-    common = np.result_type(*dtypes)
-    if not any(dtype.kind in "fc" for dtype in dtypes):  # int64 with uint64 would become float64, and lose digits
-        return arrays
-    for value, array in zip(inputs, arrays, strict=True):
-        if array.dtype != common and not isinstance(value, (list, tuple, range, int, float)):
-            return arrays
-    return [array.astype(common, copy=False) for array in arrays]
 
 
 def check_size(arrays, ranks, size, world=None):

@@ -5,8 +5,10 @@ import functools
 from ..ranks.serialization.shipping import ship
 from ..ranks.supervision.reports import Story
 from ..trace import source
+from ..trace._assessment import Assessment
 from ..verdicts import RinglabError
 from . import recording
+from .postconditions import promise_of
 from .probe import probe_in_worker
 
 
@@ -23,9 +25,9 @@ def keep(error, function, ranks, **about):
 def _trace(error, function, ranks, probe, programs, about):
     if probe is None and not source.is_builtin(function):
         probe = _as_far_as_it_comes(function, ranks)
-    failure = failure_of(error)
+    failure, found = failure_of(error), Assessment(promise=promise_of(function))
     about = {"algorithm": source.name_of(function), "source": source.source_of(function), **about}
-    whole = recording.build(probe, programs, failure=failure, **about)
+    whole = recording.build(probe, programs, failure=failure, assessment=found, **about)
     whole.rounds = 1 + max((event.round for event in whole.events), default=-1)
     return whole
 

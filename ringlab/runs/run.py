@@ -8,7 +8,7 @@ import numpy as np
 from ..algorithms.chunks import bounds
 from ..ranks import number_warnings
 from ..ranks.backend import backend_of
-from ..ranks.reduction import Dtypes, accumulate_dtype, buffer_of, check_fit, check_op, result_of, same_kind
+from ..ranks.reduction import accumulate_dtype, buffer_of, check_dtype_alone, check_op, choose_dtypes, result_of
 from ..trace import source
 from ..trace.provenance import Provenance
 from ..verdicts import BadInput, RinglabError, WrongResult, given
@@ -102,8 +102,8 @@ def run(
         An ipyparallel client whose engines were started by MPI, to use as the ranks.
     dtype
         The format in which to send and add, such as "fp16" or "bf16"; `run.error` is the resulting error. It gives the
-        same bits as `accumulate`, without the warning that sums will round. An overflow still warns. To send in one
-        format and add in another, use `wire_dtype` and `accumulate` instead.
+        same bits as `accumulate`, without the warning that sums will round. An overflow still warns. Inputs may be
+        integers. To send in one format and add in another, use `wire_dtype` and `accumulate` instead.
 
     Returns
     -------
@@ -115,11 +115,8 @@ def run(
     >>> run("ring", [[1, 2], [10, 20]], wire="virtual").outputs[0]
     array([11, 22])
     """
-    if dtype is not None and (accumulate is not None or wire_dtype is not None):
-        raise BadInput(
-            "dtype= cannot be combined with accumulate= or wire_dtype=",
-            "use dtype= alone to send and add in one format, or accumulate= with wire_dtype= for two formats",
-        )
+    if dtype is not None:
+        check_dtype_alone(accumulate, wire_dtype)
     auto = isinstance(algorithm, str) and algorithm == AUTO
     function = resolve("ring" if auto else algorithm)
     if not source.is_builtin(function) and (advice := adapter_advice(function)):
@@ -138,7 +135,7 @@ def run(
     else:
         warn_without_gamma(network)
     limits = given.limits(check_options(wire, timeout), deadline)
-    arrays = check_inputs(inputs, wanted, 8 if size is None else size, virtual=backend.simulated)
+    arrays = check_inputs(inputs, wanted, 8 if size is None else size, backend.simulated, dtype)
     if inputs is None and hasattr(function, "input_dtype"):  # a homework adapter
         per_chunk = 1 if function.scalar_chunks else 2
         length = per_chunk * len(arrays) if size is None and function.divisible else arrays[0].size
@@ -152,12 +149,7 @@ def run(
         world = world or shared_world(ranks, wire, hosts)
     wraps = check_wraps(wraps, ranks)
     given.room(AT_ONCE * ranks * arrays[0].nbytes, f"{ranks} ranks with {arrays[0].nbytes / 1e6:,.0f} MB each")
-    sum_argument = "accumulate"
-    if dtype is not None:
-        sum_argument, accumulate = "dtype", same_kind(arrays[0].dtype, dtype, "dtype")
-    dtypes = Dtypes.of(arrays[0].dtype, op, accumulate, wire_dtype)
-    for chosen, argument in ((dtypes.sum, sum_argument), (dtypes.wire, "wire_dtype")):
-        check_fit(arrays, chosen, argument, op)
+    arrays, dtypes, sum_argument = choose_dtypes(arrays, op, dtype, accumulate, wire_dtype)
     if op in ("sum", "mean") and dtype is None:
         number_warnings.on_options(dtypes.sum, accumulate_dtype(arrays[0].dtype, op))
     choice = _choice(ranks, arrays[0].size * dtypes.wire.itemsize, backend, network) if auto else None
@@ -170,7 +162,7 @@ def run(
     record = None
     if _recording.get():
         record = buffers[0].size, ranks, pieces_of(function)
-    spec = dataclasses.replace(spec, record=record, sum_argument=sum_argument)
+    spec = dataclasses.replace(spec, record=record, sum_argument=sum_argument, default_inputs=inputs is None)
     probe = probe_of(function, ranks, limits)
     outcome = execute(spec, probe)
     result = report(spec, probe, outcome)
@@ -217,7 +209,7 @@ def report(spec: RunSpec, probe: Provenance | None, outcome: Outcome) -> Run:
     about = _about(spec) | {"source": source.source_of(function)}
     about["ended"] = _first_values(flat, spec.ranks, pieces_of(function)) if about["values"] else None
     about["logs"] = Logs.of(spec, outcome.logs, flat, outputs)
-    about["assessment"] = assessment
+    about["assessment"] = dataclasses.replace(assessment, promise=promise_of(function))
     if assessment.failed:
         about["wrong"] = words
     if not backend_of(spec.wire).local and spec.world is not None:

@@ -35,6 +35,7 @@ class RunSpec:
     compressed: bool = False
     record: tuple[int, int, int] | None = None  # the arguments of `sampling`, if the ranks are to record their values
     sum_argument: str = "accumulate"  # or "dtype": how the caller names the format of the sums, for advice
+    default_inputs: bool = False
 
     @property
     def sampling(self) -> Sampling | None:

@@ -4,18 +4,23 @@ from contextlib import ExitStack
 
 from ..ranks.backend import Backend, Links
 from ..trace.provenance import Provenance
-from ..verdicts import NoResource, RinglabError
+from ..verdicts import NoResource, RinglabError, given
 from ..wires.network import of
+from . import in_step
 from .probe import MAX_RANKS
 from .sandbox import run_virtual
 from .spec import Outcome, RunSpec
 
-CHUNK_BYTES = 128  # about what the simulator needs for each chunk of each rank, besides its elements
+CHUNK_BYTES = 150  # the least that the simulator needs for each chunk of each rank, besides its elements
 
 
 def _execute(spec: RunSpec, probe: Provenance | None) -> Outcome:
     network = of(spec.network, spec.eager).check(spec.ranks)
     options = {"op": spec.op, "wire_dtype": spec.dtypes.cast, "adopt": spec.adopt, "world": spec.world}
+    each = CHUNK_BYTES
+    if not spec.wraps and in_step.applies(spec.function, network, spec.dtypes.cast):  # all chunks are in one array
+        each = spec.buffers[0].itemsize
+    given.room(each * spec.ranks**2, f"the chunks of {spec.ranks} simulated ranks", _less_memory(spec))
     logs: list[object] = []
     options |= {"record": spec.record, "logs": logs}
     try:

@@ -65,7 +65,12 @@ class Assessment:
     error: float | None = None
     ranks_agree: bool = True
     measured: float = field(default=math.nan, compare=False)  # `Run.error`, which is not saved
-    averages: bool = False  # whether the collective promises the mean by itself, as gossip does
+    promise: str = "allreduce"  # or "mean" for gossip, or the name of another collective, such as "broadcast"
+
+    @property
+    def copies(self) -> bool:
+        """Whether the collective only moves chunks, so that there is no sum to compare them with."""
+        return self.promise in ("broadcast", "all_gather", "gather", "scatter")
 
     @property
     def overflowed(self) -> bool:
@@ -90,13 +95,16 @@ class Assessment:
         if self.outputs is Outputs.UNDECIDED:
             return "an unconfirmed result"
         if self.loss is Loss.APPROXIMATION:
-            return f"an approximate {self._goal(op)}"
+            return f"an approximate {self.goal(op)}"
         if self.loss is Loss.ROUNDING:
-            return f"a rounded {self._goal(op)}"
-        return f"the {self._goal(op)}"
+            return f"a rounded {self.goal(op)}"
+        return f"the {self.goal(op)}"
 
-    def _goal(self, op: str) -> str:
-        if self.averages:
+    def goal(self, op: str) -> str:
+        """Name what the collective computes when it is run with `op`."""
+        if self.copies:
+            return "copy"
+        if self.promise == "mean":
             return "mean"
         return op
 
@@ -108,8 +116,10 @@ class Assessment:
             return "The numbers look right only because these inputs hide a mistake. Use rl.check to find it."
         if self.outputs is Outputs.MEAN:
             return "The ranks return the mean, not the sum."
+        if self.outputs is Outputs.WRONG and self.copies:
+            return "The ranks hold different chunks."
         if self.outputs is Outputs.WRONG:
-            return f"The result is not the {self._goal(op)}."
+            return f"The result is not the {self.goal(op)}."
         if self.loss in SPOILED:
             return f"{SPOILED[self.loss].capitalize()}."
         if self.loss is Loss.APPROXIMATION:
@@ -125,7 +135,7 @@ class Assessment:
         if not self.error:
             return ""
         if math.isinf(self.error):
-            return f"but the exact {self._goal(op)} is 0"
+            return f"but the exact {self.goal(op)} is 0"
         text = f"typical error {percent(self.error)}"
         if not self.ranks_agree:
             text += " on the worst rank"
@@ -139,8 +149,8 @@ class Assessment:
         data: dict[str, Any] = {"assessment": kinds | {"error": self.error, "ranks_agree": self.ranks_agree}}
         if self.loss in SAVED_AS:
             data["assessment"] |= {"loss": SAVED_AS[self.loss].value, "cause": self.loss.value}
-        if self.averages:
-            data["assessment"]["averages"] = True
+        if self.promise != "allreduce":  # ringlab 0.10 reads only `averages`
+            data["assessment"] |= {"promise": self.promise, "averages": self.promise == "mean"}
         if self.hidden_mistake:
             data["hidden_mistake"] = True
         return data
@@ -159,8 +169,13 @@ class Assessment:
             error = saved["error"]
             if error is not None:
                 error = float(error)
-            kinds = Code(saved["code"]), Outputs(saved["outputs"]), Loss(saved.get("cause", saved["loss"]))
-            return cls(*kinds, error, bool(saved["ranks_agree"]), averages=bool(saved.get("averages")))
+            loss, promise = Loss(saved["loss"]), "allreduce"
+            if saved.get("cause") in [known.value for known in SAVED_AS]:  # a later release may add causes
+                loss = Loss(saved["cause"])
+            if saved.get("averages"):
+                promise = "mean"
+            kinds = Code(saved["code"]), Outputs(saved["outputs"]), loss
+            return cls(*kinds, error, bool(saved["ranks_agree"]), promise=str(saved.get("promise", promise)))
         except (KeyError, TypeError, ValueError, OverflowError):
             raise BadInput("this is not a valid trace: its assessment is damaged") from None
 

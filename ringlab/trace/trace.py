@@ -150,7 +150,10 @@ class Trace:
         ]
         name = f"{whole.name} by {whole.algorithm}" if whole.kind == "allreduce" else whole.name
         about = {"source": plan.source, "nchunks": plan.nchunks, "clock": self.clock, "clock_error": self.clock_error}
-        return Trace(programs, plan.ranks, plan.rounds, name, plan.op, **about)
+        trace = Trace(programs, plan.ranks, plan.rounds, name, plan.op, **about)
+        if not plan.failure:  # or it may have been cut short
+            trace._assessment = Assessment(promise=whole.kind)
+        return trace
 
     def _find(self, which):
         """The index of a collective."""
@@ -315,7 +318,7 @@ class Trace:
         Parameters
         ----------
         round
-            The round to show, counted from 0. By default, all rounds.
+            The round to show, counted from 0, or -1 for the start, which has no messages. By default, all rounds.
         values
             If true, each message gets a line with its recorded numbers. In
             `rank 0 -> rank 1  chunk 0  [4] + [1] = [5]`, rank 1 had [4], received [1] and now has [5]. A sum that was
@@ -327,7 +330,9 @@ class Trace:
             `r1x2` means that rank 1 is counted twice, and `?` is unknown. Above 8 ranks, `2 of 9` counts the inputs.
         """
         if round is not None:
-            round = self._check("round", round, max(1, self.rounds))
+            round = self._check("round", round, max(1, self.rounds), first=-1)
+        if round == -1:
+            return _tables.Table("before round 0: no messages")
         if values:
             return _tables.values_table(self, round)
         return _tables.terms_table(self, round)

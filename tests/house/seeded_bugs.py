@@ -2110,6 +2110,34 @@ BUGS = [
         'recorded, "",',
         "runs/test_views_agree.py::test_a_large_ring_keeps_its_verdict_in_the_trace",
     ),
+    Bug(
+        "a followed result is on the wrong side of the exact one",
+        "views/player/_rounding.py",
+        "'above' if error > 0",
+        "'above' if error < 0",
+        "runs/test_views_agree.py::test_followed_chunks_and_plotly_frames_end_as_promised",
+    ),
+    Bug(
+        "a cast hides the same round's addition",
+        "views/player/_followed.py",
+        "self._casts | self._sums",
+        "self._sums | self._casts",
+        "views/test_followed_chunk.py::test_a_cast_does_not_hide_the_addition_of_the_same_round",
+    ),
+    Bug(
+        "gamma takes no array",
+        "timing/_elementwise.py",
+        '"beta", "gamma", ',
+        '"beta", ',
+        "timing/test_cost_arrays.py::test_gamma_takes_an_array",
+    ),
+    Bug(
+        "a sum that cancels twice is compared with a rounded reference",
+        "runs/_error.py",
+        "EXACT = 64",
+        "EXACT = 1",
+        "runs/test_error.py::test_the_error_of_a_sum_that_cancels_is_that_of_fractions",
+    ),
     # nbval outside the clone; the explorer in the web book
     Bug(
         "nbval's settings outlast the notebook that uses ringlab",

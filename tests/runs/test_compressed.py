@@ -211,7 +211,7 @@ def test_how_far_off_does_not_depend_on_the_unit(unit):
 
 def test_what_is_off_a_sum_of_zeros_is_told_in_its_own_unit():
     x = np.array([0.1, -0.7, 30])
-    for add, said in ((0.25, "ranks agree, up to 0.75 off a sum of 0"), (0, "every rank holds the sum")):
+    for add, said in ((0.25, "ranks agree, up to 0.75 off a sum of 0"), (0, "every rank holds a rounded sum")):
         method = compression.own(lambda x: x, lambda m, add=add: m + add)
         run = rl.run(compression.gathered(method), [x, 2 * x, -3 * x], wire="virtual")
         assert repr(run).endswith(said) and run.verdict is None

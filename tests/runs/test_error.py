@@ -1,9 +1,13 @@
 """`rl.run(dtype=)` and `run.error`, against `math.fsum`."""
 
 import functools
+import itertools
 import math
 import re
+import warnings
+from fractions import Fraction
 
+import ml_dtypes
 import numpy as np
 import pytest
 
@@ -89,3 +93,100 @@ def test_following_the_advice_ends_an_overflow(given, op, options):
     if wider := re.search(r"give (\w+) inputs", advice):
         inputs, options = inputs.astype(wider[1]), {}
     assert run("ring", inputs, op=op, **options).error == 0
+
+
+def told(*arguments, **options):
+    """A simulated run, and the texts of its overflow warnings."""
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always")
+        run = rl.run(*arguments, wire="virtual", **options)
+    return run, [str(warning.message) for warning in caught if issubclass(warning.category, rl.Overflow)]
+
+
+@pytest.mark.parametrize("given", [np.float64, np.float32, ml_dtypes.bfloat16, np.int64])
+@pytest.mark.parametrize("form", [None, "fp64", "fp32", "bf16"])
+@pytest.mark.parametrize("algorithm", ["ring", "tree", rl.reduce])
+def test_the_error_of_a_sum_that_cancels_is_that_of_fractions(given, form, algorithm):
+    for seed, large in enumerate([[2**55], [2**60, 2**30], [2.0**120, 2.0**60]]):
+        if given is np.int64 and seed == 2:
+            continue
+        rng = np.random.default_rng(seed)
+        terms = [*large, *(-x for x in large), 1, 2]
+        inputs = np.array([rng.permutation(terms) for _ in range(12)]).T.astype(given)
+        if given is np.int64:
+            inputs[inputs > 2**53] += 1
+        exact = np.array([float(sum(Fraction(x.item()) for x in column)) for column in inputs.T])
+        run, _ = told(algorithm, inputs, dtype=form)
+        error = np.linalg.norm(run.outputs[0].astype(float) - exact) / np.linalg.norm(exact)
+        assert run.error == pytest.approx(error) and run.verdict is None
+        assert ("holds the sum" in run.words) == (error == 0)
+
+
+def test_one_lost_element_among_many_is_enough():
+    inputs = np.ones((3, 400_000))
+    inputs[:, 0] = 1e16, 1, -1e16
+    run, _ = told("ring", inputs)
+    assert run.error < 1e-3 and "rounded" in run.words
+
+
+@pytest.mark.parametrize("form", ["fp16", "bf16", "e4m3", "fp32"])
+@pytest.mark.parametrize("op", ["sum", "mean", "max"])
+@pytest.mark.parametrize(
+    "inputs",
+    [
+        [[60000], [10000]],
+        [[60000], [-60000], [5]],
+        [[70000, 1], [1, 2]],
+        [[2049], [1]],
+        [[32760], [32744]],
+        [[10**20], [-1]],
+        [[2**63], [-1]],
+        [np.full(2, 2048), np.full(2, 1.5)],
+        [np.full(2, 3, np.uint8), np.full(2, 1.5, np.float32), np.full(2, -7)],
+        np.full((4, 2), 30000, np.int16),
+    ],
+)
+def test_integers_run_like_floats(inputs, op, form):
+    run, warned = told("ring", inputs, dtype=form, op=op)
+    floats, expected = told("ring", np.array(inputs, float), dtype=form, op=op)
+    assert np.array_equal(run.outputs, floats.outputs, equal_nan=True) and warned == expected
+
+
+def test_integers_that_fit_keep_the_dtype_of_their_result():
+    assert told("ring", np.ones((2, 2), np.int8), dtype="fp16")[0].outputs[0].dtype == np.float16
+    assert told("ring", [[60000], [10000]], dtype="fp16", op="max")[0].outputs[0].dtype.kind == "i"
+
+
+@pytest.mark.parametrize("option", ["dtype", "accumulate", "wire_dtype"])
+def test_an_overflow_names_an_input_only_if_it_does_not_fit(option):
+    run, [warning] = told("ring", [[1.0, 1], [2, -70000]], **{option: "fp16"})
+    assert all(re.search(r"rank 1's input -70000\b", text) for text in (run.words, warning))
+    run, [warning] = told("ring", [[65519.0], [65519.0]], **{option: "fp16"})  # they round to the largest number
+    assert "input" not in run.words + warning
+
+
+@pytest.mark.parametrize(("ranks", "form"), [(6, "fp16"), (32, "fp16"), (4, "e4m3"), (40, "bf16")])
+def test_default_inputs_that_overflow_come_with_a_line_that_replaces_them(ranks, form):
+    _, [warning] = told("ring", ranks=ranks, size=5, dtype=form)
+    option = eval(f"dict({warning.splitlines()[-1]})")
+    run, warned = told("ring", ranks=ranks, size=5, dtype=form, **option)
+    assert 0 < run.error < 1 and not warned
+
+
+@pytest.mark.parametrize(
+    "given", [np.float32, np.float16, ml_dtypes.bfloat16, ml_dtypes.float8_e5m2, np.complex64, np.int8]
+)
+@pytest.mark.parametrize("wraps", [[], [rl.compression.top_k(0.5)], [rl.compression.int8()]])
+def test_no_advised_option_is_refused(given, wraps):
+    names = ["dtype", "accumulate"] if wraps else ["dtype", "accumulate", "wire_dtype"]
+    choices = [{}, {"op": "mean"}, *({name: form} for name in names for form in ("fp16", "fp32"))]
+    for options, value in itertools.product(choices, (1, 100, 3e4, 3e38)):
+        with np.errstate(all="ignore"):
+            inputs = np.full((4, 8), value).astype(given)
+        try:
+            run, warned = told("ring", inputs, wraps=wraps, **options)
+        except rl.BadInput:
+            continue
+        for text in (run.words, *warned):
+            advised = dict(re.findall(r"""(\w+)=["'](\w+)["']""", text))
+            told("ring", inputs, wraps=wraps, **(options | advised))

@@ -7,7 +7,27 @@ import pytest
 
 import ringlab as rl
 from ringlab.runs import in_step
-from ringlab.verdicts import given
+from ringlab.verdicts import given, machine
+
+
+@pytest.mark.parametrize(("algorithm", "options"), [("tree", {}), ("ring", {}), ("ring", {"wire_dtype": "fp32"})])
+def test_a_simulation_whose_chunks_cannot_fit_is_refused(algorithm, options, monkeypatch):
+    monkeypatch.setattr(machine, "free_memory", lambda: 10**8)
+    with pytest.raises(rl.NoResource, match="4096 simulated ranks"):
+        rl.run(algorithm, ranks=4096, wire="virtual", **options)
+
+
+@pytest.mark.parametrize("algorithm", ["ring", "tree", "hierarchical", rl.reduce, rl.broadcast])
+def test_a_simulation_is_not_refused_the_memory_that_it_was_seen_to_use(algorithm, monkeypatch):
+    tracemalloc.start()
+    try:
+        rl.run(algorithm, ranks=128, wire="virtual")
+        _, peak = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
+    monkeypatch.setattr(given, "SMALL", 0)
+    monkeypatch.setattr(machine, "free_memory", lambda: peak)
+    assert rl.run(algorithm, ranks=128, wire="virtual").verdict is None
 
 
 @pytest.mark.slow

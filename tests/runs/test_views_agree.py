@@ -5,6 +5,7 @@ import json
 import random
 import re
 import runpy
+from fractions import Fraction
 from pathlib import Path
 
 import numpy as np
@@ -191,6 +192,100 @@ def test_the_dry_run_does_not_confirm_what_ran_differently():
 def test_the_goal_of_gossip_is_the_mean():
     player = rl.show(rl.run(rl.exponential_gossip, wire="virtual"))
     assert "mean" in player._playback.captions[0].phase(player._playback.stops[0])[1]
+
+
+def exact_result(inputs, promise):
+    divisor = len(inputs) if promise == "mean" else 1
+    return [Fraction(total) / divisor for total in inputs.sum(axis=0)]
+
+
+@pytest.mark.parametrize("name", COLLECTIVES)
+@pytest.mark.parametrize("ranks", [4, *(pytest.param(ranks, marks=pytest.mark.night) for ranks in (2, 3, 5, 8))])
+@pytest.mark.parametrize("dtype", ["fp64", "fp16"])
+def test_followed_chunks_and_plotly_frames_end_as_promised(name, ranks, dtype):
+    collective = COLLECTIVES[name]
+    promise = getattr(collective, "postcondition", "allreduce")
+    inputs = np.random.default_rng(ranks).integers(1200, 2048, (ranks, 2 * ranks)) / 4
+    run = rl.run(collective, inputs, dtype=dtype, wire="virtual")
+    trace = rl.Trace.from_dict(json.loads(json.dumps(run.trace.to_dict())))
+    assert trace._assessment.promise == promise
+    outputs, step = np.array(run.outputs), inputs.shape[1] // trace.nchunks
+    if not trace.provenance:
+        assert promise == "mean"
+        return
+
+    for follow in (None, len(name) % trace.nchunks):
+        playback = rl.show(trace, follow=follow)._playback
+        caption = playback.sentences[-1]
+        case = follow, run.words, caption
+        assert run.verdict is not None or not re.search(r"\d+ of \d+ chunks|more than once", caption), case
+        if promise in ("broadcast", "all_gather"):
+            assert "sum" not in caption and "copied" in caption, case
+
+        last = rl.show(run, follow=follow).to_plotly().frames[-1].data[0]
+        columns = slice(None) if follow is None else [follow]
+        shown = [[float(text.rpartition("first element: ")[2]) for text in row] for row in last.hovertext]
+        assert np.allclose(shown, outputs[:, ::step][:, columns], rtol=1e-12), case
+
+        note = playback.runs[0].note(playback.stops[-1], follow)
+        assert (note is None) == (follow is None or promise in ("broadcast", "all_gather")), case
+        if note is None:
+            continue
+        found = re.fullmatch(
+            r"result: (\S+) exact (\w+): ([\d.]+)…?(?: in element (\d+))?(?: on rank (\d+))?", " ".join(note)
+        )
+        element = int(found[4] or follow * step)
+        held, exact = outputs[int(found[5] or 0), element], exact_result(inputs, promise)[element]
+        assert float(found[1].rstrip("…")) == pytest.approx(held, rel=1e-5) and element // step == follow, case
+        assert float(found[3]) == pytest.approx(float(exact), rel=1e-5) and (found[2] == "mean") == (
+            promise == "mean"
+        ), case
+        if side := re.search(r"(above|below|equal to) the exact", caption):
+            assert side[1] == {1: "above", -1: "below", 0: "equal to"}[np.sign(float(Fraction(held) - exact))], case
+
+
+@pytest.mark.parametrize("name", COLLECTIVES)
+def test_only_an_allreduce_must_end_with_the_sum_everywhere(name):
+    start = rl.show(rl.run(COLLECTIVES[name], wire="virtual"))._playback.sentences[0]
+    assert ("1111" in start) == (name in rl.ALGORITHMS)
+
+
+def test_a_broadcast_that_fails_or_is_wrong_is_not_said_to_have_copied():
+    def stops_early(chunks, rank, send, recv):
+        return chunks
+
+    stops_early.postcondition = "broadcast"
+    trace = rl.run(stops_early, wire="virtual").trace
+    assert not re.search("copied|sum", last_caption(trace) + trace.table(values=True))
+    with pytest.raises(rl.RinglabError) as failed:
+        rl.run(rl.broadcast, wraps=[rl.faults.crash(rank=2, round=1)])
+    assert not re.search("was copied|1111", " ".join(rl.show(failed.value.trace)._playback.sentences))
+
+
+def test_the_collectives_of_a_program_end_as_promised():
+    def program(comm):
+        for collective in (
+            comm.allreduce,
+            comm.broadcast,
+            comm.reduce,
+            comm.reduce_scatter,
+            comm.all_gather,
+            comm.gather,
+        ):
+            collective(np.arange(8.0))
+
+    trace = rl.launch(program, 4).trace
+    for collective in trace.collectives:
+        caption = last_caption(trace.collective(collective))
+        assert "of 16" not in caption and ("sum" in caption) == (collective.kind in ("allreduce", "reduce")), caption
+
+
+@pytest.mark.parametrize("field", ["cause", "promise"])
+def test_a_trace_opens_with_words_from_a_later_release(field):
+    saved = rl.run("ring", np.full((4, 4), 0.1), dtype="fp16", wire="virtual").trace.to_dict()
+    caption = last_caption(rl.Trace.from_dict(saved))
+    saved["assessment"][field] = "something new"
+    assert last_caption(rl.Trace.from_dict(saved)) == caption
 
 
 def test_copies_of_equal_inputs_are_not_called_the_mean():

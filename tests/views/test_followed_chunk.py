@@ -38,6 +38,13 @@ def test_each_hop_of_a_ring_is_drawn_as_numpy_computes_it(ranks):
     assert numbers(drawn(player, -1, "phase|detail")) == [partial, inputs[:, 1].sum(dtype=float)]
 
 
+def test_a_cast_does_not_hide_the_addition_of_the_same_round():
+    inputs = np.array([[2.0**25] * 2, [1.0001] * 2], np.float32)[::-1]
+    player = rl.show(rl.run("ring", inputs, wire_dtype="bf16", wire="virtual"), follow=0)
+    assert "rank 0's message" in player._playback.sentences[1]
+    assert numbers(drawn(player, 1, "phase")) == [2**25 + 1, 2**25]
+
+
 @pytest.mark.parametrize("name", rl.ALGORITHMS)
 def test_every_algorithm_ends_with_the_exact_result(name):
     inputs, op = quarters(4, 16), ("sum", "mean", "max")[len(name) % 3]

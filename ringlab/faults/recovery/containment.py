@@ -16,8 +16,7 @@ import numpy as np
 
 from ...programs.launch import launch
 from ...programs.team import Team
-from ...ranks.reduction import check_array
-from ...runs.arguments import promoted
+from ...ranks.reduction import check_array, promoted
 from ...runs.wraps import check_wraps
 from ...verdicts import BadInput, NoResource, RankExited, RankKilled, Stall, given
 from ...verdicts.door import door

@@ -79,12 +79,13 @@ class _Encoder:
 
     def _followed(self) -> list[dict[str, Any]]:
         ranks, holds = list(range(self.trace.ranks)), self.trace.holds(self.trace.rounds - 1)
-        scaling, warning = self._scaling(), self.trace._assessment.note(self.trace.op)
+        found = self.trace._assessment
+        scaling, warning = self._scaling(), found.note(self.trace.op)
         encoded = []
         for chunk, followed in enumerate(self.followed):
             notes, end = followed.notes(), ""
             complete = [rank for rank in ranks if sorted(holds[rank][chunk] or ()) == ranks]
-            if result := followed.result(self.trace.op, complete or ranks):
+            if not found.copies and (result := followed.result(found.goal(self.trace.op), complete or ranks)):
                 notes["done"], sentence = result
                 end = " ".join(filter(None, [self._end(chunk) or scaling, sentence, warning]))
             encoded.append({"carried": followed.carried, "notes": notes, "end": end})

@@ -5,9 +5,20 @@ from typing import Any
 from ...trace._assessment import SPOILED, Loss, Outputs
 from ...trace.trace import Trace
 
+# For the collectives whose ranks do not all end with a sum: what is to happen, and what has happened.
+COPIED = "Each chunk must be copied from one rank to all others.", "Each chunk was copied from one rank to all others."
+PROMISES = {
+    "reduce": ("One rank must end with the {goal}.", "One rank holds {held}."),
+    "reduce_scatter": ("Each chunk must end complete on one rank.", "Each chunk is complete on one rank."),
+    "broadcast": COPIED,
+    "all_gather": COPIED,
+    "gather": ("Each rank must send its chunk to the root.", "The root holds one chunk from each rank."),
+    "scatter": ("The root must send one chunk to each rank.", "Each rank holds one chunk from the root."),
+}
+
 
 def with_result(trace: Trace, fields: dict[str, Any]) -> dict[str, Any]:
-    """Add `wrong`, `held` and the closing sentences to the fields of an encoded run."""
+    """Add what is promised, what is held and the closing sentences to the fields of an encoded run."""
     found = trace._assessment
     ending = [fields.get("numbers", {}).get("end", "")]
     if trace._wrong:
@@ -16,6 +27,14 @@ def with_result(trace: Trace, fields: dict[str, Any]) -> dict[str, Any]:
         fields["wrong"] = SPOILED[found.loss]
     elif found.held(trace.op) != f"the {trace.op}":
         fields["held"] = found.held(trace.op)
+
+    if found.promise == "mean":
+        fields["goal"] = "mean"
+    elif found.promise in PROMISES:
+        promise, kept = PROMISES[found.promise]
+        fields["promise"] = promise.format(goal=trace.op)
+        if "wrong" not in fields and trace.provenance and not trace.missing:
+            fields["kept"] = kept.format(held=found.held(trace.op))
 
     if "wrong" not in fields:
         ending.append(_error_sentence(trace))

@@ -21,7 +21,7 @@ class Captions:
         self.neighbours = all(move.dst == (move.src + 1) % run.ranks for move in run.moves)
         self.centred = bool(plan.get("centre"))
         self.held = run.data.get("held", f"the {self.op}")
-        self.goal = "mean" if self.held.endswith("mean") else self.op  # gossip averages by itself
+        self.goal = run.data.get("goal", self.op)
 
     def labels(self, scene: Scene) -> Labels:
         run, centre = self.run, self.run.note(scene.stop, self.follow) or self.phase(scene.stop)
@@ -99,7 +99,7 @@ class Captions:
     def start(self) -> str:
         run = self.run
         if run.ranks == 1:
-            return "One rank: its input is already the sum."
+            return f"One rank: its input is already the {'result' if 'promise' in run.data else self.goal}."
         if not self.known:
             return "This run records messages, but not which ranks contributed to them."
         each = f"Each of the {run.ranks} ranks (processes) has a buffer"
@@ -121,6 +121,8 @@ class Captions:
             return f"A {what} shows its inputs as colours, and its first element as [index] value.{sample}"
         if not self.rows["digits"]:
             return f"A {what} has a coloured segment for each rank whose input it contains."
+        if promise := self.run.data.get("promise"):
+            return str(promise)
         inputs = [10**rank for rank in range(self.run.ranks)]
         return f"Every {what} must end as {' + '.join(map(str, inputs))} = {sum(inputs)}."
 
@@ -301,6 +303,8 @@ class Captions:
         held, wrong = self.run.holds[-1], self.run.data.get("wrong")
         if any(terms.unknown for terms in held):
             return ""
+        if kept := self.run.data.get("kept"):
+            return f" {kept}"
         counts = {terms.counts[rank] for terms in held for rank in range(self.run.ranks)}
         if max(counts, default=0) > 1:
             return (

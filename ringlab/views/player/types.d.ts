@@ -116,6 +116,9 @@ export interface Run {
   missing?: number;
   wrong?: string; // what Python says of a result that is wrong
   held?: string; // such as "a rounded sum", if the ranks do not end with the exact result
+  goal?: string; // what is computed, if not `op`: gossip gives the mean
+  promise?: string; // a sentence on what must happen, if not every rank is to end with the result
+  kept?: string; // a sentence that says that it has happened
   byLanding?: Move[];
   span?: number;
 }

@@ -10,6 +10,7 @@ export const grouped = (n) => String(n).replace(/\B(?=(\d{3})+$)/g, ",");
 /** @type {(n: number, word: string) => string} */
 export const plural = (n, word) => `${grouped(n)} ${word}${n === 1 ? "" : "s"}`;
 const often = (n) => (n === 2 ? "twice" : `${n} times`);
+const goalText = (run) => run.goal ?? run.op;
 const heldText = (run) => run.held ?? `the ${run.op}`;
 const listed = (items) => [items.slice(0, -1).join(", "), items.at(-1)].filter((x) => x !== "").join(" and ");
 
@@ -110,8 +111,7 @@ export function phaseCaption(run, { stop, done }, follow) {
   const blamed = kind === "failed" && blamedLanding(run);
   const sum = blamed && arithmeticOf(run, blamed);
   if (sum && sum.length <= 18) return [sum, `${chunkName(run, run.failure.chunk)} on rank ${blamed.dst}`];
-  const goal = run.held?.endsWith("mean") ? "mean" : run.op; // gossip averages by itself
-  if (kind === "start") return succeeded(run) ? ["all-reduce", `goal: the ${goal} on every rank`] : ["", ""];
+  if (kind === "start") return succeeded(run) ? ["all-reduce", `goal: the ${goalText(run)} on every rank`] : ["", ""];
   if (kind === "turn") return [phaseOf(run, t), "finished"];
   if (kind === "done" && succeeded(run)) return ["all-reduce", `every rank has ${heldText(run)}`];
   if (kind !== "round" || !phaseOf(run, t)) return ["", ""];
@@ -177,7 +177,7 @@ function narrateStart(run) {
     const sent = `${plural(messages, "message")}, ${plural(bytes, "byte")}`;
     return `${plural(run.P, "rank")} are too many to draw: ${plural(rounds, "round")}, ${sent} were counted.`;
   }
-  if (run.P === 1) return "One rank: its input is already the sum.";
+  if (run.P === 1) return `One rank: its input is already the ${run.promise ? "result" : goalText(run)}.`;
   if (!run.known) return "This run records messages, but not which ranks contributed to them.";
   const each = `Each of the ${run.P} ranks (processes) has a buffer`;
   if (run.moves.length && run.moves.every((m) => m.chunks.length === run.C) && run.look !== "shades") return `${each}. ${keyOf(run, "buffer")}`;
@@ -188,10 +188,10 @@ function narrateStart(run) {
 
 // How to read the picture as it is drawn. `what`: the thing that a row stands for.
 /** @type {(run: Run, what: string) => string} */
-function keyOf({ look, P, numbers, masked }, what) {
+function keyOf({ look, P, numbers, masked, promise }, what) {
   if (masked) return masked;
   const inputs = Array.from({ length: P }, (_, r) => 10 ** r);
-  if (look === "digits") return `Every ${what} must end as ${inputs.join(" + ")} = ${"1".repeat(P)}.`;
+  if (look === "digits") return promise ?? `Every ${what} must end as ${inputs.join(" + ")} = ${"1".repeat(P)}.`;
   if (look === "first")
     return `A ${what} shows its inputs as colours, and its first element as [index] value.${numbers.sampled ? " Only a sample was recorded." : ""}`;
   if (look === "shades") return `The more ranks' inputs a ${what} contains, the stronger its shade.`;
@@ -361,6 +361,7 @@ function traffic(run, bytes) {
 function outcome(run) {
   const held = run.holds.at(-1);
   if (held.some((terms) => terms.unknown)) return "";
+  if (run.kept) return ` ${run.kept}`;
   const complete = held.filter((terms) => terms.complete).length;
   const [{ most }] = held;
   if (most > 1 && held.every((terms) => terms.counts.every((n) => n === most)))
