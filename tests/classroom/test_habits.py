@@ -1,5 +1,6 @@
 """A harmless habit changes no verdict and no mark, unless the exercise's statement forbids it."""
 
+import io
 import json
 import re
 import time
@@ -14,6 +15,7 @@ from bank.handed_in import lessons
 from bank.submissions import SOLVED, notebook
 
 import ringlab as rl
+from ringlab.classroom.exercises._heartbeat import MOST_PRINTS, first_prints_only
 from ringlab.classroom.exercises._tolerance import is_close
 from ringlab.classroom.exercises.asking import ask
 from ringlab.classroom.grading import checks, judge
@@ -24,7 +26,7 @@ RELEASED = tomllib.loads((Path(__file__).parents[1] / "compatibility" / "answers
 RETIRED = sorted(RELEASED.keys() - EXERCISES.keys())
 IMPORTS = "import itertools, math, threading\nimport ml_dtypes, numpy as np, ringlab as rl\n"
 LESSON_HELPERS = re.compile(r"(?m)^def (?:sendrecv|merge|all_to_all)\(.*\n(?:(?: .*)?\n)+")
-CALLED_OFTEN = ("compress", "quantize", "feedback")  # thousands of prints and assertions take too long for every run
+CALLED_OFTEN = ("compress", "quantize", "feedback")  # thousands of assertions take too long for every run
 UPDATE = "        w = w - learning_rate * comm.allreduce(grad)\n"
 
 
@@ -50,7 +52,9 @@ def in_lesson(name, source):
 
 
 def quick(name):
-    slow = (habits.prints, habits.asserts) if name in CALLED_OFTEN else ()
+    slow = [habits.asserts] if name in CALLED_OFTEN else []
+    if name == "feedback":  # a retired exercise, whose check formats every print
+        slow.append(habits.prints)
     return [habit for habit in allowed(name) if habit not in slow]
 
 
@@ -88,6 +92,33 @@ def test_a_solution_with_all_habits_passes_the_check_and_the_extra_inputs(name, 
 def test_a_notebook_with_all_habits_earns_full_marks(name, tmp_path):
     summary, mark = graded(tmp_path, name, habitual(name, SOLVED[name]))
     assert summary == (1, "PASSED", False), mark
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["compress", "quantize"])
+def test_a_check_that_calls_an_answer_thousands_of_times_formats_few_of_its_prints(name):
+    counting = """
+class Counted:
+    times = 0
+    def __str__(self):
+        Counted.times += 1
+        assert Counted.times < 1000
+        return "seen"
+"""
+    source = re.sub(r"(def \w+\(.*\):\n)", r"\1    print(Counted())\n", SOLVED[name])
+    assert in_lesson(name, counting + source)
+
+
+def test_the_first_prints_are_shown_and_a_file_gets_all(capsys):
+    before, file, x = (print, np.get_printoptions()), io.StringIO(), np.array([0.5, 1, 2])
+    with first_prints_only():
+        for _ in range(2 * MOST_PRINTS):
+            print(x)
+            print("line", file=file)
+    *shown, note = capsys.readouterr().out.splitlines()
+    assert shown == [str(x)] * MOST_PRINTS and "skips" in note
+    assert file.getvalue().count("line") == 2 * MOST_PRINTS
+    assert (print, np.get_printoptions()) == before
 
 
 @pytest.mark.slow

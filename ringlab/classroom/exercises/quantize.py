@@ -9,7 +9,7 @@ from .._feedback.example import NO_RESULT, Example, Words, literal
 from ._cases import split
 from ._failure import Diagnosis
 from ._feedback import point_to
-from ._heartbeat import heartbeat
+from ._heartbeat import first_prints_only, heartbeat
 from .case_checks import Answer, Case, check_cases, is_vector, returned_but
 from .outcome import Outcome, judged
 
@@ -46,14 +46,15 @@ def check(quantize: Answer, questions: Sequence[Case] = QUESTIONS) -> Outcome:
         """The distinct results, each with the first call that gave it and its count; False if `rng` is ignored."""
         rng = np.random.default_rng(0)
         tally: dict[str, list[Any]] = {}
-        for number in range(DRAWS):
-            heartbeat()
-            draw = np.asarray(quantize(np.array(x), levels, rng)).tolist()
-            if draw is None and not number:
-                return None
-            tally.setdefault(repr(draw), [draw, number, 0])[2] += 1
-        if _first_draws(quantize, x, levels) != _first_draws(quantize, x, levels):
-            return False
+        with first_prints_only():
+            for number in range(DRAWS):
+                heartbeat()
+                draw = np.asarray(quantize(np.array(x), levels, rng)).tolist()
+                if draw is None and not number:
+                    return None
+                tally.setdefault(repr(draw), [draw, number, 0])[2] += 1
+            if _first_draws(quantize, x, levels) != _first_draws(quantize, x, levels):
+                return False
         return list(tally.values())
 
     success = f"every element goes to a neighbouring level, and {DRAWS:,} draws show no bias"

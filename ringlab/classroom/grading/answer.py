@@ -25,6 +25,7 @@ from .submission import Notebook
 HARMLESS = frozenset(
     os.path.join(PACKAGE, *file.split("/"))
     for file in (
+        "classroom/exercises/_heartbeat.py",  # print, in a check that calls the answer very often
         "classroom/exercises/_pipe_ends.py",  # receiving on a pipe of lesson 03b
         "ranks/output.py",  # print
         "training/handwritten.py",  # the lessons' data and model solve no exercise
@@ -202,10 +203,12 @@ def _without_ringlab(call: Callable[[], Any]) -> Any:
     used, here = [], sys._getframe()
 
     def watch(frame: FrameType, event: str, _: object) -> None:
-        file, caller = frame.f_code.co_filename, frame.f_back
-        if event != "call" or not file.startswith(PACKAGE) or file in HARMLESS or frame.f_code.co_name == "<module>":
+        if event != "call":  # most events are returns and calls of C functions, so leave at once
             return
-        if not _inside_harmless(caller, here):
+        file = frame.f_code.co_filename
+        if not file.startswith(PACKAGE) or file in HARMLESS or frame.f_code.co_name == "<module>":
+            return
+        if not _inside_harmless(frame.f_back, here):
             used.append(frame.f_globals["__name__"])
 
     sys.setprofile(watch)

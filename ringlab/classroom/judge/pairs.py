@@ -23,7 +23,7 @@ from .._feedback.repeat import capturing_prints
 from .._feedback.report import Report
 from ..exercises import _feedback
 from ..exercises._failure import Failure, exception_of
-from ..exercises._heartbeat import heartbeat
+from ..exercises._heartbeat import first_prints_only, heartbeat
 from ..exercises.asking import Raised, ask
 from ..exercises.case_checks import is_vector
 from ._magnitudes import is_misscaled, wrong_factor
@@ -181,7 +181,8 @@ def _verdict(name, found, lines, printed, details=(), report=None):
     return remembered(verdict)
 
 
-@np.printoptions(threshold=SIZES[0])  # printing every element in every step would exceed the time limit
+@np.printoptions(threshold=SIZES[0])  # so that a print shows the long gradient in one line
+@first_prints_only()
 def _try(comm, method, first):
     """On a rank, for each size: what all said in the last steps, and what this one sent, had to send, and owes.
 
