@@ -1,4 +1,4 @@
-"""The rule that chooses a submission's master. The manual states it in docs/grading.md.
+"""The rule that chooses a submission's master. docs/grading.md gives its usual results.
 
 1. The candidates are the masters that the notebook *fits*: it has one of their exercises, or half of their code.
 2. An adaptation drops out if the notebook is its original: it has what the teacher cut, and nothing that the teacher
@@ -7,7 +7,8 @@
 4. Otherwise the submission goes to review.
 
 A hand-out keeps the lesson id, and often the file name, of the lesson that it was adapted from. So those never count
-against an adaptation, and they never overrule the exercises or the code.
+against an adaptation, and they never overrule the exercises or the code. If the teacher only cut, a hand-out with the
+cut cells pasted back in their places is the lesson again, unless it has the hand-out's file name or id.
 """
 
 from collections.abc import Collection, Sequence, Set

@@ -7,10 +7,12 @@ from pathlib import Path
 from ...verdicts import BadInput, given
 from ..lab import copies
 from ..lab._tour import TOUR
+from . import _shipped
 from .asked import Exercise, Lesson
 from .marks import Mark
 
 Key = tuple[str, str]  # lesson and exercise
+SEVERAL = "to grade several notebooks, copy them all into one folder, and give that as --masters"
 TOUR_NOT_SET = "beside other lessons, the tour counts only with --lesson tour"
 
 
@@ -54,12 +56,19 @@ class Assignment:
 
 
 def choose_lessons(words: Sequence[str], masters: Path) -> list[str]:
-    """Resolve the values of ``--lesson``."""
-    try:
-        folder = masters if masters.is_dir() else masters.parent
-        return list(dict.fromkeys(copies.find_lesson(word, folder) for word in words))
-    except ValueError as error:
-        raise BadInput(str(error)) from None
+    """Resolve the values of ``--lesson``. Each must name a master, and no two the same one of a teacher's."""
+    folder = masters if masters.is_dir() else masters.parent
+    chosen: dict[str, str] = {}
+    for word in words:
+        try:
+            name = copies.find_lesson(word, folder)
+        except ValueError as error:
+            raise BadInput(str(error), *([] if masters == copies.masters_folder() else [SEVERAL])) from None
+        if not masters.is_dir() and name != masters.stem:
+            raise BadInput(f"{name} cannot be graded, because --masters names only {masters.name}", SEVERAL)
+        if chosen.setdefault(name, word) != word and name not in _shipped.recorded().values():
+            raise BadInput(f"--lesson {chosen[name]} and --lesson {word} both name {name}", SEVERAL)
+    return list(chosen)
 
 
 def choose_exercises(words: Sequence[str], lessons: Sequence[Lesson]) -> dict[Exercise, float]:

@@ -13,7 +13,7 @@ from ...verdicts import BadInput, given, machine
 from ...verdicts.wording import listed, plural
 from ..lab import copies
 from . import asked, batch, checks, editions, files, gradebook, identity, lockdown, spreadsheet, tables
-from .assignment import Assignment, choose_exercises, choose_lessons
+from .assignment import SEVERAL, Assignment, choose_exercises, choose_lessons
 from .decisions import Decision, Decisions, lasting_names
 from .gradebook import Grade, Lateness
 from .marks import Mark
@@ -36,7 +36,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--lesson", action="append", metavar="NN", help="an assigned lesson; repeatable (default: all handed in)")
     add("--exercise", action="append", metavar="NAME[=POINTS]", help="count only the exercises named; repeatable")
     add("--optional", action="store_true", help="count optional exercises too")
-    add("--masters", metavar="PATH", help="your own assignment: a notebook with stubs and tests, or a folder of them")
+    add("--masters", action="append", metavar="PATH", help="your notebook with stubs and tests, or a folder of them")
     add("--allow", action="append", metavar="NAME", help="another module or function that answers may use; repeatable")
     add("--due", metavar="TIME", help='the deadline, as "2026-12-17 18:00"; submission times come from the LMS')
     add("--late", type=float, default=10, metavar="PERCENT", help="penalty for each day or part of one (default: 10)")
@@ -89,7 +89,9 @@ class _Job:
         given.number("--late", options.late, "percent", most=100)
         self.jobs = given.whole("--jobs", machine.cores() if options.jobs is None else options.jobs, 1)
         self.memory = int(given.number("--memory", options.memory, "GB", above=0, most=10**6) * 1e9)
-        self.masters = Path(options.masters) if options.masters else copies.masters_folder()
+        if len(set(options.masters or ())) > 1:
+            raise BadInput("--masters was given more than once", SEVERAL)
+        self.masters = Path(options.masters[0]) if any(options.masters or ()) else copies.masters_folder()
         self.known = asked.lessons(self.masters)
         self.assignment = _assignment(options, self.masters, self.known)
         self.roster = _roster(options)
@@ -203,6 +205,9 @@ class _Job:
 
     def _warnings(self, grades: Sequence[Grade], points: Mapping[tuple[str, str], float]) -> Iterator[str]:
         """Yield what suggests a mistake in the decisions or in the teacher's own master."""
+        for name in choose_lessons(self.options.lesson or (), self.masters):
+            if all(name != home for home, _ in points):
+                yield f"{name} adds no points: none of its exercises is required or chosen."
         for grade in grades:
             counted = {"", *(entry.mark.exercise for entry in grade.entries)}
             for name in sorted(self.decided.get(grade.student, Decision()).points.keys() - counted):
@@ -262,9 +267,11 @@ def _assignment(options: argparse.Namespace, masters: Path, known: Sequence[aske
     lessons = list(dict.fromkeys(exercise.lesson for exercise in chosen)) or lessons
     weights = {exercise.name: weight for exercise, weight in chosen.items()}
     assignment = Assignment(lessons, weights, options.optional, options.allow or ())
-    if not assignment.points(known, [lesson.name for lesson in known]):
+    graded = {name for name, _ in assignment.points(known, [lesson.name for lesson in known])}
+    empty = [one.name for one in known if one.name in lessons and one.name not in graded and not one.shipped_as]
+    if empty or not graded:
         raise BadInput(
-            f"there is no required exercise in {', '.join(lessons) or masters}",
+            f"there is no required exercise in {', '.join(empty or lessons) or masters}",
             "an exercise is a tested function that is a stub, or whose cell is tagged `exercise`; "
             "optional ones count with --optional",
             "grade a master for nbgrader or otter with that tool (see docs/grading.md)",

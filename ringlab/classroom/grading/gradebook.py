@@ -10,7 +10,7 @@ from .assignment import Key
 from .decisions import Decision
 from .files import File
 from .identity import Owner
-from .marks import NOT_IN_COPY, Mark
+from .marks import MAX_MESSAGE, NOT_IN_COPY, Mark, short
 from .roster import Roster, Student
 
 BLANK = ("NOT_WRITTEN", "MISSING")
@@ -119,9 +119,11 @@ def grade(
     if unread and not (settled and possible):
         result.pending[""] = f"{unread[0].file}: {unread[0].mark.text}"
     elif not possible or not any(attempts.values()):
-        result.pending[""] = "none of the files contains an assigned exercise"
+        files_and_causes = (f"{one.file}: {one.mark.text}" for one in result.entries)
+        result.pending[""] = short("; ".join(["no assigned work was found", *files_and_causes]), MAX_MESSAGE)
     elif skipped and (untouched := {lesson for lesson, _ in points} - begun):  # the work may be in a PDF or a link
-        result.pending[""] = f"no answer to {min(untouched)} was found, but {skipped[0].file} was not graded"
+        cause = f"{skipped[0].file} was not graded: {skipped[0].mark.text}"
+        result.pending[""] = f"no answer to {min(untouched)} was found, but {cause}"
     if "" in decision.points and points:
         _override(result, decision.points[""], sum(points.values()))
     result.remarks = list(dict.fromkeys(result.remarks + decision.comments))

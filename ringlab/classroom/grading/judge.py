@@ -41,7 +41,7 @@ def judge(
         yield Mark.of_file("SKIPPED" if unrelated else "UNREADABLE", str(error))
         return
     graded: set[str] = set()
-    recognized = []
+    recognized, originals = [], []
     for notebook in notebooks:
         evidence = Evidence(notebook, known)
         candidates = editions._candidates(evidence, known, assignment.lessons)
@@ -55,9 +55,15 @@ def judge(
             for mark in _judge_copy(notebook, edition, known, seed, assignment):
                 graded.add(mark.exercise)
                 yield mark._replace(pasted=mark.pasted and evidence.is_copy_of(edition))
+        elif evidence.resembles(shipped := editions._closest_shipped(evidence)):
+            originals.append(shipped.name)
     yield from _unsaved(notebooks, known, assignment, graded)
     if not graded and recognized:
         yield Mark.of_file("NOT_SET", f"it is {', '.join(recognized)}, in which no exercise was assigned")
+    elif not graded and originals:
+        yield Mark.of_file(
+            "NO_LESSON", f"it looks like ringlab's {', '.join(originals)}, not the notebook that you set"
+        )
     elif not graded:
         yield Mark.of_file("NO_LESSON", "it is not a copy of any lesson that is being graded")
 
