@@ -341,7 +341,8 @@ def test_codes_lie_in_any_text_file(tmp_path):
     found = seen(tmp_path)
     assert gathering.counted(found, WHO, ("0", "1")) == {"0": 1, "1": 2}
     assert gathering.current(found) == WHO
-    assert found.left_out == [("monday.txt", "03-9A: lesson 03 asks 03-1")]
+    assert found.left_out[0] == ("monday.txt", "03-9A: lesson 03 asks 03-1")
+    assert [name for name, _ in found.left_out[1:]] == ["1 vote on 03-9"]
 
 
 def test_a_class_that_went_on_to_an_exercise_has_guessed_all_the_same():
@@ -358,7 +359,7 @@ def test_a_chat_that_was_saved_is_read_and_any_other_text_takes_one_line(tmp_pat
     (tmp_path / "noise.txt").write_bytes(bytes(range(256)) * 20)
     found = seen(tmp_path)
     assert found.guesses == [(WHO, "1"), (WHO, "0")]
-    assert found.left_out == [
+    assert found.left_out[:3] == [
         ("chat.txt", "03-7A: lesson 03 asks 03-1 and 2 more like it"),
         ("constraints.txt", "no codes in it"),
         ("noise.txt", "no codes in it"),

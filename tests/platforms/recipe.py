@@ -48,7 +48,7 @@ def edit(stub, test):
     del cells[start : sections[sections.index(start) + 1]]
     place = next(place for place, cell in enumerate(cells) if cell.source.startswith("def contributors("))
     new = nbformat.v4.new_code_cell
-    cells[place : place + 1] = new(stub), new(test)
+    cells[place : place + 1] = new(stub), new(test, metadata={"tags": ["raises-exception"]})
     nbformat.write(notebook, MASTER)
 
 
@@ -90,7 +90,7 @@ def main():
     run_all_cells("solution.ipynb")
     follow(check)
     a_test_that_needs_a_deleted_cell_is_caught(check, stub)
-    run_all_cells(MASTER, "--allow-errors")  # as if the teacher had run it while editing
+    run_all_cells(MASTER)  # as if the teacher had run it while editing
     follow(clear)
     assert not any(cell.get("outputs") for cell in nbformat.read(MASTER, as_version=4).cells)
     solve("submissions/ada.ipynb", "2 * (p - 1)")

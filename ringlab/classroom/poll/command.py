@@ -1,5 +1,6 @@
 """`ringlab class FOLDER`: what a class guessed, before the answer, and who is where."""
 
+import contextlib
 import sys
 import time
 from pathlib import Path
@@ -7,6 +8,7 @@ from pathlib import Path
 from ...verdicts import BadInput
 from .. import progress
 from ..jsonfiles import write_whole
+from ..lab.copies import copies_folder
 from . import showing
 from ._wordings import unify
 from .codes import question_called
@@ -30,7 +32,7 @@ def command(options):
         raise BadInput("whose guesses?", "name the class's folder, or give codes: ringlab class --codes 03-1B 03-1A")
     if options.folder is not None and not Path(options.folder or "?").is_dir():
         raise BadInput(f"there is no folder {options.folder!r}", "make one that the whole class can write to")
-    lessons, before = progress.lessons(retired=True), None
+    lessons, before = _with_own_questions(progress.lessons(retired=True)), None
     while True:
         try:
             text = show(options, lessons, first=before is None)
@@ -45,6 +47,19 @@ def command(options):
             return 0
         before = text
         time.sleep(EVERY)
+
+
+def _with_own_questions(lessons: list[progress.Asked]) -> list[progress.Asked]:
+    """Add the new questions in the teacher's own notebooks, where docs/adapting.md leaves a master."""
+    lessons = list(lessons)
+    for path in sorted(copies_folder().glob("[!.]*.ipynb")):
+        known = {key for asked in lessons for key in asked.keys}
+        with contextlib.suppress(OSError, ValueError, LookupError, TypeError, AttributeError):  # a damaged notebook
+            asked = progress.asked_in(path)
+            if new := [row for row in zip(asked.keys, asked.questions, asked.choices) if row[0] not in known]:
+                ids, questions, choices = zip(*new)
+                lessons.append(progress.Asked(asked.lesson, asked.title, questions, (), choices, ids))
+    return lessons
 
 
 def show(options, lessons, first=True):
@@ -72,7 +87,7 @@ def named(text, lessons):
     number, _, place = text.partition("-")
     if place.isdecimal() and (called := question_called(number, place, lessons)):
         return called[0]
-    raise BadInput(f"there is no question {text}", "such as 03-2: the id of a question in lesson 03")
+    raise BadInput(f"there is no question {text}", f"give an id such as 03-2, from the lessons or {copies_folder()}")
 
 
 def _bar():

@@ -9,15 +9,19 @@ import os
 import re
 import stat
 from collections import Counter
+from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
 from ...verdicts import BadInput
-from ...verdicts.wording import harmless
+from ...verdicts.wording import harmless, plural
 from ..answering import number_in
 from ..jsonfiles import VERSION, decoded, parsed
+from ..lab.copies import copies_folder
+from ..progress import Asked
 from ..question_ids import guesses_by_id, question_id
-from .codes import found_in, read_code
+from ._chat import codes_by_sender
+from .codes import CODE, Guess, number_of, question_called, read_code
 from .sending import PREFIX
 
 LARGEST = 200_000  # bytes of a file: all guesses and exercises of the course are a tenth of it
@@ -54,8 +58,9 @@ def gather(folder, lessons, codes=()):
     names = sorted(name for name in os.listdir(folder) if _is_text(name) or _is_seat(name)) if folder else []
     if len(names) > MOST:
         left_out.append((f"{len(names) - MOST} files", f"more than {MOST} are no class"))
-    guesses, wrong = _guesses(BETWEEN.split(" ".join(codes).strip()) if codes else (), lessons)
-    left_out += [("codes", why) for why in wrong]
+    ballot = _Ballot(lessons)
+    typed = BETWEEN.split(" ".join(codes).strip()) if codes else ()
+    left_out += [("codes", why) for why in ballot.add([("", code) for code in typed])]
     for name in names[:MOST]:
         text, why = read_plain(Path(folder, name))
         if why is None and _is_seat(name) and parsed(text).get("version", 1) not in range(1, VERSION + 1):
@@ -66,13 +71,14 @@ def gather(folder, lessons, codes=()):
             # a seat that has just been taken has an empty file
             why = None if found or not text.strip() else "not written by ringlab"
         elif why is None:
-            more, wrong = _guesses(words := found_in(text), lessons)
-            guesses += more
+            wrong = ballot.add(words := list(codes_by_sender(text)))
             why = " and ".join([*wrong[:1], *([f"{len(wrong) - 1} more like it"] if wrong[1:] else [])])
             why = why or (None if words else "no codes in it")
         if why:
             left_out.append((" ".join(harmless(name, 60).split()), why))
-    return Gathered(seats, guesses, left_out)
+    known = {key for asked in lessons for key in asked.keys}
+    ballot.unknown.update({key: len(votes) for key, votes in _stored_votes(folder).items() if key not in known})
+    return Gathered(seats, list(ballot.guesses.values()), left_out + ballot.left_out())
 
 
 def _stored_votes(folder):
@@ -86,15 +92,41 @@ def _stored_votes(folder):
     return votes
 
 
-def _guesses(words, lessons):
-    """The Guess of each code, and what is wrong with the others."""
-    guesses, wrong = [], []
-    for word in words:
-        try:
-            guesses.append(read_code(harmless(word.strip(AROUND), 20), lessons))
-        except BadInput as error:
-            wrong.append(error.lines[0])
-    return guesses, wrong
+class _Ballot:
+    """The votes that came as codes. Each named sender has one for each question."""
+
+    def __init__(self, lessons: Sequence[Asked]) -> None:
+        self.lessons = lessons
+        self.guesses: dict[object, Guess] = {}
+        self.unknown: Counter[str] = Counter()  # by question id
+        self.replaced = 0
+
+    def add(self, codes: Sequence[tuple[str, str]]) -> list[str]:
+        """Count pairs of sender and code, and return what is wrong with those that are no vote."""
+        wrong = []
+        for sender, word in codes:
+            code = harmless(word.strip(AROUND), 20)
+            try:
+                guess = read_code(code, self.lessons)
+            except BadInput as error:
+                wrong.append(error.lines[0])
+                if (parts := CODE.fullmatch(code)) and not question_called(parts[1], parts[2], self.lessons):
+                    self.unknown[f"{number_of(parts[1])}-{int(parts[2])}"] += 1
+                continue
+            key = (sender or object(), guess.question)
+            if self.guesses.pop(key, None):
+                self.replaced += 1
+            self.guesses[key] = guess
+        return wrong
+
+    def left_out(self) -> list[tuple[str, str]]:
+        notes = []
+        for key, count in self.unknown.most_common():
+            remedy = f"the poll does not know this question; copy the notebook that asks it into {copies_folder()}"
+            notes.append((f"{plural(count, 'vote')} on {' '.join(harmless(key, 60).split())}", remedy))
+        if self.replaced:
+            notes.append((plural(self.replaced, "code"), "only each sender's last code for a question counts"))
+        return notes
 
 
 def _is_text(name):

@@ -1,0 +1,36 @@
+"""The codes in a saved chat, with their senders. Zoom's wordings are those found in published chat logs."""
+
+import re
+from collections.abc import Iterator
+
+from .codes import found_in
+
+# Zoom, BigBlueButton and most others begin a message with its time. Google Meet gives a span, on a line of its own.
+TIME = r"\[?(?:[\d./-]{6,10},? )?\d\d?:\d\d(?::\d\d)?(?:\.\d+,[\d:.]+\n|[^\S\n]?[AP]M)?\]?"
+MESSAGE_START = re.compile(rf"^(?={TIME})", re.MULTILINE)
+SENDER = re.compile(rf"{TIME}(?:(?<=\n)|[ \t-]{{1,9}})(?:From ([^:\n]{{1,99}}?) [Tt]o [^:\n]+|([^:\n]{{1,99}})):")
+QUOTING = (
+    r"Reacted to|Replying to|Removed an? \S{1,20} reaction from|Hat auf|Antworten auf|A réagi à|Répondre à"
+    r"|Se ha reaccionado a|Respondiendo a|Heeft gereageerd op|Antwoord verzenden naar|回应|正在回复"
+)
+QUOTE = re.compile(
+    r"""Reacted to ["“](?s:.{0,999}?)["”] with """
+    rf"""|(?:{QUOTING})\s?["“](?:.{{0,999}}["”]|[^"”]{{0,999}}["”])"""  # it may hold quotation marks or line breaks
+    r"""|Reacted to (?s:.{0,99}?) with ["“]|Removed an? \S{1,20} reaction from .*"""  # some clients use no marks
+    r"|(?:^|: )[ \t]{0,9}> .*",  # Markdown
+    re.MULTILINE,
+)
+
+
+def codes_by_sender(text: str) -> Iterator[tuple[str, str]]:
+    """Yield the sender and each code that is not just quoted. The sender is "" unless a time and a name precede it."""
+    text = "\n".join(text.replace("\xa0", " ").splitlines())
+    for message in MESSAGE_START.split(text):
+        sender = ""
+        if header := SENDER.match(message):
+            sender = (header[1] or header[2]).strip()
+        for line in QUOTE.sub(" ", message).split("\n"):
+            for code in found_in(line):
+                yield sender, code
+            if not re.search(r":\d\d:\d\d", message[:22]):  # unlike Zoom's and Meet's logs, this may be typed by hand
+                sender = ""

@@ -1,0 +1,84 @@
+"""Generated chats in the formats that programs save: each sender's last vote counts, and no quotation does."""
+
+import random
+from collections import Counter
+
+import pytest
+
+from ringlab.classroom import progress
+from ringlab.classroom.poll import gathering
+
+LESSONS = [progress.Asked("03_ring", "", ("First?", "Second?"), (), (tuple("ABC"), tuple("ABC")))]
+NAMES = ["Ada", "Ada Park", "Jörg | TU (he)", "李明", "Student 7", "Student 8"]
+FORMATS = {
+    "Zoom's recording": "00:{m:02}:07\t{name}:\t{text}\n",
+    "Zoom, earlier": "10:{m:02}:07\t From {name} : {text}\n",
+    "Zoom": "10:{m:02}:07 From {name} to {to}:\n\t{text}\n",
+    "Zoom, with dates": "2026-12-17 10:{m:02}:07 From {name} To {to}:\n\t{text}\n\n",
+    "Meet": "00:{m:02}:07.120,00:{m:02}:10.120\n{name}: {text}\n\n",
+    "BigBlueButton": "[10:{m:02}] [{name} : VIEWER]: {text}\n",
+    "WhatsApp": "12/17/26, 9:{m:02}\u202fAM - {name}: {text}\n",
+}
+VOTES = ["{}", "Code for a class poll: {}", 'I say "{}"', "sorry, {}!"]
+QUOTED = ["{}", 'I say "{}" be...', "my guess\n\n{}..."]
+REACTIONS = [
+    'Reacted to "{}" with 👍',
+    'Reacted to {} with "👍"',
+    'Removed a 👍 reaction from "{}"',
+    'Hat auf "{}" mit 👍 reagiert',
+    'A réagi à "{}" avec 👍',
+    'Se ha reaccionado a "{}" con 👍',
+    'Heeft gereageerd op "{}" met 👍',
+    '已使用👍回应"{}"',
+]
+REPLIES = ["Replying to", "Antworten auf", "Répondre à", "Respondiendo a", "Antwoord verzenden naar", "正在回复"]
+
+
+def counted(folder, text):
+    (folder / "chat.txt").write_bytes(text.encode())
+    return Counter(gathering.gather(folder, LESSONS).guesses)
+
+
+@pytest.mark.parametrize("newline", ["\n", "\r\n", "\r"])
+@pytest.mark.parametrize("form", FORMATS)
+def test_each_senders_last_vote_counts(tmp_path, form, newline):
+    rng = random.Random(form)
+    for _ in range(40):
+        chat, last, cast = "", {}, 0
+        for minute in range(rng.randrange(1, 20)):
+            name, number, letter = rng.choice(NAMES), rng.randrange(2), rng.choice("ABC")
+            text = rng.choice(VOTES).format(f"03-{number + 1}{letter}")
+            quoted = rng.choice(QUOTED).format(f"03-{rng.choice('12')}{rng.choice('ABC')}")
+            kind = rng.choice(["vote", "reaction", "reply", "reply with a vote"]) if "Zoom" in form else "vote"
+            if kind == "reaction":
+                text = rng.choice(REACTIONS).format(quoted)
+            elif kind != "vote":
+                text = f'{rng.choice(REPLIES)} "{quoted}"\n\n{text if "vote" in kind else "why?"}'
+            if "vote" in kind:
+                last[name, number] = LESSONS[0].questions[number], letter
+                cast += 1
+            chat += FORMATS[form].format(m=minute, name=name, text=text, to=rng.choice(["Everyone", "Kim(privately)"]))
+        assert counted(tmp_path, chat.replace("\n", newline)) == Counter(last.values()), chat
+        replaced = [name for name, why in gathering.gather(tmp_path, LESSONS).left_out if name != "chat.txt"]
+        assert [int(name.split()[0]) for name in replaced] == [cast - len(last)] * (cast > len(last))
+
+
+@pytest.mark.parametrize(
+    ("text", "votes"),
+    [
+        ("Code for a class poll: 03-1A\nCode for a class poll: 03-1A\n", 2),
+        ('Ada: 03-1A\nSam: Reacted\xa0to "not "A"\nbut 03-1B" with 👍\n', 1),
+        ("Row 1: 03-1A 03-1A\nRow 2: 03-1A\n", 3),
+        ("[10:05] Ada Park\nCode for a class poll: 03-1A\n[10:06] Sam Lee\nCode for a class poll: 03-1A\n", 2),
+        ('Ada: 03-1A\nSam: Reacted to "03-1A" with 👍\nKim: Replying to "03-1B" no, 03-1A\n', 2),
+        ("Ada: 03-1A\nSam: > 03-1B\nwhy?\nKim:\n> 03-1B\n03-1A\n", 2),
+    ],
+)
+def test_without_a_time_and_a_name_every_unquoted_code_counts(tmp_path, text, votes):
+    assert counted(tmp_path, text) == {("First?", "A"): votes}
+
+
+def test_a_chat_that_was_saved_twice_counts_once(tmp_path):
+    chat = "".join(FORMATS["Zoom"].format(m=1, name=name, text="03-1B", to="Everyone") for name in NAMES)
+    (tmp_path / "again.txt").write_text(chat, encoding="utf-8")
+    assert counted(tmp_path, chat) == {("First?", "B"): len(NAMES)}
