@@ -331,7 +331,7 @@ def test_a_sum_that_wraps_on_the_ranks_is_told_in_the_kernel(wire):
 @pytest.mark.parametrize(
     ("op", "dtype", "value", "category", "says"),
     [
-        ("sum", "f4", 3e38, Overflow, "float32 (up to 3.40282e+38) overflowed in a sum: give comm.allreduce arrays of"),
+        ("sum", "f4", 3e38, Overflow, "float32 (up to 3.40282e+38) overflowed in a sum: add in float64"),
         ("mean", "f8", 1e308, Overflow, "float64 (up to 1.79769e+308) overflowed in a sum"),
         ("sum", "c16", 1e308j, Overflow, "float64 (up to 1.79769e+308) overflowed in a sum"),
         ("sum", "f2", 6e4, Overflow, "a sum does not fit float16 (up to 65504): give comm.allreduce arrays of float32"),

@@ -28,6 +28,7 @@ class Variant(NamedTuple):
     root: int = 0
     wire_dtype: np.dtype | None = None
     accumulate: np.dtype | None = None
+    by_dtype: bool = False  # whether `accumulate` was given as dtype=, which takes integers as floats
 
     @property
     def options(self):

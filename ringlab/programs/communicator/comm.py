@@ -12,7 +12,7 @@ from ...algorithms import movement
 from ...algorithms._messages import leaves
 from ...algorithms.chunks import Chunks, RowChunks, bounds, returned_buffer, viewed
 from ...ranks import number_warnings, wrapping
-from ...ranks.reduction import check_array, check_fit, check_out, result_of
+from ...ranks.reduction import check_array, check_dtype_alone, check_fit, check_out, result_of, same_kind
 from ...ranks.remarks import Overflow, tell
 from ...ranks.worker.failures import describe_exception
 from ...trace.source import calling_line
@@ -22,7 +22,7 @@ from ...wires import Endpoint
 from ...wires._keywords import with_keywords
 from ...wires.call_log import GROUP, REGION
 from ...wires.choice import Choice
-from ...wires.dtypes import dtype_of, is_short
+from ...wires.dtypes import dtype_of, is_float, is_short
 from ...wires.matching import new_context
 from ...wires.tensors import is_tensor, like, to_numpy
 from ...wires.transfer import BORROW, COPY, LEND, REPLAY
@@ -201,6 +201,8 @@ class Comm(DataMovement):
         name: str = "",
         wire_dtype: Any = None,
         accumulate: Any = None,
+        *,
+        dtype: Any = None,
     ) -> Any:
         """Reduce `x` element by element across the group, and return the result on every rank.
 
@@ -222,6 +224,8 @@ class Comm(DataMovement):
             The dtype of the messages, such as "float16". By default that of `accumulate`.
         accumulate
             The dtype of the partial results. By default that of `x`, but float32 for 8- and 16-bit floats.
+        dtype
+            The format in which to send and add, such as "fp16", as in `rl.run`. It replaces the two above.
 
         Raises
         ------
@@ -236,8 +240,8 @@ class Comm(DataMovement):
         """
         if self._pending:
             self._stream.drain()
-        if type(x) is not np.ndarray or wire_dtype is not None or accumulate is not None:
-            return self._staged(x, op, algorithm, out, name, _variant(wire_dtype, accumulate))()
+        if type(x) is not np.ndarray or wire_dtype is not None or accumulate is not None or dtype is not None:
+            return self._staged(x, op, algorithm, out, name, _variant(wire_dtype, accumulate, dtype))()
         key = (op, algorithm, x.shape, x.dtype)
         try:
             again = self._repeats.get(key)
@@ -265,6 +269,8 @@ class Comm(DataMovement):
         name: str = "",
         wire_dtype: Any = None,
         accumulate: Any = None,
+        *,
+        dtype: Any = None,
     ) -> Request:
         """Start `allreduce` in the background, and return a request whose `wait()` gives the result.
 
@@ -274,7 +280,7 @@ class Comm(DataMovement):
         A bad argument raises here. If the all-reduce fails later, `out` is undefined, and `wait()` and every later
         collective or receive on this rank raise its error.
         """
-        return self._stream.submit(self._staged(x, op, algorithm, out, name, _variant(wire_dtype, accumulate)))
+        return self._stream.submit(self._staged(x, op, algorithm, out, name, _variant(wire_dtype, accumulate, dtype)))
 
     def _staged(self, x, op, algorithm, out, name, variant):
         """Check and copy the input of an all-reduce; the function that then communicates and gives the result."""
@@ -286,9 +292,14 @@ class Comm(DataMovement):
                 for key, value in x.items()
             }
             return lambda: self._collect(steps, out)
-        array, target = check_array(to_numpy(x), self.rank), to_numpy(out)
+        floats = variant.by_dtype and is_float(variant.accumulate)
+        array, target = check_array(to_numpy(x), self.rank, floats), to_numpy(out)
         if out is x and is_tensor(x):
             target = array
+        if variant.by_dtype:
+            same_kind(array.dtype, variant.accumulate, "dtype")
+        if floats and array.dtype.kind in "iu":  # other ranks may have typed theirs as floats
+            array = array.astype(np.float64)
         prepared = self._prepare(array, op, algorithm, target, variant)
         key = (op, algorithm, array.shape, array.dtype) if variant is PLAIN and isinstance(algorithm, str) else None
 
@@ -345,7 +356,10 @@ class Comm(DataMovement):
             check_out(out, array.shape, plan.final, self.rank)
         in_out = out is not None and out.dtype == plan.dtype and out.flags.c_contiguous
         buffer = out.view(np.ndarray).reshape(-1) if in_out else np.empty(array.size, plan.dtype)
-        if out is not array or not in_out:
+        if variant.by_dtype:
+            self._silent.run(np.copyto, buffer.reshape(array.shape), array, "unsafe")
+            number_warnings.tell_unfit_input(buffer, array, self.rank)
+        elif out is not array or not in_out:
             np.copyto(buffer.reshape(array.shape), array, casting="unsafe")
         return plan, buffer, in_out
 
@@ -544,7 +558,10 @@ def _settle_despite(error, endpoint):
         endpoint._block.set_unwinding(None)
 
 
-def _variant(wire_dtype, accumulate=None):
+def _variant(wire_dtype, accumulate=None, dtype=None):
+    if dtype is not None:
+        check_dtype_alone(accumulate, wire_dtype)
+        return Variant(accumulate=dtype_of(dtype), by_dtype=True)
     if wire_dtype is None and accumulate is None:
         return PLAIN
     return Variant(
