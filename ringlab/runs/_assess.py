@@ -22,7 +22,7 @@ import numpy as np
 from ..algorithms import ALGORITHMS, bugs
 from ..ranks.number_warnings import SHOWN_OFF, wraps_around
 from ..trace._assessment import Assessment, Code, Loss, Outputs
-from ..trace._numbers import Array, same_bits
+from ..trace._numbers import Array
 from ..trace.provenance import Provenance
 from ..trace.source import is_builtin
 from ..wires.dtypes import format_of, is_float, is_short
@@ -110,7 +110,7 @@ class _Results:
     ) -> None:
         self.changed_integers = changed_integers
         self.spec, self.is_short = spec, any(map(is_short, spec.dtypes))
-        self.ranks = [rank for rank, mine in enumerate(returned) if not rank or not same_bits(mine, returned[0])]
+        self.ranks = [rank for rank, mine in enumerate(returned) if not rank or not _same_bits(mine, returned[0])]
         self.returned = [returned[rank] for rank in self.ranks]
         self.outputs = [outputs[rank].reshape(-1) for rank in self.ranks]
         self.inputs, buffers, wire = spec.inputs, spec.buffers, spec.dtypes.wire
@@ -178,8 +178,8 @@ class _Results:
         given, values, weight = self.inputs[0].dtype, self.reference.values, self.reference.weight
         if values.dtype.kind in "iu" and not self.changed_integers:
             return typical_error([values], self.outputs, op, self.spec.ranks)
-        is_large = weight is not None and weight.max(initial=0) / CANCELS < np.abs(values).max(initial=0)
-        if op in ("sum", "mean") and not is_large:
+        largest = max(float(values.real.max(initial=0)), -float(values.real.min(initial=0)))  # np.abs would copy
+        if op in ("sum", "mean") and (weight is None or not weight.max(initial=0) / CANCELS < largest):
             return typical_error(self.inputs, self.outputs, op, passes=EXACT)
         if given == self.buffers[0].dtype and given.itemsize <= 4:  # which saves adding the inputs again
             return typical_error([values], self.outputs, op, self.spec.ranks)
@@ -310,6 +310,11 @@ def _as_mean(found: Assessment, findings: Findings, results: _Results) -> Assess
 def _coarsest_unit(spec: RunSpec) -> float:
     """The largest unit roundoff among the formats of a run."""
     return max((float(format_of(dtype).u) for dtype in spec.dtypes if is_float(dtype)), default=0.0)
+
+
+def _same_bits(one: Array, other: Array) -> bool:
+    comparable = one.dtype == other.dtype and not one.dtype.hasobject
+    return comparable and np.array_equal(one.ravel().view(np.uint8), other.ravel().view(np.uint8))
 
 
 def all_equal(arrays: Sequence[Array]) -> bool:
