@@ -49,7 +49,7 @@ CASES = [
         "09",
         {"rl.show_drift": "dict", "* 5000": "* 1000", "range(1, 11)": "range(1, 3)", "), 1024": "), 101"},
         "## Does it matter",
-        ["stops growing in bf16\n", "fp16: 1000", "Answer: 2048", "ring's error grows as √P", "Answer: 16"],
+        ["stops growing in bf16\n", "fp16: 1000", "Answer: 2048", "ring's error grows as √P", "Answer: 50%"],
         ["1,024 ranks"],
     ),
     (

@@ -16,12 +16,11 @@ from ringlab.training.handwritten import digits, split
 # ---- what the lesson says --------------------------------------------------------------------------------------------
 
 
-@pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.LowPrecision")
 @pytest.mark.parametrize("name", ["bf16", "fp16", "fp32"])
 def test_the_lessons_simulation_has_the_bits_of_a_full_run(name):
     lesson, x = definitions("09"), numerics.normals(1, (16, 64)).astype(numerics.dtype_of(name))
     for algorithm, simulate in (("ring", lesson.ring_sum), ("tree", lesson.tree_sum)):
-        assert rl.run(algorithm, list(x), wire="virtual", accumulate=name).outputs[0].tobytes() == simulate(x).tobytes()
+        assert rl.run(algorithm, list(x), wire="virtual", dtype=name).outputs[0].tobytes() == simulate(x).tobytes()
 
 
 @pytest.mark.parametrize("seed", [1, 2, 3])
@@ -109,18 +108,45 @@ def test_the_margin_between_noise_and_drift_is_that_of_the_whole_sample_and_narr
     assert margins == pytest.approx(noise / drift, abs=0.5) and margins[-1] == 6
 
 
+@pytest.fixture
+def trainer():
+    return assign(definitions("09"), "09", "FORMATS", "SUMS", "model")
+
+
 @pytest.mark.slow
-def test_drift_slows_training_only_where_the_sum_stagnates():
-    train = assign(definitions("09"), "09", "FORMATS", "SUMS", "model").train
-    exact = train("fp32", "tree", 1024, 0.1, 1, seed=1)[-1]
-    for harmless in [("ring", 1024, 10), ("ring", 256, 0.1), ("tree", 1024, 0.1)]:
-        assert train("bf16", *harmless, 1, seed=1)[-1] == pytest.approx(exact, rel=0.05)
-    _, drift, loss = train("bf16", "ring", 1024, 0.1, 1, seed=1)
-    assert 1 - 512 / 1024 < drift < 1 - 256 / 1024  # a sum stagnates after 1/u to 2/u terms
-    assert loss > 1.5 * exact
-    assert loss == pytest.approx(train("fp32", "tree", 16, 0.1, 1 - drift, seed=1)[-1], rel=0.1)
+@pytest.mark.night
+@pytest.mark.parametrize("seed", [1, 2])
+def test_a_large_bf16_ring_slows_training_unless_the_batches_are_tiny(trainer, seed):
+    *_, exact = trainer.train("fp32", "tree", 256, 32, seed)
+    for harmless in [("bf16", "ring", 256, 32), ("bf16", "tree", 2048, 32), ("fp32", "ring", 2048, 32)]:
+        assert trainer.train(*harmless, seed)[-1] == pytest.approx(exact, rel=0.03)
+    drifts, sizes, losses = zip(*(trainer.train("bf16", "ring", 2048, batch, seed) for batch in (1, 8, 32)))
+    assert min(drifts) > 0.25
+    assert sizes[0] > 1 > sizes[1] > sizes[2]
+    assert losses[0] == pytest.approx(exact, rel=0.03)
+    assert 1.1 * exact < losses[1] < losses[2] / 1.1
 
 
+@pytest.mark.slow
+@pytest.mark.night
+def test_the_harm_comes_from_the_size_of_the_sum_and_not_from_its_direction(trainer):
+    def exact_sum(x):
+        return x.sum(axis=0, dtype=float)
+
+    def size(x):
+        return np.linalg.norm(trainer.ring_sum(x).astype(float)) / np.linalg.norm(exact_sum(x))
+
+    trainer.SUMS["exact"] = exact_sum
+    trainer.SUMS["ring, at the exact size"] = lambda x: trainer.ring_sum(x).astype(float) / size(x)
+    trainer.SUMS["exact, at the ring's size"] = lambda x: exact_sum(x) * size(x)
+    losses = {name: trainer.train("bf16", name, 2048, 32, seed=1)[-1] for name in trainer.SUMS}
+    harm = {name: loss - losses["exact"] for name, loss in losses.items()}
+    assert harm["ring"] > 0.2
+    assert harm["ring, at the exact size"] < harm["ring"] / 4
+    assert harm["exact, at the ring's size"] > harm["ring"] * 3 / 4
+
+
+@pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.LowPrecision")
 @pytest.mark.slow
 def test_the_second_sitting_needs_only_the_imports(capsys):
     start = next(i for i, source in enumerate(SOURCES.values()) if "\n## Part 2" in source)
