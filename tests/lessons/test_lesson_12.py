@@ -410,24 +410,68 @@ def test_the_two_stage_sum_loses_nothing_in_either_stage(lesson, ranks):
     np.testing.assert_allclose(totals[0] + sum(of_chunks) + np.concatenate(of_sums), grads.sum(axis=(0, 1)))
 
 
-@pytest.mark.slow
-@pytest.mark.night
-def test_on_different_digits_the_one_bit_all_to_all_needs_its_feedback():
-    lesson = assign(definitions("12"), "12", "model", "images", "T_COMPUTE", "one_bits")
+def steps_on_different_digits(lesson, *method):
     order = lesson.labels.argsort(kind="stable")
 
-    def program(comm, train, *method):  # each rank is a process with its own copy of these globals
+    def program(comm, train):  # each rank is a process with its own copy of these globals
         gradient = train.__globals__["gradient"]
         shard = np.array_split(order, comm.size)[comm.rank]
         train.__globals__["gradient"] = lambda params, batch: gradient(params, shard[batch % len(shard)])
         with np.errstate(all="ignore"):
             return train(comm, *method)
 
-    def steps(*method):
-        return steps_needed(rl.launch(program, 4, args=(lesson.train, *method))[0])
+    return steps_needed(rl.launch(program, 4, args=(lesson.train,))[0])
 
-    assert steps(lesson.dense_ring, None, 6) < steps(lesson.two_stage_sum, lesson.one_bits, 4) < 60
-    assert min(steps(lesson.via_all_to_all, lesson.OneBit(), lr) for lr in RATES) > 100
+
+@pytest.mark.slow
+@pytest.mark.night
+def test_on_different_digits_one_bit_loses_its_lead_and_needs_feedback_if_it_compresses_twice(lesson):
+    def best(add, compressor, rates=RATES):
+        return min(steps_on_different_digits(lesson, add, compressor, lr) for lr in rates)
+
+    dense = best(lesson.dense_ring, None, [6])
+    assert dense < best(lesson.via_all_gather, lesson.OneBit()) < 60
+    assert dense < best(lesson.via_all_gather, lesson.Feedback(lesson.OneBit())) < 100
+    assert dense < best(lesson.two_stage_sum, lesson.one_bits, [4]) < 60
+    assert best(lesson.via_all_to_all, lesson.OneBit()) > 100
+
+
+@pytest.mark.slow
+@pytest.mark.night
+def test_the_all_to_all_costs_one_bit_no_steps_without_its_second_compression(lesson):
+    def first_stage_only(comm, x, compressors):
+        chunks = np.array_split(x, comm.size)
+        return comm.allreduce(np.concatenate([c.decode(c.encode(y), y.size) for c, y in zip(compressors, chunks)]))
+
+    def steps(add, compressor):
+        return np.mean([len(rl.launch(lesson.train, 4, args=(add, compressor, 8, seed))[0]) for seed in range(3, 10)])
+
+    once = steps(first_stage_only, lesson.one_bits)
+    assert once == pytest.approx(steps(lesson.via_all_gather, lesson.Feedback(lesson.OneBit())), abs=1.5)
+    assert steps(lesson.two_stage_sum, lesson.one_bits) > once + 3
+
+
+@pytest.mark.slow
+@pytest.mark.night
+def test_the_high_rates_fail_without_centring():
+    lesson = assign(definitions("12"), "12", "model")
+    lesson.images, lesson.labels = rl.training.digits()
+    with np.errstate(all="ignore"):
+        assert all(steps_needed(losses_without_messages(lesson, None, lr, 0)) > 100 for lr in RATES)
+
+
+@pytest.mark.slow
+@pytest.mark.night
+@pytest.mark.parametrize("seed", [3, 4, 5])
+def test_a_message_241_times_smaller_trains_but_more_slowly_than_top_1_percent(lesson, seed):
+    run = lesson.simulate((lesson.via_all_gather, lesson.Feedback(lesson.TopK(0.002)), 4), 1e6, seed)
+    assert steps_needed(run[0]) <= 100
+    assert run.sent[0] == 3 * len(run[0]) * 9640 / 241
+    top_1 = lesson.simulate(lesson.methods["top 1% + feedback"], 1e6, seed)
+    fewest = min(
+        steps_needed(losses_without_messages(lesson, lesson.Feedback(lesson.TopK(0.002)), lr, seed)) for lr in RATES[:5]
+    )
+    assert fewest / len(run[0]) * run.seconds > top_1.seconds
 
 
 def test_error_feedback_loses_nothing(lesson):

@@ -1,12 +1,13 @@
 """Lesson 12b: its conclusions in other settings, and its PowerSGD against an SVD and PyTorch."""
 
 import importlib.util
+import inspect
 import os
 from functools import partial
 
 import numpy as np
 import pytest
-from lesson_definitions import definitions
+from lesson_definitions import define, definitions
 
 import ringlab as rl
 
@@ -75,20 +76,68 @@ def test_top_k_gains_from_sharing_but_less_on_sorted_images_and_the_schedule_tie
     shared, after = loss(lesson.top_k, "shared"), loss(lesson.top_k, "after")
     assert loss(lesson.layer_wise, "shared") == pytest.approx(shared, rel=0.3)
     if by_digit:
-        assert after / 2 < shared < after
+        assert after / 2 < shared < after < loss(lesson.top_k, "local")
     else:
         assert shared < after / 2
+    if (ranks, by_digit) == (4, False):
+        assert shared < loss(lesson.top_k, "local") < after
+
+
+def with_edits(function, *edits):
+    """The lesson, with each (old, new) of `edits` applied to one of its functions."""
+    lesson = load()
+    source = inspect.getsource(getattr(lesson, function))
+    for old, new in edits:
+        assert source.count(old) == 1, old
+        source = source.replace(old, new)
+    define(lesson, source)
+    return lesson
+
+
+@pytest.mark.slow
+@pytest.mark.night
+def test_shared_momentum_also_beats_nesterov_momentum_after_compression(lesson):
+    nesterov = with_edits("train", ("(1 - mu) * velocity", "(1 - mu) * (velocity + mean)"))
+    assert best_loss(lesson, lesson.one_bit, "shared") < best_loss(nesterov, lesson.one_bit, "after") / 1.3
+
+
+@pytest.mark.slow
+@pytest.mark.night
+def test_with_two_compressions_dropping_momentum_ties_with_sharing_it_on_sorted_images():
+    lesson = with_edits(
+        "train",
+        ("residual = 0", "residual = of_mean = 0"),
+        ("# the all-reduce", "+ of_mean; exact = mean; mean = compress(mean[None])[0]; of_mean = exact - mean"),
+    )
+
+    def by_chunk(x):
+        return np.hstack([lesson.one_bit(chunk) for chunk in np.array_split(x, 4, axis=1)])
+
+    loss = partial(best_loss, lesson, by_chunk, by_digit=True)
+    shared = loss("shared")
+    assert loss("after", mu=0) == pytest.approx(shared, rel=0.35)
+    assert shared < loss("after") / 1.5
 
 
 @pytest.mark.slow
 def test_tuned_powersgd_approaches_the_baseline_as_it_gets_more_columns(lesson):
-    def loss(columns, rate):
-        return np.mean([lesson.powersgd(lesson.OneRank(), columns, rate, seed) for seed in (6, 7)])
+    def loss(columns):
+        return np.mean([lesson.powersgd(lesson.OneRank(), columns, 2.5, seed) for seed in (6, 7)])
 
-    baseline = best_loss(lesson, lesson.uncompressed, "after", [2.5], seeds=(6, 7))
-    one, two, four = loss(1, 0.6), loss(2, 2.5), loss(4, 2.5)
-    assert four < two < one < loss(1, 2.5) / 2
-    assert four < 1.3 * baseline and one > 2 * baseline
+    one, two, exact = loss(1), loss(2), loss(32)
+    assert two < 1.3 * exact and two < one < 2.5 * exact
+
+
+def test_powersgd_with_32_columns_is_uncompressed_training_with_the_authors_step():
+    """Algorithm 2 of Vogels et al.: m <- mu m + update, and w <- w - lr (update + m)."""
+    lesson, model = load(steps=10), rl.training.model
+    initial = model.start((64, 32, 10), 5)
+    w, momentum = model.flatten(initial), 0
+    for batch in lesson.draw_batches(5, by_digit=False).reshape(10, -1):
+        update = model.flatten(model.gradients(model.unflatten(w, initial), lesson.images[batch], lesson.labels[batch]))
+        momentum = 0.9 * momentum + update
+        w = w - 0.15 * (update + momentum)
+    assert lesson.powersgd(lesson.OneRank(), 32, 1.5, 5) == pytest.approx(lesson.loss_of(model.unflatten(w, initial)))
 
 
 def test_the_schedule_has_the_budget_of_top_1_percent(lesson):
@@ -121,7 +170,7 @@ def test_powersgd_keeps_up_with_momentum_with_the_derived_fraction_of_the_bytes(
     run = rl.launch(lesson.powersgd, 4, args=(2, 1.5, 5))
     assert len(set(run)) == 1
     assert run[0] == pytest.approx(lesson.powersgd(lesson.OneRank(), 2, 1.5, 5), rel=1e-4)
-    assert run[0] == pytest.approx(lesson.train(lesson.uncompressed, "after", 1.5, 5), rel=0.25)
+    assert run[0] == pytest.approx(lesson.powersgd(lesson.OneRank(), 32, 1.5, 5), rel=0.25)
     assert sum(run.sent) == 100 * 2 * 3 * 8 * (2 * (96 + 42) + 42)
 
 
