@@ -92,10 +92,10 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
         rises(bars(x["sending"])[:, 1]) and bars(x["waiting"]).max() == bars(x["sending"])[-1, 1]
     ),
     "Real times exceed the model most for medium": lambda x, y: all(
-        max(y[job][[0, 1, 6, 7]]) < 2 < 3 < min(y[job][2:4])
-        and y[job][4:6].round().tolist() == [3, 2]
+        max(y[job][(x[job] <= 2**15) | (x[job] >= 2**26)]) < 2
+        and y[job][np.isin(x[job], [2**24, 2**25])].round().tolist() == [3, 2]
         and round(max(y[job])) == worst
-        for job, worst in (("8 hosts", 9), ("256 hosts", 5))
+        for job, worst in (("8 hosts", 13), ("256 hosts", 7))
     ),
     "DDP starts its all-reduces": lambda x, y: during(x["all-reduce"], x["backward"]),
     "Training with the built-in ring": lambda x, y: y["the built-in ring"] == pytest.approx(y["Gloo"][::4], rel=1e-4),

@@ -2,7 +2,7 @@
 
 import numpy as np
 import pytest
-from lesson_definitions import definitions
+from lesson_definitions import assign, definitions
 
 import ringlab as rl
 from ringlab.classroom.exercises import slow_link
@@ -136,11 +136,14 @@ def test_the_slow_link_is_slow_every_time_and_the_late_one_once():
         assert sorted(time > 1.5 * min(cluster[late]) for time in cluster[late]) == [False] * 4 + [True]
 
 
+ONE_NIC = assign(LESSON, "15", "one_nic").one_nic
+
+
 def run_tree(inputs, pieces):
     def program(comm, tree=LESSON.pipelined_tree):
         return tree(comm, inputs[comm.rank], pieces)
 
-    return rl.launch(program, len(inputs), "virtual", network=LESSON.cluster(1))
+    return rl.launch(program, len(inputs), "virtual", network=ONE_NIC)
 
 
 @pytest.mark.parametrize(("ranks", "pieces"), [(1, 2), (2, 1), (6, 3), (15, 16)])
@@ -149,11 +152,18 @@ def test_the_pipelined_tree_gives_the_sum(ranks, pieces):
     assert (np.array(run_tree(inputs, pieces).outputs) == inputs.sum(axis=0)).all()
 
 
-def test_a_small_buffer_crosses_the_tree_in_six_hops_unless_it_is_cut_into_many_pieces():
-    inputs = np.ones((15, 128))
-    ring, built_in = (
-        rl.run(name, inputs, wire="virtual", network=LESSON.cluster(1)) for name in ("ring", "double_tree")
-    )
-    assert run_tree(inputs, 1).seconds == pytest.approx(6 * (1e-5 + 1024 * 1e-9))
-    assert 28 * 1e-5 < ring.seconds < built_in.seconds
-    assert built_in.seconds == pytest.approx(run_tree(inputs, 15).seconds, rel=0.1)
+def test_a_host_of_the_tree_sends_through_one_nic():
+    """The root of three hosts receives two buffers and sends two, one after another."""
+    assert run_tree(np.ones((3, 128)), 1).seconds == pytest.approx(4 * (1e-5 + 1024 * 1e-9))
+
+
+@pytest.mark.parametrize("count", [7, 15, 31])
+def test_the_tree_wins_on_small_buffers_and_no_number_of_pieces_helps_on_large_ones(count):
+    small, large = np.ones((count, 128)), np.ones((count, 2**16))
+    ring_small, ring_large = (rl.run("ring", x, wire="virtual", network=ONE_NIC).seconds for x in (small, large))
+    assert run_tree(small, 1).seconds < ring_small < run_tree(small, 32).seconds
+    assert rl.run("double_tree", small, wire="virtual", network=ONE_NIC).seconds > ring_small
+    for pieces in (1, 8, 32):
+        tree = run_tree(large, pieces)
+        assert max(tree.sent) == 3 * large[0].nbytes
+        assert tree.seconds > 1.5 * ring_large
