@@ -59,6 +59,29 @@ def test_with_more_ranks_the_loss_is_higher_after_every_epoch(seed):
     assert (np.diff(curves, axis=0) > 0.1).all()
 
 
+def loss_after(lesson, rate, batch_size, epochs=6, parts=1):
+    """Train on one process. Each step is taken in `parts` parts, with a new gradient of the same batch for each."""
+    w = np.zeros((64, 10))
+    for batch in np.tile(lesson.split_epoch(batch_size), (epochs, 1)).repeat(parts, axis=0):
+        w -= rate / parts * lesson.gradient(w, batch)
+    return lesson.training_loss(w)
+
+
+@pytest.mark.night
+@pytest.mark.parametrize("seed", range(3))
+def test_more_ranks_do_not_fall_behind_if_they_take_as_many_steps(seed):
+    lesson = shuffled_lesson(seed)
+    assert loss_after(lesson, 0.2, 8 * 32, epochs=8 * 6) == pytest.approx(loss_after(lesson, 0.2, 32), rel=0.02)
+
+
+@pytest.mark.night
+@pytest.mark.parametrize("seed", range(3))
+def test_linear_scaling_holds_at_a_high_rate_if_the_gradient_is_recomputed_within_the_step(seed):
+    lesson = shuffled_lesson(seed)
+    small = loss_after(lesson, 4.0, 32)
+    assert loss_after(lesson, 32.0, 256, parts=8) < 1.3 * small < loss_after(lesson, 32.0, 256)
+
+
 def test_the_mean_of_the_means_is_6_and_the_mean_is_4():
     means = [np.array([shard.mean()]) for shard in SHARDS]
     assert rl.run("ring", means, ranks=2, op="mean").outputs[0] == 6.0

@@ -256,7 +256,25 @@ def test_gossip_falls_behind_when_shards_differ_and_placement_decides_which_kind
     assert 1.1 * exact < pairs < neighbours
     exact, pairs, interleaved = losses([by_digit[i] for i in (0, 3, 6, 1, 4, 7, 2, 5)], [5, 6, 7])
     assert 1.1 * exact < interleaved < 0.9 * neighbours
-    assert interleaved == pytest.approx(pairs, rel=0.2)
+    assert interleaved < 1.1 * pairs
+
+
+@pytest.mark.slow
+@pytest.mark.night
+def test_no_rate_closes_the_gap_on_sorted_shards_but_more_mixing_does():
+    images, labels = rl.training.digits()
+    lesson = definitions("14", model=rl.training.model, images=images, labels=labels)
+    by_digit = np.array_split(labels.argsort(kind="stable"), 8)
+
+    def sixteen_rounds(rng):
+        return np.linalg.matrix_power(lesson.neighbours(rng), 16)
+
+    def best(mixer):
+        return min(lesson.decentralized_sgd(mixer, by_digit, 5, lr) for lr in (0.15, 0.3, 0.6, 1))
+
+    exact = best(lesson.all_reduce)
+    assert min(best(lesson.random_pairs), best(lesson.neighbours)) > 2 * exact
+    assert best(sixteen_rounds) < 1.3 * exact
 
 
 @pytest.mark.parametrize("seed", [1, 2])

@@ -42,7 +42,7 @@ def test_one_process_gives_the_same_results_as_six(lesson):
 
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("lr", [0.2, 0.4])
-def test_the_mean_update_is_short_only_on_non_iid_data(lesson, lr, seed):
+def test_the_clients_drift_apart_only_on_non_iid_data(lesson, lr, seed):
     def remaining(split):
         updates = [w - lesson.w_start for w, _ in lesson.in_process(lesson.splits[split], 20, lr, seed)(lesson.w_start)]
         return np.linalg.norm(np.mean(updates, axis=0)) / np.linalg.norm(updates, axis=1).mean()
@@ -103,6 +103,38 @@ def test_only_a_lasting_absence_does_lasting_harm(lesson, seed):
     assert returns[:5] == control[:5] and returns[:9] == gone[:9]
     assert returns[8] > 1.3 * control[8]
     assert returns[-1] < 1.1 * control[-1] < gone[-1] / 2
+
+
+@pytest.mark.slow
+@pytest.mark.night
+def test_the_model_forgets_only_digits_that_no_other_hospital_has(lesson):
+    def change(split):
+        """The factor by which the loss on 8s and 9s changes in 15 rounds without hospital 4."""
+        parts = lesson.splits[split]
+        *_, before = lesson.fedavg(lesson.w_start, lesson.in_process(parts, 20, 0.4), 5)
+        *_, after = lesson.fedavg(before, lesson.in_process(parts[:4], 20, 0.4), 15)
+        return lesson.loss(after, lesson.labels >= 8) / lesson.loss(before, lesson.labels >= 8)
+
+    assert change("non-IID") > 3
+    assert change("IID") < 1 and change("mixed") < 1
+
+
+@pytest.mark.slow
+@pytest.mark.night
+@pytest.mark.parametrize("target", [0.6, 0.15])
+def test_local_steps_gain_little_on_non_iid_data_whatever_the_target(lesson, target):
+    def seconds(k):
+        clients = [lesson.in_process(lesson.splits["non-IID"], k, lr) for lr in (0.4, 0.8)]
+        return min(lesson.rounds_to(target, ask) for ask in clients) * (k * lesson.t_step + lesson.t_exchange)
+
+    assert 0.75 < seconds(1) / seconds(20) < 1.6
+
+
+@pytest.mark.parametrize(("down", "up"), [(5, 0.02), (0.05, 0.05), (0.02, 5)])
+def test_a_server_uses_each_direction_once_and_a_ring_runs_at_the_slower_one(lesson, down, up):
+    server, ring = lesson.exchange_times(down, up)
+    assert server == pytest.approx(0.01928 / down + 0.01928 / up, rel=0.02)
+    assert ring == pytest.approx(2 * 4 / 5 * 0.01928 / min(down, up), rel=0.02)
 
 
 @pytest.mark.slow
