@@ -8,6 +8,7 @@ is one line of text, and the guess is made with `guess`.
 """
 
 import ast
+import os
 from itertools import permutations
 
 from ..verdicts import BadInput, given
@@ -123,7 +124,7 @@ class Prediction:
         self.answer = None  # its text, once revealed
         self.right = None  # which choice that is
         self.guessed = None  # which choice was taken
-        self._held = None  # (value, text, Output) of an answer that waits for a guess
+        self._held = None  # (value, text, Output) of an answer that waits for a guess; no Output once it is skipped
         self._written = False  # whether the guess stood in the ledger
         self._widget = self._output = None
         self._note = ""
@@ -151,7 +152,7 @@ class Prediction:
     @property
     def urged(self):
         """True while the answer waits for a guess."""
-        return self._held is not None
+        return self._held is not None and self._held[2] is not None
 
     @property
     def guess(self):
@@ -180,7 +181,8 @@ class Prediction:
             return True
         value, text, place = self._held
         self._close(self.index(value), text)
-        place.change(f"Answer: {text}", stills.paragraphs(f"Answer: {stills.escape(text)}") + self._verdict())
+        if place is not None:
+            place.change(f"Answer: {text}", stills.answer(f"Answer: {text}") + self._verdict())
         return True
 
     def index(self, value):
@@ -191,9 +193,10 @@ class Prediction:
     def reveal(self, value):
         """Print the answer, the same line whatever was guessed; the buttons show whether the guess was right.
 
-        value: what the run gave. A value that is none of the choices is printed, and said to be none of them. Who goes
-        through a notebook cell by cell and has not guessed is asked to, once. The first answer stays: a cell that was
-        changed and run again prints what came out this time, and the guess is judged by the first.
+        value: what the run gave. A value that is none of the choices is printed, and said to be none of them. In
+        Jupyter, a reader who has not guessed is asked to, once, and the question stays open until they do. The first
+        answer stays: a cell that was changed and run again prints what came out this time, and the guess is judged by
+        the first.
         """
         if advice := self._meant_for_another(value):
             print(advice)
@@ -201,21 +204,27 @@ class Prediction:
         text = self.in_words(value)
         if self._held is not None:  # run once more without a guess: what came out first is the answer
             first, told, _ = self._held
-            self._close(self.index(first), told)
+            self._held = first, told, None
+            self._refresh()
             print(f"Answer: {told}")
-            if told == text:
-                return
+            if told != text:
+                print(f"This time: {plain(value)}")
+            return
         if self.answer not in (None, text):
             print(f"This time: {plain(value)}")
             return
-        if self.answer is None and self.guessed is None and self._widget is not None and self._widget.met:
-            self._held = value, text, Output(FIRST, stills.paragraphs(FIRST))
+        if self.answer is None and self.guessed is None and self._has_reader():
+            self._held = value, text, Output(f"Answer: {text}", stills.answer(FIRST))
             self._refresh()
             return
         self._close(self.index(value), text)
         print(f"Answer: {text}", flush=True)
         if self.guessed is not None and in_jupyter():
             show_html(self._verdict())
+
+    def _has_reader(self) -> bool:
+        """Whether someone can click. During Run All no page is heard, but a Jupyter server names its session."""
+        return self._widget is not None and (self._widget.met or "JPY_SESSION_NAME" in os.environ)
 
     def _meant_for_another(self, value):
         """What to say if this answer belongs to another question, else "".

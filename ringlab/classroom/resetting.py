@@ -11,7 +11,7 @@ from . import ledger, progress
 from .grading import asked
 from .lab import copies
 
-RELOAD = "To see it: File > Reload Notebook from Disk."
+RELOAD = "To see the fresh copy: File > Reload Notebook from Disk."
 
 
 def reset(what=None):

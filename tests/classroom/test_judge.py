@@ -531,6 +531,26 @@ def test_a_discarded_message_that_is_not_one_chunk_is_called_a_message():
     assert "None" not in " ".join([*verdict.lines, *verdict.to_dict()["hints"]])
 
 
+@pytest.mark.parametrize(("adds", "copies"), [(0, -1), (-1, 0), (0, 0)])
+def test_a_loop_that_is_one_round_too_long_is_explained_on_four_ranks(adds, copies):
+    def too_long(chunks, rank, send, recv):
+        p = len(chunks)
+        for k in range(p + adds):
+            send(chunks[(rank - k) % p], (rank + 1) % p)
+            chunks[(rank - k - 1) % p] += recv((rank - 1) % p)
+        for k in range(p + copies):
+            send(chunks[(rank - k + 1) % p], (rank + 1) % p)
+            chunks[(rank - k) % p] = recv((rank - 1) % p)
+        return chunks
+
+    verdict = rl.check(too_long, at_most="ring", wire="virtual")
+    said = repr(verdict)
+    assert not verdict.passed and verdict.ranks == verdict.trace.ranks == 4
+    assert "runs 4 times" in said and "on 4 ranks" in said
+    assert ("wrong with 1 rank" in said) == (adds == 0) == (not said.startswith("correct"))
+    assert verdict.verdict == rl.check(too_long, at_most="ring", wire="virtual", seed=1).verdict
+
+
 @pytest.mark.parametrize(("at_most", "over"), [("ring", "3 and 4"), ({"rounds": 6}, "4"), ({"bytes": 2}, None)])
 def test_a_number_of_ranks_over_the_limit_is_not_called_right(at_most, over):
     def extra_rounds(chunks, rank, send, recv):

@@ -236,6 +236,7 @@ def in_a_notebook(monkeypatch, tmp_path):
     """Predictions as in a kernel that started in tmp_path."""
     monkeypatch.setattr(predicting, "in_jupyter", lambda: True)
     monkeypatch.setattr(predicting, "Output", Place)
+    monkeypatch.delenv("JPY_SESSION_NAME", raising=False)
     monkeypatch.setattr(predicting, "show_html", lambda html: None)
     monkeypatch.setattr(ledger, "in_jupyter", lambda: True)
     monkeypatch.setattr(ledger, "_folder", [tmp_path])
@@ -247,7 +248,7 @@ def test_who_has_not_guessed_is_asked_once_and_the_click_brings_the_answer(capsy
     g._widget._handle_custom_msg("again", [])  # a page is there, and the kernel had time to hear it
     g.reveal(384)
     waiting = g._held[2]
-    assert waiting.text.startswith("Make a guess above, and the answer will appear here.")
+    assert "Make a guess above" in waiting.html and "384" not in waiting.html
     assert (g.answer, g._widget.urged) == (None, True)
     g._widget.clicked = 0
     assert waiting.text == "Answer: 384"
@@ -262,7 +263,9 @@ def test_who_is_asked_and_runs_on_gets_the_answer(capsys):
     g.reveal(384)
     g.reveal(384)
     assert capsys.readouterr().out == "Answer: 384\n"
-    assert (g.answer, g.guess, g._widget.urged) == ("384", None, False)
+    assert (g.guess, g._widget.urged) == (None, False)
+    g._widget.clicked = 0  # progress still asks for it
+    assert (g.answer, g.guess, g._widget.right) == ("384", 192, 1)
 
 
 @pytest.mark.usefixtures("in_a_notebook")
@@ -274,6 +277,7 @@ def test_who_runs_on_with_something_changed_gets_the_first_answer_too(capsys):
         g.reveal(value)
         said.append(capsys.readouterr().out)
     assert said == ["", "Answer: 384\nThis time: 768\n", "Answer: 384\n"]
+    g._widget.clicked = 0
     assert (g.answer, g._widget.answer, g._widget.urged) == ("384", "384", False)
 
 

@@ -125,7 +125,7 @@ def test_an_exercise_is_put_back_and_the_rest_of_the_notebook_stays(mine, monkey
     rl.reset("my_ring")
     assert capsys.readouterr().out == (
         f"my_ring is as it was at first. Your version is in {NAME}-mine.ipynb. "
-        "To see it: File > Reload Notebook from Disk.\n"
+        "To see the fresh copy: File > Reload Notebook from Disk.\n"
     )
     assert "def my_ring(chunks, rank, send, recv):\n    return chunks" in text_of(path)
     assert "Ada Lovelace" not in text_of(path) and "mark = 3" in text_of(path)

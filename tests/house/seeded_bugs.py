@@ -1396,15 +1396,15 @@ BUGS = [
     Bug(
         "a lesson that runs as a whole waits for guesses",
         "classroom/predicting.py",
-        "self._widget is not None and self._widget.met:",
-        "self._widget is not None:",
+        '(self._widget.met or "JPY_SESSION_NAME" in os.environ)',
+        "True",
         "classroom/test_predicting.py::test_a_lesson_that_runs_as_a_whole_is_never_held_up",
     ),
     Bug(
         "who runs on is asked again when the answer is out",
         "classroom/predicting.py",
-        "if self.answer is None and self.guessed is None and self._widget",
-        "if self.guessed is None and self._widget",
+        "self._held = first, told, None",
+        "self._held = None",
         "classroom/test_predicting.py::test_who_runs_on_with_something_changed_gets_the_first_answer_too",
     ),
     Bug(

@@ -1,5 +1,7 @@
 """The tour runs the student's own ring, says what is true, and leaves the course's progress and grades alone."""
 
+import ast
+import itertools
 import json
 import re
 import runpy
@@ -11,11 +13,12 @@ import pytest
 from bank.handed_in import rows
 from bank.submissions import BORROWS, HALF, RING, SOLVED, notebook
 from bs4 import BeautifulSoup
+from edited_lessons import words
 from lesson_definitions import NOTEBOOKS
 
 import ringlab as rl
 from ringlab.__main__ import main
-from ringlab.classroom import ledger
+from ringlab.classroom import ledger, progress
 from ringlab.classroom.lab import copies
 
 TOUR = NOTEBOOKS / "tour.ipynb"
@@ -40,20 +43,20 @@ def after(answer, *cells):
     return names
 
 
-def test_it_takes_at_most_71_minutes():
+def test_it_takes_at_most_72_minutes():
     times = runpy.run_path(str(NOTEBOOKS.parent / "tools" / "lesson_times.py"))
-    assert sum(times["minutes_by_section"](TOUR).values()) <= 71
+    assert sum(times["minutes_by_section"](TOUR).values()) <= 72
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("answer", "first"), [(RING, 0), (SHIFTED, 3)], ids=["usual", "shifted"])
 def test_the_player_follows_the_predicted_chunk_through_the_students_own_ring(answer, first):
-    names = after(answer, "choose-ring", "small", "growth")
+    names = after(answer, "choose-ring", "small", "spread", "growth")
     run = names["fp16_run"]
     assert (names["ring_name"], run.algorithm, names["first_chunk"](run)) == ("your ring", "tour_ring", first)
     assert np.roll(run.outputs[0], -first).tolist() == [4096, 4100, 4100, 4096]
-    for ranks, error in zip(names["COUNTS"], names["errors"]["fp16"], strict=True):
-        buffers = np.random.default_rng(0).standard_normal((ranks, 2048))
+    for ranks, error in zip(names["COUNTS"], names["errors"], strict=True):
+        buffers = np.random.default_rng(0).standard_normal((ranks, 512))
         chunks = enumerate(np.split(buffers.astype(np.float16), ranks, axis=1))
         total = np.hstack([sum(np.roll(chunk, -c - bool(first), axis=0)) for c, chunk in chunks])
         exact = buffers.sum(axis=0, dtype=float)
@@ -68,12 +71,94 @@ def test_without_a_correct_ring_the_built_in_one_runs_and_is_named(answer):
     assert names["fp16_run"].outputs[0].tolist() == [4096, 4100, 4100, 4096]
 
 
-def test_it_leads_to_lesson_00_only_and_says_where_to_read_on():
+def test_it_leads_to_lesson_00_only():
     assert re.findall(r"\]\((\d\w+)\.ipynb", "".join(CELLS.values())) == ["00_start_here"]
-    heading = re.findall(r"\*([\w ]+)\*", CELLS["end"])[-1]
-    lesson = (NOTEBOOKS / "00_start_here.ipynb").read_text(encoding="utf-8")
-    assert lesson.index(f"## {heading}") < lesson.index("rl.predict(")
-    assert "## Phase 1" in (NOTEBOOKS / "03_the_ring_step_by_step.ipynb").read_text(encoding="utf-8")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("lesson", "first_cells", "headings", "predictions"),
+    [
+        ("00", 2, ["Your turn"], ["00-4", "00-3"]),
+        ("03", 1, ["Phase 1"], ["03-2"]),
+        ("06", 1, ["Measuring your machine", "Latency-bound or", "Testing the prediction"], ["06-13"]),
+    ],
+)
+def test_a_lesson_runs_without_what_its_note_skips(lesson, first_cells, headings, predictions):
+    """Each heading switches between skipping and reading."""
+    [path] = NOTEBOOKS.glob(f"{lesson}_*.ipynb")
+    cells = nbformat.read(path, 4).cells
+    assert re.findall(r"skip to \*(.*?)\*", cells[0].source) == headings[::2]
+    code, reading = [], False
+    for cell in cells:
+        if any(f"## {heading}" in cell.source for heading in headings):
+            reading = not reading
+        if cell.cell_type == "code" and (reading or len(code) < first_cells):
+            code.append(cell.source)
+    names = {"__name__": "__main__"}
+    for source in code:
+        exec(source, names)
+    assert re.findall(r'id="(.*)"', "\n".join(code)) == predictions
+    asked = progress.asked_in(path)
+    assert "".join(code).count(".check(") >= len(asked.exercises)
+    assert asked.exercises or list(asked.ids) == predictions  # without exercises, the predictions complete it
+
+
+def edited(cells, edits):
+    """The variables after these cells of the tour with a student's edits, and the words of what they show."""
+    names, shown = after(UNSOLVED["is ours"], "choose-ring"), []
+    names["display"] = shown.append
+    assert all(old in "".join(map(CELLS.get, cells)) for old in edits)
+    for source in map(CELLS.get, cells):
+        for old, new in edits.items():
+            source = source.replace(old, new)
+        *statements, last = ast.parse(source).body
+        exec(ast.unparse(statements), names)
+        if isinstance(last, ast.Expr):
+            shown.append(eval(ast.unparse(last), names))
+        else:
+            exec(ast.unparse(last), names)
+    return names, "\n".join(words(one) for one in shown if one is not None)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("ranks", [2, 3, 6, 9])
+@pytest.mark.parametrize("row", ["np.full(RANKS, 10.0**rank)", "np.full(RANKS, rank)", "np.random.rand(RANKS)"])
+def test_the_first_cells_take_other_ranks_and_inputs(ranks, row, capsys):
+    edits = {"RANKS = 4": f"RANKS = {ranks}", "np.full(RANKS, 10.0**rank)": row}
+    names, _ = edited(["inputs", "player", "messages"], edits)
+    printed = capsys.readouterr().out
+    assert all(str(buffer) in printed for buffer in names["inputs"]) and "[]" not in printed
+    assert names["first_run"].ranks == ranks and all(event.nbytes for event in names["first_run"].trace.events)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("ranks", [3, 16])
+def test_the_tree_takes_other_ranks(ranks):
+    names, _ = edited(["tree"], {"ranks=8": f"ranks={ranks}"})
+    assert names["tree_run"].ranks == ranks <= names["tree_run"].outputs[0].size
+
+
+@pytest.mark.slow
+@pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.NumberWarning")
+@pytest.mark.parametrize("form", ["fp16", "bf16", "fp32", "fp8"])
+def test_the_drift_cells_take_other_inputs_and_formats(form):
+    for values in ("2048, 1.5, 1.5, 1.5", "2048, 1, 1, 1", "70000, 1", "4096, 1.5, 1.5, 1.5, 1.5, 0.1"):
+        names, said = edited(["small"], {"4096, 1.5, 1.5, 1.5": values, '"fp16"': f'"{form}"'})
+        assert f"In {form}" in said and all(event.nbytes for event in names["fp16_run"].trace.events)
+    inputs = ["standard_normal((ranks, 512))", "random((ranks, 100))", "integers(3, size=(ranks, 64))"]
+    for draw, counts in itertools.product(inputs, ([2, 128], [8, 16, 32])):
+        edits = {inputs[0]: draw, "[4, 8, 16, 32, 64]": str(counts), '"fp16"': f'"{form}"'}
+        names, said = edited(["spread", "growth", "growth-chart"], edits)
+        assert [run.ranks for run in names["runs"]] == counts and not re.search(r"\b(nan|inf)\b", said)
+        assert (f"as {counts[(len(counts) - 1) // 2]} in {form}" in said) == all(names["errors"])
+
+
+def test_the_fan_doubles_from_16_to_64_ranks():
+    gradients = after("", "spread")["gradients"]
+    said = (repr(rl.show_drift(gradients(64), ranks, view="spread")) for ranks in (16, 64))
+    few, many = (float(re.search(r"in fp16: ([\d.]+)%", text)[1]) for text in said)
+    assert many / few == pytest.approx(2, rel=0.1) and f"{many}%" in CELLS["drift-end"]
 
 
 @pytest.mark.parametrize("seed", [1, 2, 3])

@@ -108,9 +108,11 @@ def nested_phases(step: Step) -> Account | None:
 
 
 def too_many_rounds(rank: Rank, seen: Seen, finding: Finding) -> Account | None:
-    """A correct ring goes on sending after its chunks are complete."""
+    """A correct ring adds too often, or goes on sending after its chunks are complete."""
     if ringlike.direction(seen) not in (1, seen.ranks - 1) or not rank.events("change"):
         return None
+    if sum(move.letter == "A" for move in ringlike.moves(seen, rank.number)) >= seen.ranks:
+        return wrong_count(rank, seen, finding)
     done = rank.events("change")[-1][1]["number"]
     idle = [step for step, note in rank.events("send") if note["number"] > done]
     if not idle or not idle[0].all_loops:

@@ -8,8 +8,8 @@ from ...trace._source_text import line_of
 from ...verdicts._autograders import is_grading
 from ...verdicts.wording import listed
 from .._feedback.explain import explain
-from .._feedback.report import Report
-from . import _borrowing, _credit, _explanation
+from .._feedback.report import Lead, Report
+from . import _borrowing, _credit, _explanation, ringlike
 from ._result_only import for_hints
 from .data import EXTREMES
 from .hinting import LINE
@@ -59,7 +59,9 @@ def tell(judged, record=False):
             ranks=ranks, lines=lines, trace=judged.seen[ranks].trace(_about(judged)), report=report, **common
         )
     ranks = max(wrong) if judged.grades else next((ranks for ranks in wrong if ranks > 1), wrong[0])
-    finding = judged.findings[ranks]
+    finding = judgement = judged.findings[ranks]
+    if record and (excess := _extra_rounds(judged, wrong)):
+        ranks, finding = judged.sizes[0], excess
     report, told = replace(_as_found(judged, ranks, finding), printed=printed), finding
     if record and finding.family not in UNRECORDED and (finding.verdict != "NOT_WRITTEN" or _has_calls(judged)):
         case = _explanation.FailingCase(judged, ranks, finding)
@@ -77,10 +79,12 @@ def tell(judged, record=False):
         finding = told if told.result_only else finding
     more = filter(None, [_which(judged), judged.assumption and f"note: {judged.assumption}"])
     report = replace(report, lines=[*report.lines, *more, *_no_credit(judged)])
+    if finding.verdict == "OVER_BOUND" != judgement.verdict:  # it is also wrong with one rank
+        report = replace(report, lead=Lead("not right yet: "))
     is_stub = finding.family.startswith("not_written") and not report.table and len(report.lines) == 1
     lines = [*report.paragraphs(), *[LINE] * (not is_stub and finding.family != "adapter")]
     return Verdict(
-        finding=finding,
+        finding=judgement if finding.verdict == "OVER_BOUND" else finding,
         ranks=ranks,
         lines=lines,
         report=report if report.details() else None,
@@ -109,6 +113,17 @@ def _promise(judged):
     if op in EXTREMES:
         return promise.replace("the sum", f"the {EXTREMES[op]}").replace("chunk", f"chunk of the {EXTREMES[op]}")
     return promise + (', which op="mean" then divides' if op == "mean" != judged.what else "")
+
+
+def _extra_rounds(judged, wrong):
+    """The Finding at the main number of ranks, if a ring that is right there takes too many rounds. It reads best."""
+    main = judged.sizes[0]
+    if not judged.grades and wrong != [1]:
+        return None
+    excess = judged.excess.get(main) or judged.findings.get(main)
+    if excess and ringlike.direction(judged.seen[main]) and judged.seen[main].rounds > 2 * (main - 1):
+        return excess
+    return None
 
 
 def _as_found(judged, ranks, finding):

@@ -19,6 +19,7 @@ import nbval.kernel
 import pytest
 
 from ...verdicts import machine
+from ...views.widgets.stills import print_answers
 
 if TYPE_CHECKING:
     from jupyter_client.blocking.client import BlockingKernelClient
@@ -39,6 +40,8 @@ def apply_rules(notebook: IPyNbFile, items: list[pytest.Item]) -> None:
     """Apply the rules to one collected notebook. `items` are all collected tests, its cells among them."""
     notebook.skip_compare = (*notebook.skip_compare, *NOT_COMPARED)
     notebook.setup = functools.partial(_set_up, notebook.setup, notebook.config)
+    for cell in notebook.nb.cells:
+        print_answers(cell.get("outputs", []))
     if _lacks_torch(notebook):
         skip = pytest.mark.skip(reason=f"needs PyTorch: {machine.lab_command()} install torch")
         for item in items:
@@ -88,6 +91,7 @@ def _set_up(set_up: Callable[[], None], config: pytest.Config) -> None:
         patch.setattr(options, "nbval_sanitize_with", options.nbval_sanitize_with or str(SANITIZER))
         patch.setattr(options, "nbval_current_env", not options.nbval_kernel_name)  # not some other "python3" kernel
         patch.setenv("RINGLAB_PROGRESS", "off")  # on a slow machine, bars would be outputs that nobody saved
+        patch.delenv("JPY_SESSION_NAME", raising=False)  # if started from a cell; answers would wait for a guess
         patch.setattr(nbval.kernel, "start_new_kernel", functools.partial(_start_kernel, nbval.kernel.start_new_kernel))
         set_up()
 

@@ -8,6 +8,7 @@ import re
 
 import nbformat
 
+from ...views.widgets.stills import print_answers
 from .. import claims
 from .._cells import nodes_in, statements_in
 
@@ -25,6 +26,7 @@ def connect(cells):
     open_, number = {}, 0  # name of a variable -> the output that asks
     for cell in (cell for cell in cells if cell.cell_type == "code"):
         told = _told(cell.source)
+        print_answers(cell.outputs)
         shown = [output for output in cell.outputs if ASKED.fullmatch(output.get("data", {}).get("text/plain", ""))]
         said = "".join(output.get("text", "") for output in cell.outputs)
         asked, answers = iter(shown), iter(ANSWER.findall(said))

@@ -1,5 +1,8 @@
 """Questions and hints in the real JupyterLab: answered, changed, and there again when the kernel is gone."""
 
+import subprocess
+import sys
+
 import harness
 import pytest
 from playwright.sync_api import expect
@@ -99,20 +102,34 @@ def test_a_second_window_has_the_question_too(browser, page, server):
         asked.has_no_error()
 
 
-def test_the_answer_waits_once_for_who_steps_and_never_for_run_all(page, server):
-    asked = Asked(page, server, "steps.ipynb", ANEW, "g.reveal('two')", "print('the end')")
+def test_after_run_all_a_question_is_open_and_the_saved_notebook_passes_nbval(page, server):
+    asked = Asked(
+        page, server, "steps.ipynb", ANEW, "print('before')\ng.reveal('two')\nprint('after')", "print('the end')"
+    )
+    [file] = server.folder.rglob("steps.ipynb")
+    nbval = [sys.executable, "-m", "pytest", "--nbval", "-q", "-p", "no:cacheprovider", file.name]
     asked.run_all()
     asked.output("the end")
-    asked.output("Answer: two")
-    asked.output("No guess this time. The answer: two.")
-    asked.run(0)
-    asked.button("three").wait_for()
-    page.wait_for_function("document.querySelectorAll('.ringlab-right').length == 0")
-    asked.run(1)
     asked.output("Make a guess above")
+    expect(page.get_by_text("Answer: two")).to_have_count(0)
+    asked.save("the end\\n")
+    subprocess.run(nbval, cwd=file.parent, check=True)
+
     asked.button("three").click()
     asked.output("You said three. The answer: two.")
     asked.output("Answer: two")
+    asked.save("You said three")
+    subprocess.run(nbval, cwd=file.parent, check=True)
+
+
+def test_a_skipped_question_can_still_be_answered(page, server):
+    asked = Asked(page, server, "skipped.ipynb", ASK.replace("many", "far"), "g.reveal('two')")
+    asked.run_all()
+    asked.output("Make a guess above")
+    asked.run(1)
+    asked.output("Answer: two")
+    asked.button("three").click()
+    asked.output("You said three. The answer: two.")
 
 
 def test_hints_come_by_a_button(page, server):
