@@ -43,7 +43,9 @@ def follow(block):
 
 
 def run_all_cells(notebook, folder):
-    nbclient.execute(notebook, cwd=str(folder), timeout=120)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("JPY_SESSION_NAME", "homework.ipynb")  # as in JupyterLab, where questions then stay open
+        nbclient.execute(notebook, cwd=str(folder), timeout=120)
 
 
 def bars(text):
