@@ -120,9 +120,8 @@ def curves(
             raise BadInput(f"live=True has no view={view!r}", "leave out live=")
         from ..views.widgets.sliders import with_sliders
 
-        opening = opening_index(against, len(states))
         return with_sliders(
-            network, against, states, opening, lambda *state: figure_of([state], against, points, algorithm, rows)
+            network, against, states, lambda *state: figure_of([state], against, points, algorithm, rows)
         )
     figure = figure_of([(network, state) for state in states], against, points, algorithm, rows)
     linear = algorithm == "ring" or not network.gamma  # other algorithms overlap additions with messages

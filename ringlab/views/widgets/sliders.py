@@ -17,18 +17,18 @@ def _slider(name, value, low, high):
     return ipywidgets.FloatLogSlider(value, min=first, max=last, description=name)
 
 
-def with_sliders(network, against, states, opening, figure_of):
+def with_sliders(network, against, states, figure_of):
     """A box of sliders over a figure that follows them.
 
-    states: the choices of the slider: numbers of bytes when `against` is "ranks", else of ranks.  opening: the index of
-    the first one shown.  figure_of(network, state) gives the Figure.
+    states: the choices of the slider: numbers of bytes when `against` is "ranks", else of ranks.  figure_of(network,
+    state) gives the Figure.
     """
     alpha = _slider("α (µs)", float(network.alpha) * 1e6 or 1.0, -2, 5)
     rate = 1e-9 / float(network.beta) if network.beta else 1e3
     bandwidth = _slider("1/β (GB/s)", rate, -2, 3)
     label = "buffer" if against == "ranks" else "ranks"
     named = [(in_bytes(state) if against == "ranks" else f"{state:,}", state) for state in states]
-    state = ipywidgets.SelectionSlider(options=named, index=opening, description=label)
+    state = ipywidgets.SelectionSlider(options=named, value=states[min(2, len(states) - 1)], description=label)
 
     first_alpha, first_bandwidth = alpha.value, bandwidth.value
 
