@@ -7,11 +7,11 @@ float to compiled code, and the Fraction itself to Python's operators.
 import functools
 from collections.abc import Callable
 from fractions import Fraction
-from typing import Any, ParamSpec, Self
+from typing import Any, Self, TypeVar, cast
 
 from ..wires.network import Network
 
-Parameters = ParamSpec("Parameters")
+Function = TypeVar("Function", bound=Callable[..., Any])
 
 DELEGATED = (
     "add sub mul truediv floordiv mod divmod pow radd rsub rmul rtruediv rfloordiv rmod rdivmod rpow "
@@ -94,15 +94,15 @@ def _has_fraction(argument: object) -> bool:
     return type(argument) is Fraction
 
 
-def ordinary_numbers(formula: Callable[Parameters, object]) -> Callable[Parameters, Any]:
+def ordinary_numbers(formula: Function) -> Function:
     """Make a formula return floats that keep their exact values, unless its caller computes in Fractions."""
 
     @functools.wraps(formula)
-    def called(*args: Parameters.args, **options: Parameters.kwargs) -> object:
+    def called(*args: object, **options: object) -> object:
         result = formula(*args, **options)
         converted = _as_floats(result)
         if converted is not result and any(map(_has_fraction, (*args, *options.values()))):
             return result
         return converted
 
-    return called
+    return cast(Function, called)

@@ -3,24 +3,23 @@
 import functools
 import inspect
 from collections.abc import Callable
-from typing import ParamSpec, TypeVar
+from typing import Any, TypeVar, cast
 
 from . import BadInput
 
-Parameters = ParamSpec("Parameters")
-Result = TypeVar("Result")
+Function = TypeVar("Function", bound=Callable[..., Any])
 
 FORMER_NAMES = {"ranks": "p", "algorithms": "names"}
 
 
-def renamed(*names: str) -> Callable[[Callable[Parameters, Result]], Callable[Parameters, Result]]:
+def renamed(*names: str) -> Callable[[Function], Function]:
     """Let a function also take these arguments under their `FORMER_NAMES`, without a warning."""
 
-    def decorate(function: Callable[Parameters, Result]) -> Callable[Parameters, Result]:
+    def decorate(function: Function) -> Function:
         parameters = list(inspect.signature(function).parameters)
 
         @functools.wraps(function)
-        def called(*args: Parameters.args, **options: Parameters.kwargs) -> Result:
+        def called(*args: object, **options: object) -> object:
             for name in names:
                 former = FORMER_NAMES[name]
                 if former not in options:
@@ -30,6 +29,6 @@ def renamed(*names: str) -> Callable[[Callable[Parameters, Result]], Callable[Pa
                 options[name] = options.pop(former)
             return function(*args, **options)
 
-        return called
+        return cast(Function, called)
 
     return decorate

@@ -56,7 +56,7 @@ def test_one_route_by_its_name(panel):
     ("choice", "says"),
     [
         ({"names": ["fedavg"]}, "route='fedavg' is not known"),
-        ({"names": 3}, "names=3 is not a list"),
+        ({"names": 3}, "algorithms=3 is not a list"),
         ({"names": [], "network": "moon"}, "network='moon' is not known"),
         ({"names": [], "by": "money"}, "by='money' is not known"),
     ],

@@ -158,7 +158,7 @@ def test_a_trace_says_which_numbers_it_has():
     for question, says in (
         (lambda: trace.order(0, 3), "rank 3 is not in this run\nranks are 0 to 2"),
         (lambda: trace.state(4), "round 4 is not in this run\nrounds are -1 to 3"),
-        (lambda: trace.table(round=1.5), "round 1.5 is not in this run\nrounds are 0 to 3"),
+        (lambda: trace.table(round=1.5), "round 1.5 is not in this run\nrounds are -1 to 3"),
         (lambda: trace.by_rank(-1), "rank -1 is not in this run\nranks are 0 to 2"),
     ):
         with pytest.raises(BadInput) as refused:
