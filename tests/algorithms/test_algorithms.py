@@ -67,6 +67,7 @@ def test_maximum_and_minimum(name):
         m
         for m in vars(algorithms).values()
         if inspect.ismodule(m)
+        and m.__name__.startswith("ringlab")  # pytest adds modules when it rewrites a package
         and m.__name__.split(".")[-1] not in ("_copies", "_messages", "bugs", "chunks", "movement")
     ],
     ids=str,

@@ -230,6 +230,8 @@ def test_what_pip_says_becomes_one_sentence(lab, said, what, todo):
 
 
 def test_pips_hint_about_long_paths_is_passed_on(lab):
+    if not importlib.util.find_spec("pip") and not os.environ.get("CI"):
+        pytest.skip("uv's environments have no pip")
     code = """
         import pip._internal.commands.install as install
         install.WINDOWS = True

@@ -28,7 +28,7 @@ rl.run("ring", ranks="4")  # type: ignore[arg-type]
 
 
 def test_the_stub_describes_the_objects_that_users_get():
-    names = [name for name in vars(_api) if name[0] != "_"]
+    names = [name for name in vars(_api) if name[0].isalpha()]
     assert names and all(getattr(_api, name) is getattr(rl, name) for name in names)
     script = f"import sys; from ringlab import {', '.join(names)}; assert 'ringlab._api' not in sys.modules"
     subprocess.run([sys.executable, "-c", script], check=True)

@@ -51,8 +51,10 @@ def misleading_globals(cells):
     for cell in cells:
         if cell.cell_type != "code":
             continue
-        scope = symtable.symtable(TransformerManager().transform_cell(cell.source), "cell", "exec")
-        variables |= {one.get_name() for one in scope.get_symbols() if one.is_assigned() and not one.is_namespace()}
+        source = TransformerManager().transform_cell(cell.source)
+        scope = symtable.symtable(source, "cell", "exec")
+        assigned = {one.get_name() for one in scope.get_symbols() if one.is_assigned() and not one.is_namespace()}
+        variables |= assigned & set(compile(source, "cell", "exec").co_names)  # not a comprehension's own
         check = CHECK.search(cell.source)
         if not check:
             continue

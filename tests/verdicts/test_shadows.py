@@ -54,6 +54,6 @@ def test_all_that_a_run_needs_is_known(tmp_path):
     (tmp_path / "my_program.py").write_text(NEEDS, encoding="utf-8")
     done = python(tmp_path, "my_program.py")
     hidden = set(done.stdout.split()) & sys.stdlib_module_names - set(sys.builtin_module_names)
-    frozen = {"runpy", "__future__", "faulthandler", "gc", "_thread"}  # found before any file
+    frozen = {"runpy", "__future__", "faulthandler", "gc", "io", "_thread"}  # found before any file
     hidden -= {"compression", "grp"}  # shutil and pathlib do without them
     assert {name for name in hidden - frozen if not name.startswith("_")} <= shadows.NEEDED, done.stderr
