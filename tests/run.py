@@ -1,8 +1,8 @@
 """The test command: python3 lab.py test [--full | --night | --part NAME... | --list | arguments for pytest]
 
-The quick tier is what a learner or teacher runs to check an installation: the engine's fast tests and the core lessons.
-It needs only the extra "quick". The full tier is what CI runs, and the night tier adds long sweeps
-and repeats the lessons on other platforms.
+The quick tier is what a learner or teacher runs to check an installation: the fast tests of the engine, the player,
+cost and drift, and the core notebooks. It needs only the extra "quick". The full tier is what CI runs, and the night
+tier adds long sweeps and repeats the lessons on other platforms.
 """
 
 import argparse
@@ -44,8 +44,10 @@ NBVAL = [*PYTEST, *TWO, "--nbval", "--nbval-cell-timeout=60", "-p", "tests.lesso
 NBVAL += ["-p", "tests.house.hidden_errors"]
 CORE = sorted(f"notebooks/{path.name}" for path in ROOT.glob("notebooks/*.ipynb") if is_core(path.name))
 ENGINE = [f"tests/{name}" for name in ("algorithms", "verdicts", "trace", "wires", "ranks", "runs", "faults")]
-UNNUMBERED = [name for name in ("notebooks/tour.ipynb", "notebooks/explorer.ipynb") if (ROOT / name).exists()]
-QUICK = [Part("quick", [*PYTEST, *TWO, *ENGINE]), Part("core-lessons", [*NBVAL, *CORE, *UNNUMBERED])]
+FIGURES = ["tests/views", "tests/timing", "tests/numerics", "--ignore=tests/views/browser"]
+UNNUMBERED = [f"notebooks/{name}.ipynb" for name in ("tour", "recipes", "explorer")]
+UNNUMBERED = [name for name in UNNUMBERED if (ROOT / name).exists()]
+QUICK = [Part("quick", [*PYTEST, *TWO, *ENGINE, *FIGURES]), Part("core-lessons", [*NBVAL, *CORE, *UNNUMBERED])]
 SLOWEST = "--durations=15"
 WITH_BROWSER = sorted(  # to collect only these files
     path.relative_to(ROOT).as_posix()

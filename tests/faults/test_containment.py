@@ -38,6 +38,7 @@ def check_contained(ranks, size, dead, round, wire):
     assert [stage.phase for stage in result.stages if stage.lost] == [phase]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("dead", "round"), [(4, 1), (3, 5), (2, 6)])
 def test_only_the_affected_rings_are_repaired(dead, round):
     check_contained(6, 3, dead, round, "pipe")

@@ -24,6 +24,7 @@ def test_leaving_and_failing():
         rl.run("ring", wraps=[orders.fail(1, 2)])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["stop", "hang", "grip"])
 def test_silence_is_a_stall_of_the_silent_rank(name):
     with pytest.raises(verdicts.Stall) as caught:

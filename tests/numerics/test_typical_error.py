@@ -77,6 +77,7 @@ def by_rank(layers):
     return [{name: values[rank] for name, values in layers.items()} for rank in range(RANKS)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "kind", ["heavy tails", "dominant element", "dominant layer", "sparse", "cancelling", "underflowing"]
 )

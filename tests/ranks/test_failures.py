@@ -237,6 +237,7 @@ def test_nothing_is_left_when_the_kernel(ending, start, tmp_path):
     assert processes.segments(kernel.pid) == set()
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform == "win32", reason="no SIGINT to a process on Windows")
 def test_an_interrupt_ends_the_call_and_the_next_one_works():
     code = """
@@ -297,6 +298,7 @@ def test_what_a_rank_starts_ends_with_it(how, ending, start):
     assert processes.left_after(marker) == []
 
 
+@pytest.mark.slow
 def test_a_script_without_a_main_guard_works(tmp_path):
     path = tmp_path / "plain_script.py"
     path.write_text("import ringlab as rl\nprint('once')\nprint(rl.run(lambda *a: rl.ring_allreduce(*a)))\n")

@@ -371,6 +371,7 @@ def test_a_rank_that_closed_its_line_is_told_so(world):
         world.launch(program)
 
 
+@pytest.mark.slow
 def test_a_server_that_cannot_start_says_why(monkeypatch):
     rl.close()
     monkeypatch.setattr("ringlab.ranks.launching.forked.START", "import nothing_of_that_name")

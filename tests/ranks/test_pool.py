@@ -52,6 +52,7 @@ def test_fresh_ranks_after_a_failure(fault):
         assert world.run("ring").verdict is None
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform == "win32", reason="no SIGINT to a process on Windows")
 @pytest.mark.parametrize("start", [None, "spawn"])
 def test_ranks_ignore_an_interrupt_however_it_reaches_them(start):

@@ -192,6 +192,7 @@ def test_interrupts_at_any_moment_leave_no_files_behind(monkeypatch, wire, momen
     assert len(os.listdir("/proc/self/fd")) == before
 
 
+@pytest.mark.slow
 def test_a_late_message_of_the_old_ring_never_reaches_the_new_one(wire):
     def early(comm):
         for peer in range(comm.size):

@@ -89,6 +89,7 @@ def exact_sum(comm, x, turn):
     return np.array_equal(comm.allreduce(x, out=x), comm.size * base + sum(range(comm.size)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("chunk", CHUNKS)
 @pytest.mark.parametrize("wire", WIRES)
 def test_a_thread_that_waits_for_a_message_leaves_all_reduces_exact(wire, chunk):
@@ -105,6 +106,7 @@ def test_a_thread_that_waits_for_a_message_leaves_all_reduces_exact(wire, chunk)
     assert rl.launch(program, 3, wire) == [([True] * 3, [rank]) for rank in (2, 0, 1)]
 
 
+@pytest.mark.slow
 @pytest.mark.posix
 @pytest.mark.parametrize("resident", [False, True], ids=["private", "resident"])
 @pytest.mark.parametrize("chunk", CHUNKS)

@@ -43,6 +43,7 @@ def test_each_change_is_named():
     assert set(CHANGES) == set(traces_left.state())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("in_notebook", [True, False])
 def test_an_edited_module_is_read_again(tmp_path, monkeypatch, in_notebook):
     path = tmp_path / "my_lesson_module.py"

@@ -18,6 +18,7 @@ from ringlab.verdicts.given import Limits
 from ringlab.wires.record import MOVED
 
 
+@pytest.mark.slow
 def test_threads_with_other_numbers_of_ranks_take_turns():
     async def all_at_once():
         sizes = (4, 6, 2, 5)
@@ -79,6 +80,7 @@ def test_closing_a_world_ends_its_call():
         world.run("ring")
 
 
+@pytest.mark.slow
 def test_closing_everything_during_a_call_costs_only_that_call():
     def busy(comm):
         while True:

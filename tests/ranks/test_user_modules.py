@@ -96,6 +96,7 @@ def test_same_result_on_virtual_ranks(script, body):
     assert rl.launch(script["program"], 2, "virtual") == [script["program"](None)] * 2
 
 
+@pytest.mark.slow
 def test_modules_are_gone_in_the_next_call(script, world):
     config = script["config"]
     assert world.launch(lambda comm: config.width and "shop" in sys.modules) == [True]

@@ -117,6 +117,7 @@ def sweep(ranks, count, seed):
         check(name, draw.choice(ranks), form, draw.choice(list(INPUTS)), op, where, number)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("ranks", "count"),
     [
@@ -161,6 +162,7 @@ def test_stagnation_is_not_blamed_on_the_code(algorithm):
     assert run.words.startswith("every rank holds a rounded sum, typical error 50%")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", SHORT)
 @pytest.mark.parametrize("ranks", [4, 16, 65])
 def test_a_maximum_is_no_rounded_sum_although_it_adds_zeros_and_ones(ranks, form):
@@ -215,6 +217,7 @@ def test_the_mean_of_other_numbers_and_a_second_division(inputs, op):
     assert run.verdict is not None and ("holds the mean" in run.words) == (op == "sum")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", ["fp16", "bf16", "fp32"])
 def test_code_that_casts_is_told_about_accumulate(form):
     inputs, dtype = np.random.default_rng(0).random((4, 8)), dtype_of(form)

@@ -90,6 +90,7 @@ def test_output_that_nobody_takes_is_no_long_story(target, code, says):
     assert (done.returncode, done.stderr) == (code, says)
 
 
+@pytest.mark.slow
 def test_a_terminal_without_our_signs_gets_others():
     environment = {**os.environ, "PYTHONIOENCODING": "ascii"}
     command = [sys.executable, "-m", "ringlab", "run", "--wire", "virtual", "--ranks", "2", "--state"]

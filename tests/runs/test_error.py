@@ -173,6 +173,7 @@ def test_default_inputs_that_overflow_come_with_a_line_that_replaces_them(ranks,
     assert 0 < run.error < 1 and not warned
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "given", [np.float32, np.float16, ml_dtypes.bfloat16, ml_dtypes.float8_e5m2, np.complex64, np.int8]
 )

@@ -17,6 +17,7 @@ def test_a_simulation_whose_chunks_cannot_fit_is_refused(algorithm, options, mon
         rl.run(algorithm, ranks=4096, wire="virtual", **options)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("algorithm", ["ring", "tree", "hierarchical", rl.reduce, rl.broadcast])
 def test_a_simulation_is_not_refused_the_memory_that_it_was_seen_to_use(algorithm, monkeypatch):
     tracemalloc.start()

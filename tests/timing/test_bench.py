@@ -150,6 +150,7 @@ def test_rows_for_both_wires_and_both_kinds_of_buffers(table):
     assert all(row.right and row.seconds > 0 and row.spread >= 0 for row in table)
 
 
+@pytest.mark.slow
 def test_bandwidths_and_the_share_of_the_limit(table):
     row = table.row("shm", 3, 300_000, "resident")
     assert row.algbw == pytest.approx(300_000 / row.seconds)
@@ -294,6 +295,7 @@ class DeadPeer(FakePeer):
     program = 'raise SystemExit("mpi4py does not belong to this mpiexec" if rank else 0)'
 
 
+@pytest.mark.slow
 def test_a_peer_measures_what_it_is_told_and_is_checked_as_we_are():
     job = GoodPeer("mpich", 2)
     try:

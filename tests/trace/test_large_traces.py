@@ -31,6 +31,7 @@ def both(name):
     return run.trace, recording.build(None, run._programs, algorithm=run.algorithm, **run._about)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", RUNS)
 def test_it_is_the_same_trace(name):
     lazy, built = both(name)

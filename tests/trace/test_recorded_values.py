@@ -117,6 +117,7 @@ def gradients(ranks, size, dtype="float64", seed=0):
     return list(values.astype(getattr(ml_dtypes, dtype, dtype)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "wire", ["virtual", "pipe", "pipe-blocking", "shm", pytest.param("mpi", marks=pytest.mark.slow)]
 )
