@@ -1,6 +1,7 @@
 """The still picture is a frame of the live player: the same shapes in the same places and colours."""
 
 import base64
+import itertools
 import math
 import re
 
@@ -120,6 +121,9 @@ def test_a_saved_animation_has_the_sentences_of_the_player(show):
     players = [rl.show(traced(name, 3)) for name in rl.ALGORITHMS] + [rl.show(traced(ranks=10))]
     players += [rl.show(traced(name, ranks), follow=2) for name in ("ring", "rabenseifner") for ranks in (4, 6)]
     players += [rl.show(rounded(name), follow=2) for name in ("ring", "doubling")]
+    collectives = rl.broadcast, rl.all_gather, rl.reduce, rl.reduce_scatter, rl.exponential_gossip
+    for collective, ranks, follow in itertools.product(collectives, (1, 4), (None, 0)):
+        players.append(rl.show(rl.run(collective, ranks=ranks, wire="virtual"), follow=follow))
     others = (
         traced(adds_always),
         rl.check(adds_always, ranks=4),
