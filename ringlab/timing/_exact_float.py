@@ -7,6 +7,7 @@ float to compiled code, and the Fraction itself to Python's operators.
 import functools
 from collections.abc import Callable
 from fractions import Fraction
+from numbers import Integral
 from typing import Any, Self, TypeVar, cast
 
 from ..wires.network import Network
@@ -15,7 +16,7 @@ Function = TypeVar("Function", bound=Callable[..., Any])
 
 DELEGATED = (
     "add sub mul truediv floordiv mod divmod pow radd rsub rmul rtruediv rfloordiv rmod rdivmod rpow "
-    "eq ne lt le gt ge hash bool int neg pos abs round floor ceil trunc str repr"
+    "eq ne lt le gt ge hash bool int neg pos abs round floor ceil trunc str repr deepcopy"
 )
 
 
@@ -26,6 +27,7 @@ class ExactFloat(float):
     __slots__ = ("_exact",)
     __array_priority__ = -1  # NumPy's scalars leave an operation to this class, and its arrays do not
     _exact: Fraction
+    real = property(lambda self: self)
 
     def __new__(cls, value: Fraction | float) -> Self:
         self = super().__new__(cls, value)
@@ -38,9 +40,6 @@ class ExactFloat(float):
     def __reduce__(self) -> tuple[type[Self], tuple[Fraction]]:
         return type(self), (self._exact,)
 
-    def __deepcopy__(self, memo: object) -> Self:
-        return self
-
     def __format__(self, spec: str) -> str:
         try:
             return format(self._exact, spec)
@@ -49,14 +48,6 @@ class ExactFloat(float):
                 return format(int(self), spec)
             return format(float(self), spec)
 
-    def as_integer_ratio(self) -> tuple[int, int]:
-        return self._exact.as_integer_ratio()
-
-    def conjugate(self) -> Self:
-        return self
-
-    real = property(conjugate)
-
     def item(self) -> float:
         """The plain float. Plotly asks for it, which matters because orjson refuses subclasses of float."""
         return float(self)
@@ -64,14 +55,14 @@ class ExactFloat(float):
 
 def _delegate(name: str) -> Callable[..., object]:
     def method(self: ExactFloat, *others: object) -> object:
-        operands = [one._exact if isinstance(one, ExactFloat) else one for one in others]
+        operands = [int(one) if isinstance(one, Integral) else one for one in others]  # such as NumPy's
         return _as_floats(getattr(self._exact, name)(*operands))
 
     return method
 
 
-for _name in DELEGATED.split():
-    setattr(ExactFloat, f"__{_name}__", _delegate(f"__{_name}__"))
+for _name in ("as_integer_ratio", "conjugate", *(f"__{word}__" for word in DELEGATED.split())):
+    setattr(ExactFloat, _name, _delegate(_name))
 
 
 def _as_floats(result: object) -> object:

@@ -62,7 +62,7 @@ def test_it_converts_hashes_and_prints_like_its_fraction(exact):
 @given(FRACTIONS, st.integers(1, 1000))
 def test_numpy_integers_keep_it_exact_and_arrays_stay_floats(exact, factor):
     count = ExactFloat(exact)
-    assert np.int64(factor) * ExactFloat(Fraction(1, 3)) == Fraction(factor, 3)
+    assert np.int64(factor) * count == count * np.int64(factor) == factor * exact
     for product in (np.arange(3) * count, count * np.arange(3), np.arange(3) * np.array([count])):
         assert product.dtype == float and product[2] == 2 * float(exact)
 

@@ -140,12 +140,6 @@ def ready_times(run: Any, rank: int) -> list[float]:
     return sorted(region.end for region in run.trace.regions if (region.rank, region.name) == (rank, "gradient"))
 
 
-def diagnose_sums(sums: Any, shapes: Sequence[Any], comm: Any, buckets: Sequence[int]) -> str | None:
-    """Say what is wrong with a rank's sums, given that rank r started with ``gradients(shapes, r + 1)``."""
-    problem = _compare_sums(sums, shapes, comm, buckets, small=False)
-    return problem.text if problem else None
-
-
 def _compare_sums(sums: Any, shapes: Sequence[Any], comm: Any, buckets: Sequence[int], small: bool) -> Problem | None:
     total = _gradients_of(shapes, range(comm.size), small)
 
