@@ -27,7 +27,7 @@ from ..trace.provenance import Provenance
 from ..trace.source import is_builtin
 from ..wires.dtypes import format_of, is_float, is_short
 from ._dry_run import Findings, final_counts
-from ._error import EXACT, all_finite, reduced, typical_error
+from ._error import BLOCK, EXACT, all_finite, reduced, typical_error
 from .recording import made_every_call
 from .reference import Reference, reference, rounding_share
 from .spec import Outcome, RunSpec
@@ -178,7 +178,7 @@ class _Results:
         given, values, weight = self.inputs[0].dtype, self.reference.values, self.reference.weight
         if values.dtype.kind in "iu" and not self.changed_integers:
             return typical_error([values], self.outputs, op, self.spec.ranks)
-        largest = max(float(values.real.max(initial=0)), -float(values.real.min(initial=0)))  # np.abs would copy
+        largest = np.abs(values[:: 1 + values.size // BLOCK]).max(initial=0)  # a sample can only underestimate it
         if op in ("sum", "mean") and (weight is None or not weight.max(initial=0) / CANCELS < largest):
             return typical_error(self.inputs, self.outputs, op, passes=EXACT)
         if given == self.buffers[0].dtype and given.itemsize <= 4:  # which saves adding the inputs again

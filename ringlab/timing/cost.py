@@ -98,6 +98,7 @@ def cost(
 
 
 def _cost(algorithm, ranks, nbytes, alpha, beta, gamma, ports, network, options):
+    network, alpha = _network_first(network, alpha)
     alpha, beta, gamma = _link(network, alpha, beta, gamma)
     if ports is None:
         ports = _ports(algorithm, network)
@@ -269,6 +270,7 @@ def switch_point(few, many, ranks, alpha=None, beta=None, *, network=None, **opt
     >>> round(switch_point("doubling", "halving", 64, 1e-6, 1 / 12.5e9))
     18605
     """
+    network, alpha = _network_first(network, alpha)
     alpha, beta, _ = _link(network, alpha, beta, ignored=["gamma"])
     _positive("beta", beta)
     few, many = algorithm_name(few, _FORMS), algorithm_name(many, _FORMS)
@@ -372,8 +374,16 @@ def _unknown(option, caller, options):
     return unknown_argument(caller.__name__, option, [*names, *options])
 
 
+def _network_first(network, alpha):
+    """(network, alpha), where a network may stand in the place of alpha, as it follows the size in `rl.compare`."""
+    if network is None and isinstance(alpha, Network):
+        return alpha, None
+    return network, alpha
+
+
 def _link(network, alpha, beta, gamma=0, ignored=()):
     """(alpha, beta, gamma), from a network or from the numbers themselves."""
+    network, alpha = _network_first(network, alpha)
     if network is not None:
         if any(value is not None and given.as_number(value) != 0 for value in (alpha, beta, gamma)):
             raise BadInput("network= already sets alpha, beta and gamma", "give either the network or the numbers")
@@ -382,7 +392,7 @@ def _link(network, alpha, beta, gamma=0, ignored=()):
             raise BadInput("the closed forms need a network with identical links", "rl.compare simulates any network")
         warn_of_ignored(network, ["multiport", "eager", *ignored])
         alpha, beta, gamma = network.alpha, network.beta, network.gamma
-    elif alpha is None or beta is None or isinstance(alpha, Network):
+    elif alpha is None or beta is None:
         raise BadInput(
             "the cost model needs both alpha (seconds per message) and beta (seconds per byte)",
             'give the two numbers, or a network by keyword, as in network="400G"',

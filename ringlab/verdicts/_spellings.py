@@ -122,7 +122,7 @@ COST_NAMES = {
         "rl.cost.seconds(algorithm, ranks, nbytes, alpha, beta)"
     ),
     "steps latency": "rl.cost.rounds(algorithm, ranks)",
-    "bytes nbytes traffic volume": "rl.cost.bytes_per_rank(algorithm, ranks, nbytes)",
+    "bytes nbytes bytes_sent sent traffic volume": "rl.cost.bytes_per_rank(algorithm, ranks, nbytes)",
     "bandwidth bus_bandwidth": "rl.cost.algbw or rl.cost.busbw",
     "plot curve curves": "rl.curves()",
 }

@@ -6,7 +6,7 @@ from typing import Any
 import plotly.graph_objects as go
 import plotly.io as pio
 
-from .palette import FONT, GREY, TITLE_SIZE, TITLE_WEIGHT
+from .palette import FONT, GREY, TITLE_WEIGHT
 
 Spec = dict[str, Any]  # part of a Plotly figure
 
@@ -14,7 +14,7 @@ CLEAR, FAINT = "rgba(0,0,0,0)", "rgba(125,125,133,0.3)"  # both suit a light and
 AXIS = {"gridcolor": FAINT, "zerolinecolor": FAINT, "linecolor": FAINT, "tickcolor": FAINT}
 PAGE: Spec = {"font": {"family": FONT, "size": 13, "color": GREY}, "paper_bgcolor": CLEAR, "plot_bgcolor": CLEAR}
 TITLE = {
-    "font": {"size": TITLE_SIZE, "weight": TITLE_WEIGHT},
+    "font": {"weight": TITLE_WEIGHT},  # without a size, it scales with the layout's font
     "x": 0,
     "y": 1,
     "yanchor": "top",

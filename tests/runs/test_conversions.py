@@ -74,7 +74,7 @@ def test_only_a_misspelling_or_a_synonym_gets_a_suggestion(guess, meant):
         (lambda: rl.Network(latency=1e-6), "its arguments are alpha, beta"),
         (lambda: rl.cost.seconds("ring", nodes=8, nbytes=1, network="400G"), "are algorithm, ranks, nbytes"),
         (lambda: rl.cost.seconds("ring", 8, 1, latency=1), "seconds has no argument 'latency'"),
-        (lambda: rl.cost.seconds("ring", 8, 1, rl.Network()), 'network="400G"'),
+        (lambda: rl.cost.seconds("ring", 8, 1, 1e-6), 'network="400G"'),
         (lambda: rl.cost.seconds("ring", 8, 1, 1e-6, network="400G"), "either the network or the numbers"),
         (lambda: rl.cost.seconds("ring", 8, 1, network=rl.Network().slow_rank(0, 2)), "identical links"),
         (lambda: rl.cost.seconds("ring", 8, 1, 1e-6, 12.5e9), "use beta=1 / 1.25e"),

@@ -102,6 +102,14 @@ def test_whole_arguments_give_ordinary_numbers_with_the_values_of_fractions():
     assert list(drawn) == floats and {type(one) for one in drawn} == {int, float}
 
 
+def test_a_network_may_follow_the_size_as_in_compare():
+    network, cost = rl.Network(2, 3, ports="per-neighbour"), rl.cost
+    calls = {cost.seconds: ("star", [4, 8], 80), cost.cost: ("star", 4, 80), cost.crossover: (80,)}
+    calls |= {cost.fastest: (8, 80), cost.switch_point: ("tree", "direct", 8), cost.half_peak: ()}
+    for formula, arguments in calls.items():
+        assert repr(formula(*arguments, network)) == repr(formula(*arguments, network=network))
+
+
 def test_a_whole_count_takes_the_formats_of_an_integer():
     sent = rl.cost.bytes_per_rank("ring", 8, 16384)
     assert f"{sent} {sent:,} {sent:d} {sent:.3}" == "28672 28,672 28672 2.87e+04"

@@ -204,6 +204,13 @@ def test_a_plot_has_nothing_that_depends_on_the_type_of_an_axis_and_names_each_s
     assert {trace.hovertext for trace in figure.select_traces({"name": "a"})} == {"a note"}
 
 
+def test_the_titles_of_a_converted_chart_follow_its_font():
+    for chart in (rl.curves(), rl.plot([1, 2], {"a": [1, 2]}, xlabel="x", title="Head\nBelow")):
+        layout = chart.to_plotly().layout
+        titles = layout.title, layout.title.subtitle, layout.xaxis.title, layout.template.layout.title
+        assert {title.font.size for title in titles} == {None}
+
+
 def test_a_users_default_template_applies(monkeypatch):
     monkeypatch.setattr(pio.templates, "default", "plotly_dark")
     for figure in (steps(), rl.curves().to_plotly()):

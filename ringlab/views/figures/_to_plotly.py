@@ -15,7 +15,16 @@ def converted(data: Sequence[Spec], layout: Spec) -> go.Figure:
     for name in layout:
         if name[1:5] == "axis":
             layout[name] = _unlocked(layout[name])
-    return plotly_figure(data, layout)
+    figure = plotly_figure(data, layout)
+
+    # The titles follow the layout's font, so they get room for one that suits a projector.
+    figure.update_layout(title_font_size=None, title_subtitle_font_size=None)
+    figure.update_xaxes(title_font_size=None).update_yaxes(title_font_size=None)
+    room = layout["margin"]["t"]
+    figure.update_layout(
+        height=layout["height"] + room, margin_t=2 * room, title_pad_t=1.4 * layout["title"]["pad"]["t"]
+    )
+    return figure.update_layout(legend={"yref": "paper", "y": 1.02, "yanchor": "bottom"})
 
 
 def _without(spec: Spec, defaults: Spec) -> Spec:

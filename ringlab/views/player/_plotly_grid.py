@@ -20,7 +20,7 @@ from ...verdicts import BadInput
 from ...verdicts.wording import plural
 from .._heading import literal
 from .._plotly import CLEAR, FAINT, PAGE, TITLE, Spec, plotly_figure
-from ..palette import BLUE, GREEN, GREY, NEUTRALS, PHASES, TITLE_WEIGHT, shade, tint
+from ..palette import BLUE, GREEN, GREY, NEUTRALS, PHASES, shade, tint
 from .encoding import DRAWN, _phases, _unseen
 
 MAX_ROUNDS = 500
@@ -45,7 +45,7 @@ def grid_figure(trace: Trace, opening_round: int | None, follow: int | None, tit
     active = 0 if opening_round is None else opening_round + 1
     layout = {**_page(trace, chunks, title), **_controls(names, active), **frames[active]["layout"]}
     font = {**PAGE["font"], "size": 16}
-    figure = plotly_figure(frames[active]["data"], layout, frames, font=font, title={})  # a title scales with the font
+    figure = plotly_figure(frames[active]["data"], layout, frames, font=font)
     _style(figure, trace, chunks)
     return figure
 
@@ -198,7 +198,7 @@ def _page(trace: Trace, chunks: Sequence[int], title: str) -> Spec:
     bare = {"showgrid": False, "zeroline": False, "ticks": "", "automargin": True}
     ticks = {"tickvals": list(named), "ticktext": [trace.name_of(chunk) for chunk in named]}
     return {
-        "title": {**TITLE, "font": {"weight": TITLE_WEIGHT}, "text": literal(head), "subtitle": below},
+        "title": {**TITLE, "text": literal(head), "subtitle": below},
         "xaxis": {**bare, **ticks, "side": "top", "range": [chunks[0] - 0.5, right]},
         "yaxis": {**bare, "tickprefix": "rank ", "dtick": 1 + trace.ranks // 13, "range": [trace.ranks - 0.5, -0.5]},
         "margin": {"t": top, "l": 70, "r": 20, "b": 110},
@@ -228,7 +228,7 @@ def _controls(names: list[str], active: int) -> Spec:
     steps = [{"label": name, "method": "animate", "args": [[name], JUMP]} for name in names]
     slider = {"steps": steps, "active": active, "x": 0, "y": 0, "pad": {"t": 16}, "bgcolor": FAINT}
     slider |= {"font": {"color": CLEAR}, "tickcolor": GREY}  # the labels are too long for its ticks
-    slider["currentvalue"] = {"font": {"color": GREY, "weight": 700}, "xanchor": "right", "offset": 16}
+    slider["currentvalue"] = {"font": {"color": PHASES["send"], "weight": 700}, "xanchor": "right", "offset": 16}
     play = {"label": "Play", "method": "animate", "args": [None, PLAY]}
     pause = {"label": "Pause", "method": "animate", "args": [[None], JUMP]}
     menu = {"type": "buttons", "buttons": [play, pause], "direction": "right", "showactive": False}
