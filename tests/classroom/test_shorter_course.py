@@ -115,7 +115,10 @@ def test_the_exports_have_every_lesson_and_no_dead_link(names, tmp_path):
 
 @pytest.mark.slow
 def test_refresh_does_not_hold_a_teacher_to_the_rules_on_size_and_addresses(course, names):
-    cells = [nbformat.v4.new_code_cell("1  # see https://example.org"), nbformat.v4.new_markdown_cell("x" * 400_000)]
+    cells = [
+        nbformat.v4.new_code_cell("1  # see https://example.org"),
+        nbformat.v4.new_markdown_cell("x" * masters.LARGEST),
+    ]
     path = course / "lab 1.5.ipynb"
     nbformat.write(nbformat.v4.new_notebook(cells=cells, metadata={"ringlab": {"lesson": "03"}}), path)
     assert masters.main(["claims", "lab 1.5"]) == 0

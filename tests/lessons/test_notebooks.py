@@ -89,9 +89,9 @@ def test_a_spoilt_master_is_refused(where, value, said):
 
 def test_a_large_master_is_refused(tmp_path):
     path = tmp_path / "large.ipynb"
-    path.write_text(json.dumps(spoilt(("cells", 1, "outputs", 0, "text"), "x" * 400_001)))
+    path.write_text(json.dumps(spoilt(("cells", 1, "outputs", 0, "text"), "x" * masters.LARGEST)))
     (sentence,) = masters.problems_in(path)
-    assert "more than 400,000" in sentence
+    assert f"more than {masters.LARGEST:,}" in sentence
 
 
 def test_an_error_that_is_the_lesson_is_tagged():

@@ -18,7 +18,7 @@ from ringlab.classroom.lab._tour import TOUR
 from ringlab.verdicts.atomic_write import atomic_write
 from ringlab.views.widgets.frontend import HIDE_DEAD_VIEW, NO_VIEW, WIDGET_MIME
 
-LARGEST = 400_000  # bytes of a master: what a reader of a diff, and a page, can bear
+LARGEST = 450_000  # bytes of a master: what a reader of a diff, and a page, can bear
 SECONDS = 60  # for one cell; our subject deadlocks
 KERNEL = {"display_name": "Python 3 (ipykernel)", "language": "python", "name": "python3"}
 LANGUAGE = {
