@@ -37,7 +37,6 @@ class Saveable(Showable):
     def _for_slide(self) -> "Saveable":
         """The same animation without its title and caption, laid out in 2.2 : 1 with no label under 1/25 as tall."""
 
-    @door
     def show(self) -> None:
         """Display the figure, also from a loop or a function. A script opens it in a browser, as a temporary file."""
         import webbrowser
