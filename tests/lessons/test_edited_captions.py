@@ -7,7 +7,7 @@ pytestmark = pytest.mark.slow
 
 # The lesson, the edits, the text at which to stop, what must be said, and what would now be false.
 CASES = [
-    ("00", {"range(4)": "range(5)", "ask=0": "ask=2"}, "## What was", ["Answer: 384"], ["1111", "four", "rank 0"]),
+    ("00", {"range(4)": "range(5)", "ask=0": "ask=2"}, "sizes = np", ["Answer: 768"], ["1111", "4 ranks", "rank 0"]),
     (
         "01",
         {"ranks=4": "ranks=5", "(128)": "(160)", "range(6)": "range(1)", "(1, 2, 4, 8)": "(2, 5)"},
