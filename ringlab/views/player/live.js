@@ -15,6 +15,7 @@ export default {
     function mount() {
       player?.leave();
       heading.innerHTML = model.get("_heading"); // escaped by Python
+      heading.hidden = !heading.innerHTML; // or it would take a row of the explorer's grid
       player = mountRing(host, model.get("data"), { ...model.get("options"), focus: model.get("focus") });
       player.go(model.get("step"));
       player.on(({ s, focus }) => {

@@ -50,13 +50,16 @@ class LivePlayer(Widget, Showable):
         self._player = show(run_or_trace, ask, times, beside, source, **options)
         self._times = self._player.times
         options, runs = self._player.options(), self._player._replays
-        self._stops = stops_of(runs)
         stop = opening_stop(runs, options)
         if stop not in self._stops:  # of a large run, only the totals are shown
             stop = self._stops[0]
         position = {"step": self._stops.index(stop), "round": stop.round, "focus": self._player._focus}
         heading = title_html(self._player._title)
         super().__init__(data=self._player.data(), options=options, _heading=heading, **position)
+
+    @property
+    def _stops(self):
+        return stops_of(self._player._replays)
 
     def _round_at(self, step: int) -> int:
         return self._stops[min(max(step, 0), self.steps)].round
@@ -110,7 +113,6 @@ class LivePlayer(Widget, Showable):
             super().show()
             return
         self._player = Player(run_or_trace, times=self._times)
-        self._stops = stops_of(self._player._replays)
         with self.hold_sync():
             self.step, self.options, self._heading = 0, {}, ""
             self.focus = min(self.focus, self._player.trace.ranks - 1)
