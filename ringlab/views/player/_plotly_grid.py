@@ -188,7 +188,7 @@ def _style(figure: go.Figure, trace: Trace, chunks: Sequence[int]) -> None:
 def _page(trace: Trace, chunks: Sequence[int], title: str) -> Spec:
     head, _, subtitle = title.partition("\n")
     head = head or f"{trace.algorithm} on {plural(trace.ranks, 'rank')}"
-    lines = [literal(line) for line in textwrap.wrap(subtitle or _key(trace), 66)]
+    lines = [literal(line) for line in textwrap.wrap(subtitle or _key(trace), 56)]
     below = {"text": "<br>".join(lines), "font": {"weight": 400}}
     top = 92 + 26 * len(lines)  # room for a font of 22 px
     named = chunks[:: 1 + len(chunks) // 17]
@@ -207,9 +207,9 @@ def _page(trace: Trace, chunks: Sequence[int], title: str) -> Spec:
 
 
 def _key(trace: Trace) -> str:
-    sentences = ["Arrows are the round's messages."]
+    sentences = ["Arrows are messages."]
     if trace._recorded is not None and trace.ranks <= LABELLED:
-        sentences.append("Each number is a chunk's first element after the round.")
+        sentences.append("A number is a chunk's first element after the round.")
     if trace.provenance and not trace._assessment.copies:
         sentences.append("Complete chunks are outlined.")
     if not trace.provenance:
