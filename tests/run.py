@@ -44,10 +44,16 @@ NBVAL = [*PYTEST, *TWO, "--nbval", "--nbval-cell-timeout=60", "-p", "tests.lesso
 NBVAL += ["-p", "tests.house.hidden_errors"]
 CORE = sorted(f"notebooks/{path.name}" for path in ROOT.glob("notebooks/*.ipynb") if is_core(path.name))
 ENGINE = [f"tests/{name}" for name in ("algorithms", "verdicts", "trace", "wires", "ranks", "runs", "faults")]
-FIGURES = ["tests/views", "tests/timing", "tests/numerics", "--ignore=tests/views/browser"]
+FIGURES = ["tests/views", "tests/timing", "tests/numerics"]
+ONLY_IN_FULL = (  # these take long, and most start many processes
+    "ranks/test_forkserver.py ranks/test_loans.py ranks/test_team.py ranks/test_user_modules.py ranks/test_waits.py "
+    "timing/test_bench.py trace/test_large_traces.py views/browser views/test_slides.py "
+    "wires/test_replay.py wires/test_shm.py"
+)
+FAST = [*ENGINE, *FIGURES, *(f"--ignore=tests/{name}" for name in ONLY_IN_FULL.split())]
 UNNUMBERED = [f"notebooks/{name}.ipynb" for name in ("tour", "recipes", "explorer")]
 UNNUMBERED = [name for name in UNNUMBERED if (ROOT / name).exists()]
-QUICK = [Part("quick", [*PYTEST, *TWO, *ENGINE, *FIGURES]), Part("core-lessons", [*NBVAL, *CORE, *UNNUMBERED])]
+QUICK = [Part("quick", [*PYTEST, *TWO, *FAST]), Part("core-lessons", [*NBVAL, *CORE, *UNNUMBERED])]
 SLOWEST = "--durations=15"
 WITH_BROWSER = sorted(  # to collect only these files
     path.relative_to(ROOT).as_posix()

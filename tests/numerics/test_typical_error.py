@@ -31,6 +31,7 @@ def true_errors(values, form, name):
         return [np.linalg.norm(computed - exact) / np.linalg.norm(exact) for exact in sums]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("dtype", [np.float32, np.float64])
 @pytest.mark.parametrize("form", ["fp32", "fp16", "bf16", "fp8", "e5m2"])
 def test_every_sum_has_the_bits_of_the_formats_own_addition(form, dtype):

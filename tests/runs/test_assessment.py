@@ -178,6 +178,7 @@ def test_a_maximum_is_no_rounded_sum_although_it_adds_zeros_and_ones(ranks, form
     assert run.verdict is not None and "hold" not in run.words
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", rl.ALGORITHMS)
 def test_no_order_of_adding_is_called_wrong(name):
     draw, rng = random.Random(name), np.random.default_rng(0)

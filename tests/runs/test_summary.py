@@ -124,6 +124,7 @@ def test_a_mistake_is_reported_exactly_if_other_inputs_reveal_it(op):
         assert run.verdict is None and ("every rank holds" in str(run)) == right
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ranks", [4, 17])
 def test_a_ring_that_mixes_up_equal_chunks(ranks):
     run = rl.run(ring_with(way=-1), ranks=ranks, size=ranks, wire="virtual")

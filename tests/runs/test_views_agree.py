@@ -140,6 +140,7 @@ def check(name, seed, method=None):
         assert float(quoted[3]) == pytest.approx(held, rel=1e-5, nan_ok=True), case
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", PROGRAMS)
 @pytest.mark.parametrize("seeds", [range(2), pytest.param(range(2, 24), marks=pytest.mark.night)])
 def test_every_collective(name, seeds):

@@ -50,6 +50,7 @@ def reloaded(trace, folder):
     return rl.load(folder / "trace.json")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [3, 8, 5003])
 @pytest.mark.parametrize("on_copy", [False, True])
 @pytest.mark.parametrize("name", NOT_SUMS)

@@ -339,6 +339,7 @@ def test_a_trace_shows_only_what_the_rank_held(seed, tmp_path):
     examine(random_style(seed, [None, None, "mpi4py"]), tmp_path / "run")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [8, 4800])
 @pytest.mark.parametrize("store", ["views", "buffer"])
 @pytest.mark.parametrize("change", [{"message": "float16"}, {"divides": "owner"}, {"message": "halved"}], ids=str)
@@ -348,6 +349,7 @@ def test_a_copy_that_changes_values_but_no_terms(change, store, size, tmp_path):
     assert store == "views" or not masked
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ranks", [3, 5, 6])
 @pytest.mark.parametrize("mistake", [None, "adds twice", "wrong slot"])
 def test_a_ring_that_divides_first_and_sends_fp16_keeps_its_values(mistake, ranks, tmp_path):

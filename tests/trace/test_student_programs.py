@@ -161,6 +161,7 @@ def test_a_program_on_real_processes(name):
     check(name, "normal", ranks=3, size=9 if "even" in PROGRAMS[name][1] else 8, wire="pipe")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["remainder_lost", "mpi_remainder_lost"])
 def test_a_lost_remainder_is_not_shown_as_summed(name):
     assert check(name, "digits", ranks=3, size=9).state(3).count("012*") == 9

@@ -108,6 +108,7 @@ def test_the_spread_follows_each_element_to_its_error():
     assert np.corrcoef(ends, errors_of_run("ring", values, "fp16"))[0, 1] > 0.9999
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "cause"),
     [

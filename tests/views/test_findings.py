@@ -127,6 +127,7 @@ def test_every_choice_of_the_drift_menus_is_described_truly():
         assert_order_is_true(scene, values[:16], algorithm)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(60))
 def test_generated_data_are_described_truly(seed):
     values = generated(seed)
@@ -164,6 +165,7 @@ def test_control_characters_in_a_name_leave_the_file_well_formed(tmp_path):
     assert "[1m<$ eta$" in "".join(ElementTree.parse(tmp_path / "a.svg").getroot().itertext())
 
 
+@pytest.mark.slow
 def test_only_the_rows_that_are_drawn_are_read():
     rows = ([0.1] if row < 64 else pytest.fail("read too far") for row in itertools.count())
     assert "16 ranks" in repr(rl.show_drift(rows, view="rounding"))

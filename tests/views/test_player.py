@@ -122,6 +122,7 @@ def test_real_times_travel_only_when_asked_for():
     assert rl.show(slow, times=True)._repr_html_() != rl.show(fast, times=True)._repr_html_()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "algorithm"), ALGORITHMS)
 def test_a_player_of_eight_ranks_stays_below_61_kB(name, algorithm):
     assert len(rl.show(traced(algorithm, 8), ask=1)._repr_html_()) <= 61_000

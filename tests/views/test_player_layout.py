@@ -37,6 +37,7 @@ SHAPES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "shape"), SHAPES.items())
 def test_the_shape_comes_from_the_messages_whatever_the_order_of_the_ranks(name, shape):
     order = random.Random(name).sample(range(8), 8)

@@ -75,6 +75,7 @@ UNEQUAL = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [48, 65_520])
 @pytest.mark.parametrize(("ranks", "network"), UNEQUAL)
 def test_on_unequal_links_it_is_near_the_fastest_and_reports_a_time_near_the_runs(ranks, network, size):

@@ -34,6 +34,7 @@ def test_order_is_kept_per_pair(world):
     assert world.launch(program) == [expected] * 4
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", SIZES)
 def test_big_messages_cross_each_other(world, size):
     def program(comm, size):
@@ -134,6 +135,7 @@ def test_one_rank_alone(world):
     assert world.launch(lambda comm: (comm.barrier(), comm.allreduce(np.arange(3)).tolist())[1], ranks=1) == [[0, 1, 2]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("op", ["sum", "mean", "max", "min"])
 @pytest.mark.parametrize("algorithm", ["ring", "halving", "doubling", "pass_around"])
 def test_collectives_in_a_program(world, op, algorithm):
