@@ -82,7 +82,7 @@ def wrong(problem: str, lead: str = NOT_RIGHT, **facts: Any) -> Outcome:
 def not_written(what: str, function: object = None) -> Outcome:
     """The Outcome of a stub. Pass the `function` if it gave None: one that has a body has lost its `return`."""
     code = getattr(function, "__code__", None)
-    if code is not None and len(code.co_code) > len((lambda: None).__code__.co_code):
+    if code is not None and len(code.co_code) > len((lambda argument: argument).__code__.co_code):
         _feedback.point_to(returned_none=True)
         return wrong(Diagnosis(f"{what}\nDoes it return its answer?", what))
     return wrong(what, f"{STUB}: ", verdict="NOT_WRITTEN")
