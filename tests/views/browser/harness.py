@@ -240,7 +240,8 @@ class Lesson:
         """Run > Run All Cells, by the menu, and wait until all have run, or one shows an error that it should not.
 
         (After an error that is the lesson, JupyterLab shows the cells that wait as if they did not, so that an
-        empty prompt says nothing.) Gives the lesson.
+        empty prompt says nothing.) A busy page adds its cells late, so this also waits for those after the last
+        code cell. Gives the lesson.
         """
         self.page.get_by_role("menuitem", name="Run", exact=True).click()
         self.page.get_by_role("menuitem", name="Run All Cells", exact=True).click()
@@ -249,7 +250,9 @@ class Lesson:
                 const cells = [...document.querySelectorAll('.jp-Notebook .jp-Cell')];
                 const ran = number => cells[number] && (cell => HAS_RUN)(cells[number]);
                 const stderr = '[data-mime-type="application/vnd.jupyter.stderr"]';
-                return code.every(ran) || cells.some((cell, at) => !red.includes(at) && cell.querySelector(stderr));
+                const failed = cells.some((cell, at) => !red.includes(at) && cell.querySelector(stderr));
+                const whole = cells.length === jupyterapp.shell.currentWidget.content.model.cells.length;
+                return whole && (failed || code.every(ran));
             }""".replace("HAS_RUN", HAS_RUN),
             arg=[self.code(), self.red()],
             timeout=1000 * SECONDS,

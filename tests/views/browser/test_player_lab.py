@@ -15,7 +15,8 @@ FIRST = "00_start_here"
 
 
 def cells(page):
-    return page.locator(".jp-Notebook .jp-Cell").count()
+    """The id and type of each cell, from the notebook's model."""
+    return page.evaluate("[...jupyterapp.shell.currentWidget.content.model.cells].map(cell => [cell.id, cell.type])")
 
 
 def test_the_ring_is_stepped_and_played_in_the_notebook(lesson):
@@ -48,7 +49,7 @@ def test_the_ring_is_stepped_and_played_in_the_notebook(lesson):
     page.keyboard.press("Control+s")
     page.wait_for_function("!document.querySelector('.jp-mod-current.jp-mod-dirty')")
     page.keyboard.press("Shift+Enter")
-    page.locator(".jp-Notebook .jp-Cell").nth(before).wait_for()  # after the last cell comes a new one
+    page.locator(".jp-Notebook .jp-Cell").nth(len(before)).wait_for()  # after the last cell comes a new one
     assert shown.step() == 8
     # Escape gives the notebook its keys back.
     shown.press("Escape")
