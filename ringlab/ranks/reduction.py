@@ -263,7 +263,7 @@ def check_dtype_alone(accumulate: object, wire_dtype: object) -> None:
 def choose_dtypes(
     arrays: list[np.ndarray], op: str, dtype: object, accumulate: object, wire_dtype: object
 ) -> tuple[list[np.ndarray], Dtypes, str]:
-    """Return the inputs of `rl.run`, its dtypes, and the name of the argument that gives the dtype of the sums."""
+    """Return the inputs of `rl.run`, its dtypes, and its `RunSpec.sum_argument`."""
     argument = "accumulate"
     if dtype is not None:
         argument, accumulate = "dtype", same_kind(arrays[0].dtype, dtype, "dtype")
@@ -273,6 +273,8 @@ def choose_dtypes(
     dtypes = Dtypes.of(arrays[0].dtype, op, accumulate, wire_dtype)
     check_fit(arrays, dtypes.sum, argument, op)
     check_fit(arrays, dtypes.wire, "wire_dtype", op)
+    if accumulate is None and wire_dtype is None:
+        argument = ""
     return arrays, dtypes, argument
 
 

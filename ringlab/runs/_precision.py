@@ -25,7 +25,7 @@ def describe_formats(spec: RunSpec, outcome: Outcome) -> list[str]:
         return [text]
     arguments = []
     if sums.itemsize > given.itemsize:
-        arguments.append(f'{spec.sum_argument}="{short_name(given)}"')
+        arguments.append(f'{spec.sum_argument or "dtype"}="{short_name(given)}"')
     if wire.itemsize > given.itemsize and wire != sums:
         arguments.append(f'wire_dtype="{short_name(given)}"')
     if not arguments or (spec.compressed and given.kind != "f"):  # compressors refuse such sums
@@ -35,7 +35,7 @@ def describe_formats(spec: RunSpec, outcome: Outcome) -> list[str]:
 
 
 def cast_advice(spec: RunSpec, outcome: Outcome) -> str:
-    """Name `accumulate=` if the code sends or returns a narrower format than the run allows for. Otherwise ""."""
+    """Name the option if the code sends or returns a narrower format than the run allows for. Otherwise ""."""
     if not is_float(spec.dtypes.sum) or spec.compressed:
         return ""
     used = _sent_formats(spec, outcome) | {array.dtype.name for array in outcome.returned if is_float(array.dtype)}
@@ -43,8 +43,8 @@ def cast_advice(spec: RunSpec, outcome: Outcome) -> str:
     narrower = [name for name in sorted(used) if format_of(name).digits < allowed]
     if not narrower:
         return ""
-    name = min(narrower, key=lambda name: format_of(name).digits)
-    return f'the code casts to {name}; to allow for that rounding, pass {spec.sum_argument}="{short_name(name)}"'
+    name, option = min(narrower, key=lambda name: format_of(name).digits), spec.sum_argument or "dtype"
+    return f'the code casts to {name}; to allow for that rounding, pass {option}="{short_name(name)}"'
 
 
 def _sent_formats(spec: RunSpec, outcome: Outcome) -> set[str]:

@@ -20,7 +20,7 @@ from .wraps import never_struck
 
 def summarize(spec: RunSpec, probe: Provenance | None, outcome: Outcome, outputs: Sequence[Array]) -> Summary:
     """Compare a run with what its algorithm promises. This also warns about numbers that were lost."""
-    numbers = spec.inputs, outputs, outcome.returned, spec.op, spec.dtypes, spec.sum_argument
+    numbers = spec.inputs, outputs, outcome.returned, spec.op, spec.dtypes, spec.sum_argument or "accumulate"
     remarks = number_warnings.on_integers(*numbers)
     if promise_of(spec.function) == "allreduce":
         summary = _of_allreduce(spec, probe, outcome, outputs, changed_integers=bool(remarks))

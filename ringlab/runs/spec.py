@@ -34,7 +34,7 @@ class RunSpec:
     choice: Choice | None = None  # made by algorithm="auto"
     compressed: bool = False
     record: tuple[int, int, int] | None = None  # the arguments of `sampling`, if the ranks are to record their values
-    sum_argument: str = "accumulate"  # or "dtype": how the caller names the format of the sums, for advice
+    sum_argument: str = "accumulate"  # or "dtype": what advice calls the format of the sums; "" if either would do
     default_inputs: bool = False
 
     @property

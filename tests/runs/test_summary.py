@@ -98,6 +98,14 @@ def test_the_advice_keeps_the_inputs_narrow(name):
         assert run.sent[0] == inputs[0].nbytes and run.accumulate == inputs.dtype and "=" not in str(run)
 
 
+@pytest.mark.filterwarnings("error")
+@pytest.mark.parametrize("name", ["fp16", "bf16", "e4m3", "e5m2"])
+def test_the_advice_on_a_plain_call_leads_to_no_warning(name):
+    inputs = np.ones((2, 4), dtype_of(name))
+    advised = dict(re.findall(r'(\w+)="(\w+)"', str(rl.run("ring", inputs, wire="virtual"))))
+    assert rl.run("ring", inputs, wire="virtual", **advised).accumulate == inputs.dtype
+
+
 @pytest.mark.parametrize("wire", ["pipe", "virtual"])
 def test_code_that_casts_is_described_by_what_it_sent(wire):
     inputs = np.ones((3, 3), np.float16)
