@@ -20,6 +20,7 @@ import ringlab as rl
 from ringlab.__main__ import main
 from ringlab.classroom import ledger, progress
 from ringlab.classroom.lab import copies
+from ringlab.classroom.site.cells import body
 
 TOUR = NOTEBOOKS / "tour.ipynb"
 CELLS = {cell.id.removeprefix("tour-"): cell.source for cell in nbformat.read(TOUR, 4).cells}
@@ -88,7 +89,7 @@ def test_a_lesson_runs_without_what_its_note_skips(lesson, first_cells, headings
     """Each heading switches between skipping and reading."""
     [path] = NOTEBOOKS.glob(f"{lesson}_*.ipynb")
     cells = nbformat.read(path, 4).cells
-    assert re.findall(r"skip to \*(.*?)\*", cells[0].source) == headings[::2]
+    assert re.findall(r"skip to \[\*(.*?)\*", "".join(cell.source for cell in cells)) == headings[::2]
     code, reading = [], False
     for cell in cells:
         if any(f"## {heading}" in cell.source for heading in headings):
@@ -102,6 +103,20 @@ def test_a_lesson_runs_without_what_its_note_skips(lesson, first_cells, headings
     asked = progress.asked_in(path)
     assert "".join(code).count(".check(") >= len(asked.exercises)
     assert asked.exercises or list(asked.ids) == predictions  # without exercises, the predictions complete it
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("lesson", ["00", "03", "06", "09"])
+def test_the_links_that_skip_lead_to_a_heading_in_jupyter_and_in_the_web_book(lesson):
+    [path] = NOTEBOOKS.glob(f"{lesson}_*.ipynb")
+    master = nbformat.read(path, 4)
+    prose = "\n".join(cell.source for cell in master.cells if cell.cell_type == "markdown")
+    targets = re.findall(r"\]\(#(.*?)\)", prose)
+    in_jupyter = {text.replace(" ", "-") for text in re.findall(r"^#+ (.*)", prose, re.MULTILINE)}
+    assert targets and set(targets) <= in_jupyter
+    page, headings, _ = body(master, NOTEBOOKS, {})
+    links = [link["href"] for link in BeautifulSoup(page, "html.parser").select('a[href^="#"]')]
+    assert len(links) == len(targets) and set(links) <= {f"#{anchor}" for _, anchor, _ in headings}
 
 
 def edited(cells, edits):

@@ -157,6 +157,8 @@ def body(notebook, folder, pages, stranger=False, colab=""):
         made, _ = exporter.from_notebook_node(notebook, {"metadata": {"path": str(folder)}, "colab": colab})
         if not formulas.problems:
             break
+    for _, anchor, text in exporter.headings:  # Jupyter's anchor for a heading keeps its capitals and punctuation
+        made = made.replace(f'href="#{text.replace(" ", "-")}"', f'href="#{anchor}"')
     return made, exporter.headings, warnings + [f"{problem}." for problem in dict.fromkeys(formulas.problems)]
 
 
