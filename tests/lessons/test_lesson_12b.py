@@ -22,7 +22,7 @@ def lesson():
     return load()
 
 
-def best_loss(lesson, compress, place, rates=(0.35, 0.6, 1, 1.5, 2.5, 4), seeds=(6, 7, 8), **options):
+def best_loss(lesson, compress, place, rates=(0.2, 0.35, 0.6, 1, 1.5, 2.5, 4, 10), seeds=(6, 7, 8), **options):
     """The median loss at the best of `rates`, on seeds that the lesson does not use."""
     return min(np.median([lesson.train(compress, place, rate, seed, **options) for seed in seeds]) for rate in rates)
 
@@ -81,6 +81,14 @@ def test_top_k_gains_from_sharing_but_less_on_sorted_images_and_the_schedule_tie
         assert shared < after / 2
     if (ranks, by_digit) == (4, False):
         assert shared < loss(lesson.top_k, "local") < after
+
+
+@pytest.mark.slow
+@pytest.mark.night
+@pytest.mark.parametrize("place", ["after", "local", "shared"])
+def test_no_rate_beyond_the_grid_does_better(lesson, place):
+    loss = partial(best_loss, lesson, lesson.one_bit, place)
+    assert loss() < loss([0.1, 20])
 
 
 def with_edits(function, *edits):
