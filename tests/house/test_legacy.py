@@ -2,13 +2,13 @@
 
 import ast
 import functools
+import importlib
 import json
 import re
 
 import pytest
 from parts import FILES, ROOT, part_of
 
-import ringlab
 from ringlab.verdicts.compat import OLDER_LESSONS, legacy_names
 
 pytestmark = pytest.mark.slow
@@ -106,6 +106,6 @@ def test_no_current_lesson_or_guide_uses_a_name_of_the_older_lessons(used):
 
 def test_the_names_of_older_lessons_work_but_are_not_offered():
     for module, names in OLDER_LESSONS.items():
-        package = functools.reduce(getattr, module.split(".")[1:], ringlab)
+        package = importlib.import_module(module)
         assert all(getattr(package, name) is not None for name in names)
         assert names <= set(package.__all__) and not names & set(dir(package))
