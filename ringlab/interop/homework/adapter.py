@@ -79,7 +79,7 @@ def from_mpi4py(
     ----------
     f
         ``f(send, recv, comm)`` or ``f(send, recv, comm, op)``, which writes the result into `recv`. It communicates
-        with the point-to-point methods of `comm` or ``MPI.COMM_WORLD``. ``op(a, b)`` combines two values.
+        with the point-to-point methods of `comm` or ``MPI.COMM_WORLD``. ``op.Reduce_local`` combines arrays.
     dtype
         "float32" or "float64": the dtype of the test data.
     divisible
