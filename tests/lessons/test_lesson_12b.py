@@ -63,7 +63,7 @@ def test_one_bit_gains_from_shared_momentum_and_int8_needs_none(ranks, steps, by
         assert shared < loss(lesson.one_bit, "local")
     assert loss(lesson.int8, "after", [2.5]) == pytest.approx(loss(lesson.uncompressed, "after", [2.5]), rel=0.15)
     if by_digit:
-        assert shared < loss(lesson.one_bit, "after", feedback=False) / 2
+        assert all(shared < loss(lesson.one_bit, place, feedback=False) / 2 for place in ("after", "shared"))
         assert shared < loss(lesson.one_bit, "after", mu=0) / 1.5
 
 
@@ -74,7 +74,7 @@ def test_top_k_gains_from_sharing_but_less_on_sorted_images_and_the_schedule_tie
     lesson = load(ranks)
     loss = partial(best_loss, lesson, by_digit=by_digit)
     shared, after = loss(lesson.top_k, "shared"), loss(lesson.top_k, "after")
-    assert loss(lesson.layer_wise, "shared") == pytest.approx(shared, rel=0.3)
+    assert loss(lesson.layer_wise, "shared") == pytest.approx(shared, abs=0.04)  # the lesson's ties: a few hundredths
     if by_digit:
         assert after / 2 < shared < after < loss(lesson.top_k, "local")
     else:
