@@ -48,8 +48,8 @@ class Plot(Figure):
     """A figure whose plain text holds no values, so it is the same on every machine. `in_words()` lists them."""
 
     series: Sequence[Series] = ()
-    _xticks: Sequence[float] | None = None  # these two, if the caller chose them
-    _ylim: Sequence[float] | None = None
+    _xticks: Sequence[float] | None = None  # if the caller chose them
+    _has_ylim = False
 
     def to_plotly(self) -> go.Figure:
         """Return the chart as an ordinary Plotly figure, whose legend names the series and any that are added."""
@@ -57,10 +57,8 @@ class Plot(Figure):
         # Plotly places labels and ranges on a logarithmic axis by their logarithms, so they fit only one type of axis.
         figure.layout.annotations = ()
         figure.update_xaxes(range=None, tickvals=self._xticks)
-        figure.update_yaxes(range=None)
-        if self._ylim:
-            low, high = self._ylim
-            figure.update_yaxes(autorangeoptions={"include": self._ylim, "clipmin": low, "clipmax": high})
+        if not self._has_ylim:
+            figure.update_yaxes(range=None)
 
         figure.update_layout(showlegend=True, margin_r=20)
         notes = {literal(one.name): literal(one._note) for one in self.series if one._note}
@@ -191,8 +189,7 @@ def plot(
     figure.series = series
     if xticks is not None:
         figure._xticks = xaxis["tickvals"]
-    if ylim is not None:
-        figure._ylim = _limits(ylim, logy)
+    figure._has_ylim = ylim is not None
     return figure
 
 
