@@ -35,7 +35,7 @@ def describe_formats(spec: RunSpec, outcome: Outcome) -> list[str]:
 
 
 def cast_advice(spec: RunSpec, outcome: Outcome) -> str:
-    """Name the option if the code sends or returns a narrower format than the run allows for. Otherwise ""."""
+    """Name `accumulate=` if the code sends or returns a narrower format than the run allows for. Otherwise ""."""
     if not is_float(spec.dtypes.sum) or spec.compressed:
         return ""
     used = _sent_formats(spec, outcome) | {array.dtype.name for array in outcome.returned if is_float(array.dtype)}
@@ -43,7 +43,7 @@ def cast_advice(spec: RunSpec, outcome: Outcome) -> str:
     narrower = [name for name in sorted(used) if format_of(name).digits < allowed]
     if not narrower:
         return ""
-    name, option = min(narrower, key=lambda name: format_of(name).digits), spec.sum_argument or "dtype"
+    name, option = min(narrower, key=lambda name: format_of(name).digits), spec.sum_argument or "accumulate"
     return f'the code casts to {name}; to allow for that rounding, pass {option}="{short_name(name)}"'
 
 

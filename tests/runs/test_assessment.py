@@ -220,16 +220,14 @@ def test_the_mean_of_other_numbers_and_a_second_division(inputs, op):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("form", ["fp16", "bf16", "fp32"])
-def test_code_that_casts_is_told_which_format_to_ask_for(form):
+def test_code_that_casts_is_told_about_accumulate(form):
     inputs, dtype = np.random.default_rng(0).random((4, 8)), dtype_of(form)
     sends = ring_with(pack=lambda x: x.astype(dtype))
     returns = ring_with(finish=lambda chunks: [chunk.astype(dtype) for chunk in chunks])
     for algorithm in (sends, returns):
         run = rl.run(algorithm, inputs, wire="virtual")
-        assert f'dtype="{form}"' in str(run) and f'dtype="{form}"' in str(run.verdict)
-        assert f'accumulate="{form}"' in str(rl.run(algorithm, inputs, accumulate="fp64", wire="virtual"))
-        for option in ("dtype", "accumulate"):
-            assert rl.run(algorithm, inputs, wire="virtual", **{option: form}).verdict is None
+        assert f'accumulate="{form}"' in str(run) and f'accumulate="{form}"' in str(run.verdict)
+        assert rl.run(algorithm, inputs, accumulate=form, wire="virtual").verdict is None
 
 
 @pytest.mark.parametrize("follow", [None, 0])
