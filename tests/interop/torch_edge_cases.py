@@ -188,7 +188,6 @@ OPTIONS = [
     "allreduce([t(4)], o('Allreduce', asyncOp=False, timeout=minute))",
     "allreduce([t(4)], o('Allreduce', reduceOp=dist._make_nccl_premul_sum(2.0)))",
     "allreduce([t(4, sparse=True)], o('Allreduce', reduceOp=Op.MAX))",
-    "barrier(o('Barrier', asyncOp=False, timeout=minute, device=torch.device('cpu')))",
     # The overloads that take a single tensor, and PyTorch's names for the arguments.
     "allreduce(t(4), Op.MAX, minute)",
     "allreduce([t(4)], op=Op.MIN, timeout=minute)",
@@ -203,6 +202,10 @@ OPTIONS = [
     "reduce_scatter(t(4), [t(4) for _ in ranks], Op.MAX)",
     "reduce_scatter(t(4), [t(4) for _ in ranks], op=Op.MIN)",
     "all_to_all_single(t(P), t(P), [], [], minute)",
+]
+# These run first. Gloo's barrier may raise the error of an earlier call on one rank, and the others then time out.
+BARRIERS = [
+    "barrier(o('Barrier', asyncOp=False, timeout=minute, device=torch.device('cpu')))",
     "barrier(minute)",
 ]
 # Gloo accepts these, or crashes on them. Most have no well-defined result.
@@ -233,7 +236,7 @@ STACKED = {
 }
 OPS = ["SUM", "AVG", "PRODUCT", "MIN", "MAX", "BAND", "BOR", "BXOR"]
 # (call, settings of `run`)
-CASES = [(call, {}) for call in [*ALIASED, *LISTS, *OPTIONS, *REFUSED_ONLY_HERE, *STACKED]]
+CASES = [(call, {}) for call in [*BARRIERS, *ALIASED, *LISTS, *OPTIONS, *REFUSED_ONLY_HERE, *STACKED]]
 CASES += [(call, {side: layout}) for call in CALLS for layout in LAYOUTS for side in "vw" if f"{side}(" in call]
 CASES.remove((next(call for call in CALLS if call.startswith("gather")), {"w": "negative"}))  # only its root refuses
 CASES += [
