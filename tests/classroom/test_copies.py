@@ -139,6 +139,31 @@ def test_a_class_may_share_one_clone(monkeypatch, tmp_path):
     assert copies.copies_folder() == tmp_path / "mine"
 
 
+@pytest.mark.parametrize(
+    ("has_copies", "writable", "meant"),
+    [
+        (False, ["clone"], "clone/my-lessons"),
+        (False, [], "home/ringlab-lessons"),
+        (True, [], "home/ringlab-lessons"),
+        (True, ["clone"], "home/ringlab-lessons"),  # the copies are another user's
+        (True, ["my-lessons"], "clone/my-lessons"),  # as when a volume is mounted there
+    ],
+)
+def test_the_lessons_go_home_if_the_clone_is_not_the_learners(monkeypatch, tmp_path, has_copies, writable, meant):
+    clone = tmp_path / "clone"
+    (clone / "notebooks").mkdir(parents=True)
+    (clone / "notebooks" / copies.FIRST).write_text("{}")
+    if has_copies:
+        (clone / "my-lessons").mkdir()
+    monkeypatch.delenv("RINGLAB_LESSONS", raising=False)
+    for name in ("HOME", "USERPROFILE"):
+        monkeypatch.setenv(name, str(tmp_path / "home"))
+    monkeypatch.setattr(copies, "ROOT", clone)
+    with monkeypatch.context() as patch:
+        patch.setattr(copies.os, "access", lambda path, mode: path.name in writable)  # root may write anywhere
+        assert copies.copies_folder() == tmp_path / meant
+
+
 @pytest.mark.parametrize(("said", "meant"), [("mine", "here/mine"), ("~/uebung", "home/uebung")])
 def test_the_learners_folder_is_meant_as_in_a_terminal(monkeypatch, tmp_path, said, meant):
     (tmp_path / "here").mkdir()

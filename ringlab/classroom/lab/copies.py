@@ -56,10 +56,13 @@ def _lessons(folder: Path) -> list[Path]:
 
 
 def copies_folder():
-    """The learner's folder: what RINGLAB_LESSONS says, else my-lessons in a clone, else ringlab-lessons at home."""
+    """The learner's folder: what RINGLAB_LESSONS says, else my-lessons in a writable clone, else ~/ringlab-lessons."""
     if folder := os.environ.get("RINGLAB_LESSONS"):
         return Path(folder).expanduser().absolute()
-    return Path.home() / AT_HOME if masters_folder() == PACKED else ROOT / FOLDER
+    in_clone = ROOT / FOLDER
+    if masters_folder() != PACKED and os.access(in_clone if in_clone.exists() else ROOT, os.W_OK):
+        return in_clone
+    return Path.home() / AT_HOME
 
 
 def without_outputs(notebook):

@@ -30,7 +30,7 @@ Start JupyterLab with your copies of ringlab's lessons, at the one you last work
 `ringlab lab tour` opens the tour instead: the ring's steps, cost and drift in one notebook.
 Missing copies are made first, and your work is never overwritten. Stop it with Ctrl-C.
 
-The copies are in {copies.FOLDER}/ in a clone, and otherwise in ~/{copies.AT_HOME}.
+The copies are in {copies.FOLDER}/ in a clone that you can write to, and otherwise in ~/{copies.AT_HOME}.
 Set RINGLAB_LESSONS to use another folder.
 
 All options are passed on to JupyterLab, for example:
