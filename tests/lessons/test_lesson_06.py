@@ -5,7 +5,7 @@ import json
 import numpy as np
 import pytest
 from bs4 import BeautifulSoup
-from lesson_definitions import NOTEBOOKS, definitions
+from lesson_definitions import NOTEBOOKS, assign, definitions
 
 import ringlab as rl
 from ringlab.__main__ import main
@@ -119,6 +119,13 @@ def test_the_lessons_formula_matches_a_simulated_ring_with_additions():
     for p in (2, 5, 8):
         run = rl.run("ring", [np.ones(400)] * p, wire="virtual", network=rl.Network(3e-6, 2e-9, 5e-10))
         assert definitions("06").ring_time(p, 3200, 3e-6, 2e-9, 5e-10) == pytest.approx(run.seconds)
+
+
+def test_the_scaled_down_simulation_takes_as_long_as_the_example():
+    lesson = assign(definitions("06"), "06", "network", "BUFFER", "small", "slow")
+    run = rl.run("ring", ranks=8, size=lesson.small // 8, wire="virtual", network=lesson.slow)
+    assert run.seconds == pytest.approx(cost(8, 12e6, 50e-6, 1 / 10e9))
+    assert lesson.small == 1_200_000
 
 
 def test_the_lessons_fit_is_numpys_weighted_fit():
