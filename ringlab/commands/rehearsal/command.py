@@ -10,7 +10,7 @@ import time
 
 from ...classroom.lab import copies
 from ...verdicts import BadInput, given, machine
-from .memory import Peak
+from .memory import EVERY, Peak
 from .students import MARK, rehearse
 
 SLOWEST = 5  # cells in the table
@@ -38,7 +38,8 @@ def command(options):
 
     for name in {"SIGTERM", "SIGHUP"} & set(dir(signal)):  # a closed terminal ends it as Ctrl-C does: nothing stays
         signal.signal(getattr(signal, name), lambda *_: signal.raise_signal(signal.SIGINT))
-    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder, Peak(MARK, str(os.getpid())) as peak:
+    peak = Peak(MARK, str(os.getpid()), every=min(EVERY, students / 10))  # a few students pass their peak quickly
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder, peak:
         timeout = PATIENCE * max(1, students / cores)
         ran = asyncio.run(rehearse(cells, students, folder, timeout, told))
     print("\n".join(["", *report(cells, ran, peak.bytes), f"all in all {time.monotonic() - started:.0f} s"]))

@@ -22,8 +22,8 @@ def together(mark, value):
 class Peak:
     """The largest of many looks, while the block lasts: `with Peak(mark, value) as peak: ...; peak.bytes`."""
 
-    def __init__(self, mark, value):
-        self.bytes = 0
+    def __init__(self, mark, value, every=EVERY):
+        self.bytes, self._every = 0, every
         self._asked, self._over = (mark, value), threading.Event()
         self._thread = threading.Thread(target=self._watch, daemon=True)
 
@@ -40,5 +40,5 @@ class Peak:
         self.bytes = max(self.bytes, together(*self._asked))
 
     def _watch(self):
-        while not self._over.wait(EVERY):
+        while not self._over.wait(self._every):
             self.look()
