@@ -1,8 +1,8 @@
 """What a learner predicted and solved, in one small JSON file beside their notebooks.
 
 A file that is damaged counts as empty, and is kept under another name. A folder that cannot be written to is no error:
-one note says so, and the entries last as long as the kernel. Outside a notebook, and in the folder of the masters,
-nothing is kept.
+one note says so, and the entries last as long as the kernel. Outside a notebook, and in any clone's folder of
+masters, nothing is kept.
 """
 
 import contextlib
@@ -20,7 +20,7 @@ FILE = ".ringlab-progress.json"
 KINDS = ("predictions", "exercises")  # question -> {"said": a choice, "right": bool or None}; name -> whether solved
 NOT_KEPT = (
     "Guesses and progress are not kept in notebooks/, and the outputs saved here show the answers. For personal copies "
-    "of the lessons, run python3 lab.py or ringlab new-copy, and open them in my-lessons/."
+    "of the lessons, run python3 lab.py, or run ringlab new-copy and open them in the folder that it names."
 )
 
 _folder: list = []  # where this kernel started, once it is known
@@ -37,7 +37,14 @@ def file():
     if not _folder:
         with contextlib.suppress(OSError):  # the folder is gone
             _folder.append(Path.cwd())  # things stay where the notebook started, even after a chdir
-    return _folder[0] / FILE if _folder and _folder[0] != ROOT / "notebooks" else None
+    return _folder[0] / FILE if _folder and not _holds_masters(_folder[0]) else None
+
+
+def _holds_masters(folder: Path) -> bool:
+    """Whether this is notebooks/ in the installed clone, or in another one, which has the package beside it."""
+    if folder == ROOT / "notebooks":
+        return True
+    return folder.name == "notebooks" and os.path.isfile(folder.parent / "ringlab" / "__init__.py")
 
 
 def notice():

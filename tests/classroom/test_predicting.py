@@ -349,6 +349,28 @@ def test_the_guess_stands_beside_the_answer_but_not_in_its_text(guess, beside, m
 
 
 @pytest.mark.usefixtures("in_a_notebook")
+@pytest.mark.parametrize(
+    ("folder", "warned"),
+    [
+        ("clone/notebooks", True),
+        ("clone/my-lessons", False),
+        ("clone/course", False),
+        ("course/notebooks", False),  # a teacher's own repository
+        ("notebooks", False),  # beside a clone that is called ringlab
+    ],
+)
+def test_the_masters_of_another_clone_get_the_same_warning(folder, warned, tmp_path, monkeypatch):
+    for clone in ("clone", "ringlab"):
+        (tmp_path / clone / "ringlab").mkdir(parents=True)
+        (tmp_path / clone / "ringlab" / "__init__.py").touch()
+    (tmp_path / folder).mkdir(parents=True)
+    monkeypatch.setattr(ledger, "_noticed", [])
+    monkeypatch.setattr(ledger, "_folder", [tmp_path / folder])
+    assert predict("First?", [1, 2])._output.note == ledger.NOT_KEPT * warned
+    assert ledger.keep("exercises", "star", True) is not warned
+
+
+@pytest.mark.usefixtures("in_a_notebook")
 @pytest.mark.parametrize("in_masters", [True, False])
 def test_the_first_question_among_the_masters_says_that_nothing_is_kept(in_masters, monkeypatch, capsys):
     monkeypatch.setattr(ledger, "_noticed", [])

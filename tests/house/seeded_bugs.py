@@ -1424,7 +1424,7 @@ BUGS = [
     Bug(
         "running the masters leaves a ledger beside them",
         "classroom/ledger.py",
-        ' and _folder[0] != ROOT / "notebooks"',
+        " and not _holds_masters(_folder[0])",
         "",
         "classroom/test_progress.py::test_nothing_is_kept_in_the_masters_nor_outside_a_notebook",
     ),
