@@ -4,6 +4,7 @@ import json
 import os
 import subprocess
 import sys
+from pathlib import Path
 from types import SimpleNamespace
 
 import nbformat
@@ -77,6 +78,26 @@ def test_a_kernel_of_the_lab_explains_a_name_from_a_cell_that_has_not_run(tmp_pa
         client.stop_channels()
         manager.shutdown_kernel(now=True)
     assert [path.name + ".ipynb" for path in (tmp_path / _kernel.LAST_RUN).iterdir()] == [RING]
+
+
+@pytest.mark.slow
+def test_a_hubs_start_up_file_gives_the_advice_and_defines_no_name(tmp_path):
+    save(tmp_path / RING, "import sys", "sys.path")
+    startup = Path(_kernel.__file__).parent / "labconfig" / "startup.py"
+    env = os.environ | {"PYTHONSTARTUP": str(startup), "IPYTHONDIR": str(tmp_path)}
+    env["JPY_SESSION_NAME"] = str(tmp_path / RING)
+    manager, client = start_new_kernel(env=env, cwd=tmp_path, stderr=subprocess.DEVNULL, startup_timeout=120)
+    messages = []
+    try:
+        for code in ("print({'ringlab', 'numpy'} & set(__import__('sys').modules))", "sys.path"):
+            client.execute_interactive(code, output_hook=messages.append, timeout=120)
+    finally:
+        client.stop_channels()
+        manager.shutdown_kernel(now=True)
+    printed = "".join(message["content"].get("text", "") for message in messages)
+    assert printed.startswith("set()\n`sys` is defined in a cell above that has not run")
+    terminal = subprocess.run([sys.executable, "-i"], input="", env=env, capture_output=True, text=True)
+    assert "Traceback" not in terminal.stderr
 
 
 FIRST, SECOND = "guess = rl.predict('First?', [1, 2])", "guess = rl.predict('Second?', [2, 3])"
