@@ -7,13 +7,14 @@ its weights before it returns: a learner's `scores` runs where it can be stopped
 """
 
 import contextlib
-import os
+import itertools
 import time
 from dataclasses import dataclass, replace
 
 import numpy as np
 
 from ..programs.launch import launch
+from ..ranks.progress import Progress
 from ..runs._network_notes import warn_without_gamma
 from ..runs.recording import counted
 from ..verdicts import BadInput
@@ -235,17 +236,11 @@ def _different(weights):
 @contextlib.contextmanager
 def _bar(epochs, progress, done=0):
     """A function (loss, accuracy) that moves a progress bar by one epoch, or does nothing; `done` were before."""
-    try:
-        from tqdm.auto import tqdm
-    except ImportError:
-        progress = False
-    if not progress or os.environ.get("RINGLAB_PROGRESS") == "off":
-        yield lambda loss, accuracy: None
-        return
-    with tqdm(total=epochs, initial=done, unit="epoch") as bar:
+    counts = itertools.count(done + 1)
+    with Progress("training", epochs, "epochs") as bar:
 
         def move(loss, accuracy):
-            bar.set_postfix_str(f"loss {loss:.3f}, {100 * accuracy:.1f} % right", refresh=False)
-            bar.update()
+            if progress:
+                bar.reach(next(counts), f"loss {loss:.3f}, {100 * accuracy:.1f} % right")
 
         yield move

@@ -173,3 +173,34 @@ def test_another_projects_tests_do_not_import_ringlab(tmp_path):
     check = "import sys\ndef test_it():\n    assert '_ringlab_pytest' in sys.modules and 'ringlab' not in sys.modules"
     (tmp_path / "test_other.py").write_text(check)
     assert pytest_in(tmp_path, "--nbval") == {"test_other": "PASSED"}
+
+
+@pytest.mark.slow
+def test_saved_progress_bars_are_ignored_and_nothing_else(tmp_path):
+    def shown(text):
+        return nbformat.v4.new_output("display_data", data={"text/plain": text})
+
+    def widget(text):
+        view = {"application/vnd.jupyter.widget-view+json": {"model_id": "1", "version_major": 2, "version_minor": 0}}
+        return nbformat.v4.new_output("display_data", data={"text/plain": text, **view})
+
+    one, two, three = (nbformat.v4.new_output("stream", name="stdout", text=f"{n}\n") for n in (1, 2, 3))
+    trainer = widget("  0%|          | 0/2 [00:00<?, ?epoch/s]")
+    earlier = [widget(" 50%|#####     | 1/2 [00:00<?, ?epoch/s]"), widget("a call: 7 events [00:00, ? events/s]")]
+    own_bar = "from tqdm.notebook import tqdm\ntqdm(total={}, unit='epoch').close()"
+    cells = [
+        ("import ringlab\nprint(1); print(2)", [one, shown(""), trainer, *earlier, two], "PASSED"),
+        ("print(1); print(2)", [one, shown(""), trainer, three], "FAILED"),
+        ("display({'text/plain': ''}, raw=True)", [shown(""), shown("")], "PASSED"),
+        (own_bar.format(2), [shown(""), trainer], "PASSED"),
+        (own_bar.format(3), [trainer], "FAILED"),
+        ("pass", [widget("IntSlider(value=3)")], "FAILED"),
+        ("display(2)", [shown(""), shown("1")], "FAILED"),
+    ]
+    notebook = notebook_of(*(source for source, _, _ in cells))
+    for cell, (_, outputs, _) in zip(notebook.cells, cells):
+        cell.execution_count, cell.outputs = 1, outputs
+    nbformat.write(notebook, tmp_path / "bars.ipynb")
+    command = [sys.executable, "-m", "pytest", "-v", "--color=no", "-p", "no:cacheprovider", "--nbval"]
+    said = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=300).stdout
+    assert re.findall(r"::Cell \d+ (PASSED|FAILED)", said) == [outcome for _, _, outcome in cells], said

@@ -619,10 +619,9 @@ def test_a_bar_comes_after_two_seconds_and_goes(monkeypatch):
         clock.now = 1.9
         shown.reach(20)
         assert not bars
-        assert not shown.shown
         clock.now = 2.1
         shown.reach(30)
-        assert shown.shown
+        assert bars
         clock.now = 3.0
         shown.reach(70)
     (bar,) = bars

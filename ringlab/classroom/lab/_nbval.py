@@ -10,7 +10,9 @@ import ast
 import functools
 import importlib.util
 import os
+import re
 import warnings
+from collections import Counter
 from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -34,6 +36,8 @@ NOT_COMPARED = (
     "application/vnd.jupyter.widget-view+json",
 )
 SANITIZER = Path(__file__).with_name("nbval_sanitize.cfg")
+# A progress bar leaves an empty output. In earlier releases, some left their widget, whose text is tqdm's first line.
+BAR = re.compile(r"|.*\[00:00(<\?)?, \?[\w ]+/s\]")
 
 
 def apply_rules(notebook: IPyNbFile, items: list[pytest.Item]) -> None:
@@ -42,11 +46,24 @@ def apply_rules(notebook: IPyNbFile, items: list[pytest.Item]) -> None:
     notebook.setup = functools.partial(_set_up, notebook.setup, notebook.config)
     for cell in notebook.nb.cells:
         print_answers(cell.get("outputs", []))
-    if _lacks_torch(notebook):
-        skip = pytest.mark.skip(reason=f"needs PyTorch: {machine.lab_command()} install torch")
-        for item in items:
-            if item.parent is notebook:
-                item.add_marker(skip)
+    lacks_torch = _lacks_torch(notebook)
+    for item in items:
+        if item.parent is notebook:
+            item.compare_outputs = functools.partial(_compare, item.compare_outputs)  # type: ignore[attr-defined]
+            if lacks_torch:
+                item.add_marker(pytest.mark.skip(reason=f"needs PyTorch: {machine.lab_command()} install torch"))
+
+
+def _compare(compare: Callable[..., bool], new: list[NotebookNode], saved: list[NotebookNode]) -> bool:
+    """Compare outputs, except for saved progress bars that this run did not show. A notebook's own bars count."""
+    missing = Counter(map(_text, saved)) - Counter(map(_text, new))
+    bars = {text for text in missing if text is not None and BAR.fullmatch(text)}
+    return compare([one for one in new if _text(one) not in bars], [one for one in saved if _text(one) not in bars])
+
+
+def _text(output: NotebookNode) -> str | None:
+    """The plain text of a displayed output, or None for printed text, results and errors."""
+    return output.data.get("text/plain") if output.output_type == "display_data" else None
 
 
 def _lacks_torch(notebook: IPyNbFile) -> bool:

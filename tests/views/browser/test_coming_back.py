@@ -4,6 +4,7 @@ import subprocess
 import sys
 
 import harness
+import nbformat
 import pytest
 from playwright.sync_api import expect
 from test_player_lab import code, open_notebook
@@ -265,3 +266,35 @@ def test_a_progress_bar_leaves_nothing_behind(page, server):
     asked.open_again()
     asked.output("2 finished")
     asked.has_no_error()
+
+
+BARS_AT_ONCE = """import os
+import numpy as np
+import ringlab as rl
+from ringlab.ranks import progress
+progress.PATIENCE = 0
+if "JPY_SESSION_NAME" in os.environ:
+    os.environ.pop("RINGLAB_PROGRESS", None)"""
+WITH_BARS = [
+    "print('before')\nrl.training.train(ranks=2, epochs=2)\nprint('after')",
+    "rl.training.train(ranks=2, epochs=1, on_failure='reform').steps",
+    "print('before', end=' ')\nprint(rl.cost.bytes_per_rank('ring', np.arange(2, 5), 12))",
+    "rl.numerics.measure_drift(data=np.arange(32.0).reshape(4, 8)).n",
+    "rl.show_drift(np.arange(32.0).reshape(4, 8), view='rounding')",
+    # the trainer's bar as earlier releases drew it
+    "if 'RINGLAB_PROGRESS' not in os.environ:\n    from tqdm.auto import trange\n    list(trange(2, unit='epoch'))",
+]
+
+
+def test_a_notebook_that_was_saved_with_progress_bars_passes_nbval(page, server):
+    page.set_viewport_size({"width": 1280, "height": 2000})  # JupyterLab draws only the cells in view
+    asked = Asked(page, server, "bars.ipynb", BARS_AT_ONCE, *WITH_BARS, "print(6 * 7, 'at the end')")
+    asked.run_all()
+    (file,) = server.folder.rglob(asked.name)
+    asked.output("42 at the end")
+    asked.save("42 at the end")
+    for cell in nbformat.read(file, 4).cells[1:-1]:
+        texts = [output.data["text/plain"] for output in cell.outputs if output.output_type == "display_data"]
+        assert "" in texts or "epoch/s" in texts[0], cell
+    nbval = [sys.executable, "-m", "pytest", "--nbval", "-q", "-p", "no:cacheprovider", file.name]
+    subprocess.run(nbval, cwd=file.parent, check=True)
