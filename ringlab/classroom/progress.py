@@ -37,6 +37,7 @@ class Asked(NamedTuple):
 
     choices: per question the labels to choose from, () where any number will do, or the source does not say them.
     optional: the exercises that a lesson is finished without.  functions: per exercise, what the learner writes.
+    computed: the ids of the questions whose text or choices are known only when their cell runs.
     """
 
     lesson: str
@@ -47,6 +48,7 @@ class Asked(NamedTuple):
     ids: tuple = ()
     optional: tuple = ()
     functions: tuple = ()
+    computed: tuple = ()
 
     @property
     def keys(self):
@@ -79,18 +81,24 @@ def asked_in(path):
     cells = [cell for cell in cells if "demo" not in cell.get("metadata", {}).get("tags", ())]
     prose, code = (["".join(cell["source"]) for cell in cells if cell["cell_type"] == kind] for kind in KINDS)
     title = next((line[2:].strip() for text in prose for line in text.split("\n") if line[:2] == "# "), "")
-    questions, choices, ids, exercises, short, lists = [], [], [], [], {}, {}
+    questions, choices, ids, exercises, short, assigned = [], [], [], [], {}, {}
     tags = [cell.get("metadata", {}).get("tags", ()) for cell in cells if cell["cell_type"] == "code"]
     nodes = [(node, "optional" in tagged) for text, tagged in zip(code, tags) for node in nodes_in(text)]
     defined = {node.name for node, _ in nodes if isinstance(node, (ast.FunctionDef, ast.ClassDef))}
-    optional, functions = [], []
+    optional, functions, computed = [], [], []
     for node, is_optional in nodes:
         match node:
-            case ast.Call(ast.Attribute(ast.Name("rl"), "predict"), [ast.Constant(str(question)), *rest], named):
-                questions.append(" ".join(question.split()))
-                keywords = {word.arg: word.value for word in named}
-                choices.append(_labels(rest, keywords, lists))
-                ids.append(question_id(questions[-1], {"id": getattr(keywords.get("id"), "value", None)}))
+            case ast.Call(ast.Attribute(ast.Name("rl" | "ringlab"), "predict") | ast.Name("predict"), args, named):
+                arguments = dict(zip(("question", "choices"), args)) | {word.arg: word.value for word in named}
+                known = {name: _literal(value, assigned) for name, value in arguments.items()}
+                if isinstance(known.get("id"), str) or isinstance(known.get("question"), str):
+                    source = re.sub(r"""^f(['"])(.*)\1$""", r"\2", ast.unparse(arguments.get("question", node)))
+                    questions.append(" ".join(str(known.get("question") or source).split()))
+                    lists = {name: value for name, value in known.items() if isinstance(value, (list, tuple))}
+                    labels = orders(lists["order"]) if "order" in lists else lists.get("choices", ())
+                    choices.append(tuple(map(str, labels)))
+                    ids.append(question_id(questions[-1], known))
+                    computed += ids[-1:] * (None in known.values())
             case ast.Call(
                 ast.Attribute(ast.Name("rl"), "check"),
                 [ast.Name(name) | ast.Tuple([ast.Name(name), *_]) | ast.Call(_, [ast.Name(name), *_]), *_],
@@ -98,29 +106,26 @@ def asked_in(path):
                 exercises.append(name)
             case ast.Call(ast.Attribute(ast.Attribute(ast.Attribute(ast.Name("rl"), "exercises"), name), "check")):
                 exercises.append(exercise_id(name, ", ".join(map(ast.unparse, node.args))))
-            case ast.Assign([ast.Name(name)], ast.List() as values):
-                lists[name] = values
             case ast.Assign([ast.Name(name)], ast.Attribute(ast.Attribute(ast.Name("rl"), "exercises"), exercise)):
                 short[name] = exercise
+            case ast.Assign([ast.Name(name)], value):
+                assigned[name] = value
             case ast.Call(ast.Attribute(ast.Name(name), "check")) if name in short:
                 exercises.append(short[name])
         if len(functions) < len(exercises):
             names = (part.id for part in ast.walk(node) if isinstance(part, ast.Name) and part.id in defined)
             functions.append(", ".join(names) or exercises[-1])
             optional += exercises[-1:] * is_optional
-    return Asked(Path(path).stem, title, *map(tuple, (questions, exercises, choices, ids, optional, functions)))
+    columns: tuple[list, ...] = questions, exercises, choices, ids, optional, functions, computed
+    return Asked(Path(path).stem, title, *map(tuple, columns))
 
 
-def _labels(arguments, named, lists):
-    """The choices of a question as they are shown, read from its source; `lists` has those that have a name there."""
-    given = named.get("order", arguments[0] if arguments else None)
-    if isinstance(given, ast.Name):
-        given = lists.get(given.id)
+def _literal(node: ast.expr, assigned: dict[str, ast.expr]) -> object:
+    """The value of a literal, or of a name that was last assigned one. Anything else gives None."""
     try:
-        choices = ast.literal_eval(given)
-        return orders(choices) if "order" in named else tuple(map(str, choices))
+        return ast.literal_eval(assigned.get(node.id, node) if isinstance(node, ast.Name) else node)
     except (TypeError, ValueError):
-        return ()
+        return None
 
 
 def progress(*, electives=True):

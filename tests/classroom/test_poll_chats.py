@@ -34,8 +34,8 @@ REACTIONS = [
 REPLIES = ["Replying to", "Antworten auf", "Répondre à", "Respondiendo a", "Antwoord verzenden naar", "正在回复"]
 
 
-def counted(folder, text):
-    (folder / "chat.txt").write_bytes(text.encode())
+def counted(folder, text, name="chat.txt"):
+    (folder / name).write_bytes(text.encode())
     return Counter(gathering.gather(folder, LESSONS).guesses)
 
 
@@ -82,3 +82,38 @@ def test_a_chat_that_was_saved_twice_counts_once(tmp_path):
     chat = "".join(FORMATS["Zoom"].format(m=1, name=name, text="03-1B", to="Everyone") for name in NAMES)
     (tmp_path / "again.txt").write_text(chat, encoding="utf-8")
     assert counted(tmp_path, chat) == {("First?", "B"): len(NAMES)}
+
+
+@pytest.mark.parametrize(
+    "start",
+    [
+        "12/17/2026 10:05:{:02}\t",
+        "2026-12-17 10:05:{:02} +01:00,",
+        "12/17/26 10:05:{:02}\t12/17/26 10:06:00\t",
+        "[10:{:02}] ",
+        "9:{:02} AM - ",
+        "10:{:02} Anonymous: ",
+        "0:05:{:02}.120,0:06:00.120\n",
+    ],
+)
+@pytest.mark.parametrize(
+    "vote",
+    [
+        "03-1{}",
+        "03-1: {}",
+        "03-1{} because: why not",
+        "Answer: 03-1{}",
+        "Code for a class poll: 03-1{}",
+        "You said 6. code for a class poll: 03-1{}",
+    ],
+)
+def test_with_times_but_no_names_every_vote_counts(tmp_path, start, vote):
+    lines = [start.format(second) + vote.format(letter) for second, letter in enumerate("ABBCBB")]
+    assert counted(tmp_path, "\n".join(lines)) == {("First?", "A"): 1, ("First?", "B"): 4, ("First?", "C"): 1}
+
+
+@pytest.mark.parametrize("name", ["abc-defg-hij (2026-12-17 10_05 GMT+1).sbv", "CHAT.SBV"])
+def test_meets_own_file_is_read(tmp_path, name):
+    votes = [("Ada", "03-1A"), ("Kim Poll", "03-1A"), ("Kim Poll", "Code for a class poll: 03-1B")]
+    chat = "".join(FORMATS["Meet"].format(m=1, name=sender, text=text) for sender, text in votes)
+    assert counted(tmp_path, "\ufeff" + chat, name) == {("First?", "A"): 1, ("First?", "B"): 1}

@@ -57,3 +57,28 @@ def test_every_question_of_the_course_shows_a_code_that_the_poll_reads(monkeypat
             question.guess = said = choices[-1] if choices else "2.5"
             (code,) = codes.found_in(question.still().replace("<", " <"))
             assert codes.read_code(code, lessons) == (text, said)
+
+
+TEXTS = {'f"Rounds on {P} ranks?"': "Rounds on {P} ranks?", "TEXT": "Rounds?", "TEXT + str(P)": "TEXT + str(P)"}
+CHOICES = ["[7, 14]", "PAIR", "[P - 1, 2 * (P - 1)]", "list(range(7, 15, 7))"]
+CALLS = [
+    'rl.predict({}, {}, id="22-1")',
+    'rl.predict({}, choices={}, id="22-1")',
+    "ringlab.predict(id=ID, question={}, choices={})",
+    'predict({}, {}, id="22-1")',
+]
+
+
+@pytest.mark.parametrize(("text", "choices", "call"), list(itertools.product(TEXTS, CHOICES, CALLS)))
+def test_votes_count_however_a_teachers_question_is_written(tmp_path, monkeypatch, text, choices, call):
+    monkeypatch.setenv("RINGLAB_LESSONS", str(tmp_path))
+    setup = 'P = 8\nTEXT = "Rounds?"\nPAIR = (7, 14)\nID = "22-1"'
+    cells = [{"cell_type": "code", "source": source} for source in (setup, call.format(text, choices))]
+    (tmp_path / "homework.ipynb").write_text(json.dumps({"cells": cells}), encoding="utf-8")
+    lessons = command._with_own_questions([ORIGINAL])
+    shown = command.look(Namespace(folder=None, codes=["22-1B", "22-1b", "22-1A"], question=None), lessons)
+    assert [(bar.letter or bar.label, bar.votes) for bar in shown.bars] == [("A", 1), ("B", 2)]
+    assert (shown.question, shown.left_out) == (TEXTS[text], [])
+    seen = progress.Asked("homework", "", (eval(text, {"P": 8, "TEXT": "Rounds?"}),), (), (("7", "14"),), ("22-1",))
+    shown = poll(tmp_path, lessons, [seen] * 3)
+    assert (shown.bars[-1].label, shown.bars[-1].votes, shown.summary) == ("14", 3, "3 guesses, 3 in the class")

@@ -55,6 +55,7 @@ def test_the_cells_are_read_and_not_run(tmp_path):
             ("How many bytes?",),
             (),
             ("my_ring", "star", "deadlock"),
+            (),
         ),
     ]
 

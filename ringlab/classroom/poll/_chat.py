@@ -3,12 +3,14 @@
 import re
 from collections.abc import Iterator
 
-from .codes import found_in
+from .codes import LIKE_ONE, found_in
 
 # Zoom, BigBlueButton and most others begin a message with its time. Google Meet gives a span, on a line of its own.
 TIME = r"\[?(?:[\d./-]{6,10},? )?\d\d?:\d\d(?::\d\d)?(?:\.\d+,[\d:.]+\n|[^\S\n]?[AP]M)?\]?"
 MESSAGE_START = re.compile(rf"^(?={TIME})", re.MULTILINE)
-SENDER = re.compile(rf"{TIME}(?:(?<=\n)|[ \t-]{{1,9}})(?:From ([^:\n]{{1,99}}?) [Tt]o [^:\n]+|([^:\n]{{1,99}})):")
+NAME = r"(?:From ([^:\n]{1,99}?) [Tt]o [^:\n]+|([^:\n]{1,99})):(?!\d\d(?![-\w]))"  # not the colon of a second time
+SENDER = re.compile(rf"{TIME}(?:(?<=\n)|[ \t-]{{1,9}}){NAME}")
+NO_NAME = re.compile(r"(?i)^((.*class )?poll|(my )?(answer|code|guess|vote)|anonymous)$")  # words that precede a code
 QUOTING = (
     r"Reacted to|Replying to|Removed an? \S{1,20} reaction from|Hat auf|Antworten auf|A réagi à|Répondre à"
     r"|Se ha reaccionado a|Respondiendo a|Heeft gereageerd op|Antwoord verzenden naar|回应|正在回复"
@@ -27,8 +29,9 @@ def codes_by_sender(text: str) -> Iterator[tuple[str, str]]:
     text = "\n".join(text.replace("\xa0", " ").splitlines())
     for message in MESSAGE_START.split(text):
         sender = ""
-        if header := SENDER.match(message):
-            sender = (header[1] or header[2]).strip()
+        header, first = SENDER.match(message), LIKE_ONE.search(message)
+        if header and first and header.end() <= first.start():
+            sender = NO_NAME.sub("", (header[1] or header[2]).strip())
         for line in QUOTE.sub(" ", message).split("\n"):
             for code in found_in(line):
                 yield sender, code

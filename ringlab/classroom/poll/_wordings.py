@@ -19,7 +19,8 @@ def unify(lessons: Sequence[Asked], votes: Votes) -> tuple[list[Asked], dict[str
         if shown.text in warnings:  # another id has this text, by which the poll tells questions apart
             shown = Question(key, f"{shown.text} ({key})", shown.choices)
         chosen[key] = shown
-        warnings[shown.text] = _warning(shown, wordings, votes.get(key, ()))
+        computed = any(key in asked.computed for asked in lessons)  # what students saw then differs from the source
+        warnings[shown.text] = _warning(shown, wordings, () if computed else votes.get(key, ()))
     unified = []
     for asked in lessons:
         texts = tuple(chosen[key].text for key in asked.keys)

@@ -81,6 +81,8 @@ def read_code(code, lessons):
         if labels or number_in(found[4]) is None:
             raise BadInput(f"{code}: that question has letters" if labels else f"{code}: {found[4]} is not a number")
         return Guess(question, str(number_in(found[4])))
+    if not labels and any(f"{number}-{int(found[2])}" in one.computed for one in lessons):
+        return Guess(question, found[3].upper())
     letter = LETTERS.index(found[3].upper())
     if letter >= len(labels):
         raise BadInput(f"{code}: that question has no choice {LETTERS[letter]}")

@@ -18,7 +18,7 @@ EVERY = 2  # seconds between two looks
 
 
 def add_arguments(parser):
-    parser.epilog = "Learners join with rl.join_class(FOLDER). Codes are also read from any .txt file in that folder."
+    parser.epilog = "Learners join with rl.join_class(FOLDER). Codes are also read from its .txt and .sbv files."
     parser.add_argument("folder", nargs="?", help="the shared class folder")
     parser.add_argument("--question", metavar="03-2", help="lesson and question (default: the one being answered)")
     parser.add_argument("--codes", nargs="+", default=[], metavar="CODE", help="predictions as codes: 03-2B 03-2A")
@@ -58,7 +58,7 @@ def _with_own_questions(lessons: list[progress.Asked]) -> list[progress.Asked]:
             asked = progress.asked_in(path)
             if new := [row for row in zip(asked.keys, asked.questions, asked.choices) if row[0] not in known]:
                 ids, questions, choices = zip(*new)
-                lessons.append(progress.Asked(asked.lesson, asked.title, questions, (), choices, ids))
+                lessons.append(asked._replace(questions=questions, exercises=(), choices=choices, ids=ids))
     return lessons
 
 

@@ -122,7 +122,7 @@ class _Ballot:
     def left_out(self) -> list[tuple[str, str]]:
         notes = []
         for key, count in self.unknown.most_common():
-            remedy = f"the poll does not know this question; copy the notebook that asks it into {copies_folder()}"
+            remedy = f"the poll finds no question with this literal id; copy its notebook into {copies_folder()}"
             notes.append((f"{plural(count, 'vote')} on {' '.join(harmless(key, 60).split())}", remedy))
         if self.replaced:
             notes.append((plural(self.replaced, "code"), "only each sender's last code for a question counts"))
@@ -130,7 +130,7 @@ class _Ballot:
 
 
 def _is_text(name):
-    return name.lower().endswith(".txt")
+    return name.lower().endswith((".txt", ".sbv"))  # Google Meet saves its chat as subtitles
 
 
 def _is_seat(name):
@@ -214,7 +214,7 @@ def in_bins(votes):
     """Votes for numbers, in order; where many are different, those from 1 to 3, 3 to 10, 10 to 30 ... together."""
     numbers = {text: number_in(text) for text in votes}
     if None in numbers.values():
-        return dict(votes)
+        return dict(sorted(votes.items()))
     in_order = sorted(votes, key=lambda text: numbers[text])
     if len(votes) <= BINS:
         return {text: votes[text] for text in in_order}
