@@ -11,7 +11,7 @@ from pathlib import Path
 
 from ...verdicts.atomic_write import atomic_write
 from ..lab import copies
-from . import submission
+from . import statements, submission
 
 RECORD = Path(__file__).with_name("shipped.json")
 GRADING_TAGS = frozenset({"demo", "exercise", "optional"})
@@ -34,6 +34,13 @@ def digest(notebook: submission.Notebook) -> str:
 def recorded() -> dict[str, str]:
     """Return the name of each shipped lesson, by its digest."""
     return dict(json.loads(RECORD.read_text(encoding="utf-8")))
+
+
+def is_example(statement: statements.Statement) -> bool:
+    """Whether a statement is unchanged from a released lesson, and is not the stub of one of its exercises."""
+    released = json.loads(RECORD.with_name("released.json").read_bytes())
+    homes = [lesson["exercises"] for lesson in released if statement.fingerprint in lesson["fingerprints"].split()]
+    return bool(homes) and all(statement.binds.isdisjoint(answers) for home in homes for _, answers, *_ in home)
 
 
 def present() -> dict[str, str]:

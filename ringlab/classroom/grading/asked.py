@@ -377,5 +377,5 @@ class _Master:
                 reason = "tests no exercise (a function that is a stub, or in a cell tagged `exercise`)"
             else:
                 reason = "uses an answer, but is not a test" if one.uses & names else ""
-            if reason:
+            if reason and (one in self._checks or not _shipped.is_example(one)):
                 yield f"cell {one.cell}: `{ast.unparse(one.node).splitlines()[0][:60]}` {reason}"

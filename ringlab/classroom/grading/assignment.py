@@ -16,6 +16,12 @@ SEVERAL = "to grade several notebooks, copy them all into one folder, and give t
 TOUR_NOT_SET = "beside other lessons, the tour counts only with --lesson tour"
 
 
+def labels(keys: Collection[Key]) -> dict[Key, str]:
+    """Return the name of each exercise, with its lesson if another has the same name: "homework/my_ring"."""
+    names = [name for _, name in keys]
+    return {key: "/".join(key) if names.count(key[1]) > 1 else key[1] for key in keys}
+
+
 @dataclass(frozen=True)
 class Assignment:
     """The teacher's choice. By default, the required exercises of whichever lessons were handed in."""
@@ -71,20 +77,20 @@ def choose_lessons(words: Sequence[str], masters: Path) -> list[str]:
     return list(chosen)
 
 
-def choose_exercises(words: Sequence[str], lessons: Sequence[Lesson]) -> dict[Exercise, float]:
+def choose_exercises(words: Sequence[str], known: Sequence[Lesson], assigned: list[str]) -> dict[Exercise, float]:
     """Resolve the values of ``--exercise``: the name of an exercise or of its function, and perhaps ``=POINTS``."""
-    available = [exercise for lesson in lessons for exercise in lesson.exercises]
-    chosen = {}
+    available = [exercise for one in known if one.name in assigned or not assigned for exercise in one.exercises]
+    chosen: dict[Exercise, float] = {}
     for word in words:
         name, weighted, weight = (part.strip() for part in word.partition("="))
         found = [one for one in available if one.name == name] or [one for one in available if name in one.answers]
         if not found:
             raise BadInput(f"there is no exercise {name!r}", f"choose from {', '.join(one.name for one in available)}")
-        if len(found) > 1:
+        if len(found) > 1 and not (assigned and all(one.name == name for one in found)):
             raise BadInput(f"{name!r} is in {' and '.join(one.lesson for one in found)}", "choose one with --lesson")
         try:
             points = float(weight.replace(",", ".")) if weighted else 1.0
         except ValueError:
             raise BadInput(f"--exercise {word}: {weight!r} is not a number", f"write --exercise {name}=2") from None
-        chosen[found[0]] = given.number(f"--exercise {name}", points, "points", above=0, most=10**6)
+        chosen |= dict.fromkeys(found, given.number(f"--exercise {name}", points, "points", above=0, most=10**6))
     return chosen

@@ -13,7 +13,7 @@ from ...verdicts import BadInput, given, machine
 from ...verdicts.wording import listed, plural
 from ..lab import copies
 from . import asked, batch, checks, editions, files, gradebook, identity, lockdown, spreadsheet, tables
-from .assignment import SEVERAL, Assignment, choose_exercises, choose_lessons
+from .assignment import SEVERAL, Assignment, choose_exercises, choose_lessons, labels
 from .decisions import Decision, Decisions, lasting_names
 from .gradebook import Grade, Lateness
 from .marks import Mark
@@ -44,7 +44,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--roster", metavar="FILE", help="the Canvas gradebook or Moodle grading worksheet to fill in")
     add("--assignment", metavar="NAME", help='the column in the Canvas gradebook, as "Rings (1234)"')
     add("--groups", metavar="FILE", help="for group work in Canvas: the group set's CSV export")
-    add("--decisions", metavar="FILE", help="your overrides, applied on every run; open cases are appended to it")
+    add("--decisions", metavar="FILE", help="your points, and days late (0 waives the penalty); open cases are added")
     add("--csv", metavar="FILE", help="write a row per file and exercise: points, verdict and the failing line")
     add("--moodle", metavar="FILE", help="write the Moodle worksheet here, and leave --roster unchanged")
     add("--canvas", metavar="FILE", help="write the Canvas gradebook here, and leave --roster unchanged")
@@ -119,6 +119,7 @@ class _Job:
         counted = [one for one in reversed(every) if self.assignment.counts(one)]
         names = {one.name: one.name for one in every} | {one.answers[0]: one.name for one in counted}
         names |= {one.name: one.name for one in counted}  # my_ring is an exercise of 03, and the function of one in 17
+        names |= {f"{one.lesson}/{one.name}": f"{one.lesson}/{one.name}" for one in every}
         self.decided = self.decisions.by_student({*self.handed_in, *(self.roster.rows if self.roster else ())}, names)
         for student, decision in self.decided.items():
             if decision.points:
@@ -129,15 +130,17 @@ class _Job:
             self._check_decisions(self.assignment.points(self.known, ()))
 
     def _check_decisions(self, points: Mapping[tuple[str, str], float]) -> None:
-        """Refuse more than full marks, which usually means that points were given on the scale of the LMS."""
-        most = {name: weight for (_, name), weight in points.items()} | {"": sum(points.values())}
+        """Refuse points that are ambiguous, or above full marks, which usually means on the scale of the LMS."""
         for student, decision in self.decided.items():
             for name, value in decision.points.items():
-                if points and value > most.get(name, value) + 1e-9:
-                    raise BadInput(
-                        f"{self.options.decisions} gives {student.name} {value:g} points for {name or 'the total'}",
-                        f"it is worth {most[name]:g} before scaling",
-                    )
+                row = f"{self.options.decisions} gives {student.name} {value:g} points for {name or 'the total'}"
+                keys = [key for key in points if name in ("", key[1], "/".join(key))]
+                if name and len(keys) > 1:
+                    raise BadInput(f"{row}, which is in several lessons", f"write {' or '.join(map('/'.join, keys))}")
+                if name and keys and decision.points.get(keys[0][1], value) != value:
+                    raise BadInput(f"{row}, and other points for {keys[0][1]}", "delete one of the rows")
+                if keys and value > (most := sum(points[key] for key in keys)) + 1e-9:
+                    raise BadInput(row, f"it is worth {most:g} before scaling")
 
     def judge(self) -> dict[str, Sequence[Mark]]:
         from tqdm.auto import tqdm
@@ -177,7 +180,7 @@ class _Job:
         full = sum(points.values())
         lines = [*tables.summary(grades, self.owners, full), *self.decisions.notes, *self._warnings(grades, points)]
         if points:
-            counted = ", ".join(f"{name} ({weight:g})" for (_, name), weight in points.items())
+            counted = ", ".join(f"{label} ({points[key]:g})" for key, label in labels(points).items())
             lines.append(f"Exercises and points: {counted}. Extra inputs from --seed {self.seed}.")
         if len({lesson for lesson, _ in points}) > 1 and not self.assignment.lessons:
             lines.append("Every lesson that anyone handed in counts. To choose, add --lesson 03, for example.")
@@ -209,17 +212,18 @@ class _Job:
             if all(name != home for home, _ in points):
                 yield f"{name} adds no points: none of its exercises is required or chosen."
         for grade in grades:
-            counted = {"", *(entry.mark.exercise for entry in grade.entries)}
+            counted = {"", *grade.labels.values(), *map("/".join, grade.labels)}
             for name in sorted(self.decided.get(grade.student, Decision()).points.keys() - counted):
                 yield f"{self.options.decisions}: {name} is not assigned; ignored for {grade.student.name}."
         marks = [entry.mark for grade in grades for entry in grade.entries if entry.points is not None]
+        marks = [mark for mark in marks if mark.verdict not in gradebook.BLANK]
         for lesson in (one for one in self.known if any(name == one.name for name, _ in points)):
             if self.options.masters or not all(map(checks.is_builtin, lesson.exercises)):
                 yield from (f"Not used for grading: {lesson.name}, {text}." for text in lesson.unused)
-                for name in (name for home, name in points if home == lesson.name):
-                    tried = [one.share for one in marks if one.exercise == name and one.verdict not in gradebook.BLANK]
-                    if len(tried) >= MIN_ATTEMPTS and max(tried) < 1:
-                        yield f"Nobody passed {name}. Grade your own solution to check its tests."
+                for key, label in labels(points).items():
+                    tried = [one.share for one in marks if (one.lesson, one.exercise) == key]
+                    if key[0] == lesson.name and len(tried) >= MIN_ATTEMPTS and max(tried) < 1:
+                        yield f"Nobody passed {label}. Grade your own solution to check its tests."
 
     def _open_cases(self, grades: Sequence[Grade]) -> list[dict[str, str]]:
         names = lasting_names(self.owners)
@@ -263,7 +267,7 @@ def _assignment(options: argparse.Namespace, masters: Path, known: Sequence[aske
                 f"the master {lesson.name} is not valid Python in {lesson.errors[0]}",
                 "correct that cell, or tag it `demo` if it is not part of an exercise",
             )
-    chosen = choose_exercises(options.exercise or (), [one for one in known if one.name in lessons or not lessons])
+    chosen = choose_exercises(options.exercise or (), known, lessons)
     lessons = list(dict.fromkeys(exercise.lesson for exercise in chosen)) or lessons
     weights = {exercise.name: weight for exercise, weight in chosen.items()}
     assignment = Assignment(lessons, weights, options.optional, options.allow or ())

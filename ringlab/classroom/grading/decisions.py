@@ -22,7 +22,7 @@ COLUMNS = ["learner", "id", "exercise", "points", "days late", "file", "comment"
 class Decision:
     """What the teacher decided for one student."""
 
-    points: dict[str, float] = field(default_factory=dict)  # by exercise; "" is the whole assignment
+    points: dict[str, float] = field(default_factory=dict)  # by "exercise" or "lesson/exercise"; "" is the total
     days_late: int | None = None
     comments: list[str] = field(default_factory=list)
 

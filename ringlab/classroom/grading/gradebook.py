@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from ...verdicts.wording import plural
-from .assignment import Key
+from .assignment import Key, labels
 from .decisions import Decision
 from .files import File
 from .identity import Owner
@@ -42,8 +42,13 @@ class Grade:
     student: Student
     entries: list[Entry] = field(default_factory=list)
     share: float = 0.0  # of full marks
-    pending: dict[str, str] = field(default_factory=dict)  # exercise or "" -> why the teacher must decide
+    pending: dict[str, str] = field(default_factory=dict)  # label or "" -> why the teacher must decide
     remarks: list[str] = field(default_factory=list)  # for the student
+    labels: dict[Key, str] = field(default_factory=dict)
+
+    def label(self, mark: Mark) -> str:
+        """What summaries and decisions call a mark's exercise. It is "" for a mark about a whole file."""
+        return self.labels.get((mark.lesson, mark.exercise), mark.exercise)
 
     @property
     def feedback(self) -> str:
@@ -55,7 +60,7 @@ class Grade:
             if entry.points is not None and entry.mark.exercise:
                 text = WITHHELD if entry.mark.hidden else entry.mark.text
                 detail = "" if entry.mark.verdict in ("PASSED", "NOT_WRITTEN") else f" ({text})"
-                lines.append(f"{entry.mark.exercise}: {entry.mark.verdict.lower().replace('_', ' ')}{detail}")
+                lines.append(f"{self.label(entry.mark)}: {entry.mark.verdict.lower().replace('_', ' ')}{detail}")
         return "; ".join(lines + self.remarks)
 
 
@@ -91,11 +96,12 @@ def grade(
             result.entries.append(Entry(file.label, mark, late))
             if mark.exercise:
                 attempts.setdefault((mark.lesson, mark.exercise), []).append(result.entries[-1])
+    result.labels = labels(attempts)
     earned = possible = 0.0
     settled = True  # whether nothing in an unread file could raise the grade
     begun = {lesson for (lesson, _), entries in attempts.items() for one in entries if one.mark.verdict not in BLANK}
     for key, entries in attempts.items():
-        decided = decision.points.get(key[1])
+        decided = decision.points.get("/".join(key), decision.points.get(result.labels[key]))
         # An untouched new copy beside the old one does not make its exercises due.
         if key in excused and decided is None and all(one.mark.verdict == "NOT_WRITTEN" for one in entries):
             result.remarks.append(excused[key])
@@ -111,7 +117,7 @@ def grade(
             earned += best.points or 0.0
             settled &= best.mark.verdict in ("PASSED", "DECIDED")
         else:
-            result.remarks.append(f"{key[1]}: not handed in")
+            result.remarks.append(f"{result.labels[key]}: not handed in")
             settled = False
     result.share = earned / possible if possible else 0.0
     unread = [one for one in result.entries if not one.mark.exercise and one.mark.ungraded]
@@ -148,7 +154,7 @@ def _settle(result: Grade, entries: list[Entry], weight: float, percent: float, 
         text, note = f"{decided:g} of {weight:g}, set by the teacher", f"the grader said {mark.verdict}"
         best.mark = Mark(mark.exercise, mark.lesson, decided / weight, "DECIDED", text, note=note)
     elif mark.ungraded or mark.disputed:
-        result.pending[mark.exercise] = f"{mark.verdict}: {mark.text}" + (f", but {mark.note}" if mark.note else "")
+        result.pending[result.label(mark)] = f"{mark.verdict}: {mark.text}" + (mark.note and f", but {mark.note}")
     best.of = weight
     best.points = None if best.mark.ungraded else best.mark.share * weight * kept(best)
     if kept(best) < 1:

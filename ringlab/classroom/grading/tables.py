@@ -62,7 +62,7 @@ def write_all(
             rows.append(
                 (grade.student.name, entry.file, mark.lesson, mark.exercise, _number(entry.points), _number(entry.of))
                 + (mark.verdict, mark.text, mark.line, entry.late.days, seed, grade.student.id, total)
-                + (grade.pending.get(mark.exercise, ""), "; ".join(filter(None, note)), VERSION)
+                + (grade.pending.get(grade.label(mark), ""), "; ".join(filter(None, note)), VERSION)
             )
     spreadsheet.write(path, rows)
 
@@ -99,7 +99,7 @@ def summary(grades: Sequence[Grade], owners: Mapping[File, Owner], full: float) 
         for entry in grade.entries:
             mark = entry.mark
             if mark.verdict != "PASSED" or mark.note:
-                subject = mark.exercise or os.path.basename(entry.file) or "total"
+                subject = grade.label(mark) or os.path.basename(entry.file) or "total"
                 yield f"    {subject}: {mark.verdict}: {mark.text}" + (f" [{mark.note}]" if mark.note else "")
         yield from (f"    {remark}" for remark in grade.remarks if "" not in grade.pending)
     entries = [entry for grade in grades for entry in grade.entries if entry.mark.exercise and entry.file]
