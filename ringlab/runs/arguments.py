@@ -129,11 +129,11 @@ def check_inputs(inputs, ranks, size, virtual=False, dtype=None):
     unordered = isinstance(inputs, (str, bytes, Mapping, set, frozenset))
     if unordered or not hasattr(inputs, "__len__") or (isinstance(inputs, np.ndarray) and not inputs.ndim):
         raise BadInput(f"inputs is {with_article(type(inputs).__name__)}", "give a list with one array per rank")
+    if not len(inputs):
+        raise BadInput("inputs is empty", "give a list with one array per rank")
+    check_count(len(inputs), virtual, "len(inputs)")
     floats = dtype is not None and is_float(dtype_of(dtype))
     arrays = [check_array(x, rank, floats) for rank, x in enumerate(inputs)]
-    if not arrays:
-        raise BadInput("inputs is empty", "give a list with one array per rank")
-    check_count(len(arrays), virtual, "len(inputs)")
     arrays = promoted(inputs, arrays, floats)
     for rank, array in enumerate(arrays):
         for what, mine, first in (

@@ -32,6 +32,7 @@ SIZES = (10**6, 25 * 10**6, 10**8, 10**9)
 RANKS = (2, 8, 64, 512)
 FACTOR = 2.5  # what the lines below mark
 EXTREME = 1e18  # no axis or slider reaches beyond it, or below its inverse
+MOST_ROWS = 10**6  # of the tables; the slider's settings also grow with the square of its stops
 STEPS = 6  # points of a curve per factor 10
 PARTS = {"latency term": (PHASES["latency"], "solid"), "bandwidth term": (PHASES["transfer"], "dash")}
 
@@ -105,6 +106,8 @@ def curves(
     on_axis = ranks if against == "ranks" else nbytes
     ranks = _states("ranks", ranks, [point[0] for point in points] or RANKS)
     nbytes = _states("nbytes", nbytes, [point[1] for point in points] or SIZES)
+    if len(nbytes if against == "ranks" else ranks) * max(len(ranks), len(nbytes)) > MOST_ROWS:
+        raise BadInput("ranks and nbytes have too many values", "give a few of each: the curves are drawn between them")
     ranks = [given.whole("ranks", p, 1, given.MOST_RANKS) for p in ranks]
     for size in nbytes:
         cost.cost(algorithm, 2, size)
@@ -350,8 +353,8 @@ def _states(name, values, default):
     if values is None:
         return sorted(set(default))
     if hasattr(values, "__array__"):  # also a pandas column or a tensor
-        values = np.asarray(values).tolist()
-    values = list(values) if isinstance(values, (list, tuple, range)) else [values]
+        values = np.atleast_1d(values)[: MOST_ROWS + 1].tolist()
+    values = list(values[: MOST_ROWS + 1]) if isinstance(values, (list, tuple, range)) else [values]
     if not values:
         raise BadInput(f"{name} is empty", "give one number or more")
     return values

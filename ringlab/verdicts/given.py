@@ -21,6 +21,7 @@ MOST_RANKS = 2**20  # of closed forms, which add up level by level
 LARGEST = 1e30  # of any unit: beyond it a slip, and sums that overflow
 LONGEST = 10**6  # seconds of a timeout: who waits for ever is told nothing
 SMALL = 2**26  # bytes for which nobody needs to ask the system
+MOST_ITEMS = {"inputs": VIRTUAL_RANKS, "ranks": MOST_RANKS}  # longer lists are refused before they are read
 
 
 def whole(name, value, least=1, most=None, advice=None):
@@ -119,6 +120,8 @@ def several(name, values, what="values", least=1):
     if isinstance(values, (str, bytes, dict)) or not hasattr(values, "__iter__"):
         raise BadInput(f"{name}={shown(values)} is not a list", f"give a list of {what}")
     try:
+        if operator.length_hint(values) > MOST_ITEMS.get(name, math.inf):
+            raise BadInput(f"{name} has {operator.length_hint(values):,} {what}", f"give at most {MOST_ITEMS[name]:,}")
         found = list(by_values(values))
     except TypeError:  # an array without dimensions, a class
         raise BadInput(f"{name}={shown(values)} is not a list", f"give a list of {what}") from None
