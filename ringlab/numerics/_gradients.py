@@ -36,6 +36,7 @@ class Layer:
 
     def __init__(self, arrays: Sequence[Array], name: str = "") -> None:
         self.name, self.ranks, self.size = name, len(arrays), arrays[0].size
+        self.given: float = self.ranks  # also those that were not read; infinite if an iterator may have more
         self._arrays = [np.atleast_1d(array) for array in arrays]
         self._underflows: dict[str, Array] = {}
         self._overflows: dict[tuple[str, int, Add], int] = {}
@@ -121,7 +122,7 @@ class Gradients:
     def __init__(self, layers: Sequence[Layer], name: str = "") -> None:
         self.layers, self.name = layers, name
         self.measured: dict[Summation, Totals] = {}
-        self.ranks = min(layer.ranks for layer in layers)
+        self.ranks = self.most_ranks = min(layer.ranks for layer in layers)  # a figure may lower `most_ranks`
         self.size = sum(layer.size for layer in layers)
         self.used = sum(layer.used for layer in layers)
 

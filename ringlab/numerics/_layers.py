@@ -6,7 +6,7 @@ import contextlib
 import itertools
 import re
 import warnings
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sized
 from typing import Any
 
 import numpy as np
@@ -40,6 +40,9 @@ def read_layers(data: Any, most_ranks: int) -> dict[Any, Layer]:
     with Progress("Reading the gradients", len(named), "layers") as progress:
         for done, (name, rows) in enumerate(named.items(), 1):
             if layer := _layer(name, rows):
+                source = data[name] if isinstance(data, Mapping) else data
+                uncounted = np.inf if len(rows) == most_ranks else len(rows)
+                layer.given = len(source) if isinstance(source, Sized) else uncounted
                 layers[name] = layer
             progress.reach(done)
     if not layers:

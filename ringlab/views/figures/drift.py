@@ -13,7 +13,7 @@ from ...runs.result import Run
 from ...trace.trace import run_of
 from ...verdicts import BadInput, given
 from ...verdicts.door import door
-from ...wires.dtypes import SHORT_NAMES, dtype_of, short_name
+from ...wires.dtypes import SHORT_NAMES, dtype_of, format_of, is_float, short_name
 from ..palette import FAILED, colour_of
 from ..scenes.units import noun
 from ._titles import titled
@@ -133,7 +133,7 @@ def _bounds(name, ranks, first):
 def ulp_map(one, other=None, inputs=None, live=False):
     """Draw a map, by rank and element, of how many units in the last place (ulps) two results differ.
 
-    The text version is a table.
+    The steps are those of the runs' format, or of the finer one if they differ. The text version is a table.
 
     Parameters
     ----------
@@ -151,6 +151,11 @@ def ulp_map(one, other=None, inputs=None, live=False):
     if len(theirs) != one.ranks or theirs[0].shape != one.outputs[0].shape:
         raise BadInput("these two runs have different shapes", "compare runs of the same inputs")
     steps = np.array([ulp_distance(a, b).ravel() for a, b in zip(one.outputs, theirs)])
+    if is_float(theirs[0].dtype):  # results come back in the inputs' format, whose steps may be far smaller
+        used = [filter(is_float, (run.outputs[0].dtype, run.accumulate, run.wire_dtype)) for run in (one, other or one)]
+        _, form = max(min((format_of(dtype).digits, dtype.name) for dtype in dtypes) for dtypes in used)
+        short = ulp_distance(*rounded([one.outputs, theirs], form)).reshape(steps.shape)
+        steps = np.maximum(short, steps > 0)  # a mean can lie between two numbers of that format
     against = "rank 0" if other is None else other.algorithm
     words = f"{one.algorithm} against {against}: {_differ(steps)}"
     figure = Figure("\n".join([words, *_step_lines(steps)]), [_heat(steps)], _map_layout(words, steps))
@@ -243,7 +248,7 @@ def sum_tree(run, *elements, rank=None, inputs=None, title=None):
         The title of the figure. What follows a newline replaces the subtitle.
     """
     size, ranks = run_of(run, "a tree of sums").outputs[0].size, run.ranks
-    inputs = None if inputs is None else rounded(inputs, None, real=True)
+    inputs = None if inputs is None else rounded(given.several("inputs", inputs, "arrays"), None, real=True)
     if inputs is not None and (len(inputs) != ranks or inputs[0].size != size):
         raise BadInput("these inputs are not those of the run", f"give {ranks} arrays of {size} elements")
     if not size:

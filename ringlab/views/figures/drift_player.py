@@ -53,8 +53,8 @@ def show_drift(
     ----------
     data
         A list with one array, tensor or ``{layer: gradient}`` dict per rank; an array of shape (ranks, elements); or a
-        dict of such arrays or lists by name. P ranks use the first P entries, and None counts as zeros. The pictures
-        draw a sample of at most 2,048 elements. By default, random numbers.
+        dict of such arrays or lists by name. P ranks use the first P entries, and the figure says if there are more.
+        None counts as zeros. The pictures draw a sample of at most 2,048 elements. By default, random numbers.
     ranks
         The number of ranks to start with, from 2 to 64. By default 16, and 32 in the "order" view; or all ranks, if
         there are fewer or the data are a model's layers or have over 16,384 elements.
@@ -90,6 +90,8 @@ def show_drift(
     if data is not None:
         wholes = _data_sets(read_layers(data, MAX_RANKS), isinstance(data, Mapping), form)
     most = min([MAX_RANKS // pieces_of(function), *(whole.ranks for whole in wholes.values())])
+    for whole in wholes.values():
+        whole.most_ranks = most
     if ranks is None and any(whole.size > LARGE or len(whole.layers) > 1 for whole in wholes.values()):
         ranks = most
     advice = f"use 2 to {most}: each rank needs a row of data, and traces follow at most {MAX_RANKS} chunks"
@@ -289,6 +291,7 @@ class DriftPlayer(Animation):
             sums = {form: self._sums(function, ranks, name, form) for form in self._forms}
             chosen = sums[self._form]
             table.append([name, chosen.algorithm.name, *(one.typical() for one in sums.values()), chosen.with_inputs()])
+            notes.append(chosen.left_out().strip())
             out_of_range = chosen.counts.overflows or chosen.counts.underflows
             if name in self._wholes and function is self._ring and out_of_range:
                 notes.append(f"{name}, ring: in {self._form}, {chosen.counts}.")
@@ -297,4 +300,5 @@ class DriftPlayer(Animation):
             f"drift on {ranks} ranks ({self._traced(self._ring, ranks).source}): typical error over all elements. "
             "Only the last column includes the rounding of the inputs."
         )
+        notes = [note for note in dict.fromkeys(notes) if note]
         return "\n".join([head, *("  ".join(map(str.ljust, row, widths)).rstrip() for row in table), *notes])

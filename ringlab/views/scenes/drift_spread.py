@@ -44,10 +44,10 @@ def _scene(pair: tuple[Sums, Sums], panels: list[Histogram]) -> Scene:
     drawn = f"{PATHS} of {elements:,} are drawn; " if elements > PATHS else ""
     results = " ".join(f"Typical error in {sums.form}: {sums.typical()}." for sums in pair)
     source, trouble = first.algorithm.source, first.trouble() or pair[1].trouble()
+    footnote = first.footnote(with_inputs=False)
     return Scene(
         _title(first),
-        f"Each line is the rounding error of one element on its way round the ring ({drawn}{source})."
-        + first.footnote(),
+        f"Each line is the rounding error of one element on its way round the ring ({drawn}{source})." + footnote,
         f"Rounding errors of the sum on a ring of {ranks} ranks ({source}). {results} {trouble or ''}".strip()
         + first.note()
         + first.scope(),
@@ -56,7 +56,7 @@ def _scene(pair: tuple[Sums, Sums], panels: list[Histogram]) -> Scene:
         marks,
         steps,
         opens=ranks,
-        key="Each line is the rounding error of one element on its way round the ring." + first.footnote(),
+        key="Each line is the rounding error of one element on its way round the ring." + footnote,
     )
 
 

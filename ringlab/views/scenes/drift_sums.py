@@ -148,11 +148,21 @@ class Sums:
         """Whether the values are only some of the elements."""
         return bool(self._values.shape[1] < self.counts.sums)
 
+    def left_out(self) -> str:
+        """After a space, how many of a user's ranks are used and how to use all, unless all are."""
+        if not self._whole or (given := max(layer.given for layer in self._whole.layers)) == self.ranks:
+            return ""
+        count = f"{given:,}" if math.isfinite(given) else f"{self._whole.ranks} or more"
+        used = f" This uses the first {self.ranks} of your {count} ranks."
+        if given <= self._whole.most_ranks:
+            return f"{used} For all, pass ranks={given}."
+        return f'{used} For up to 1,024, call rl.numerics.measure_drift(data=..., dtypes=["{self.form}"]).'
+
     def note(self) -> str:
-        """For a user's data, sentences on its name, the sample and what is out of range, each after a space."""
+        """For a user's data, sentences on its ranks, name and sample and what is out of range, each after a space."""
         if not self._whole:
             return ""
-        note, counts = "", self.counts
+        note, counts = self.left_out(), self.counts
         if self._whole.name:
             note += f" Data: {self._whole.name}."
         if self.sampled:
@@ -161,18 +171,18 @@ class Sums:
             note += f" Over all elements of {self.ranks} ranks in {self.form}, {counts}."
         return note
 
-    def scope(self) -> str:
+    def scope(self, with_inputs: bool = True) -> str:
         """After a space, what the typical errors include and, for a user's data, the error with the inputs."""
         if not self._whole:
             return " Typical errors leave out the rounding of the inputs."
         scope = " Typical errors are over all elements, and leave out the rounding of the inputs."
-        if not self.overflowed:
+        if with_inputs and not self.overflowed:
             scope += f" Including it, the {self.algorithm.name}'s error is {self.with_inputs()}."
         return scope
 
-    def footnote(self) -> str:
+    def footnote(self, with_inputs: bool = True) -> str:
         """What a figure with typical errors says about a user's data."""
-        return self.note() + self.scope() if self._whole else ""
+        return self.note() + self.scope(with_inputs) if self._whole else ""
 
     @property
     def overflowed(self) -> float:
