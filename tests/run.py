@@ -91,6 +91,9 @@ NIGHT = [
     Part("colab-all", ["tests/platforms/colab.py", "all"], linux_only=True),
     Part("macos-all", ["tests/platforms/macos.py", "lessons"], linux_only=True),
     Part("wine-lessons", ["tests/platforms/wine.py", "lessons", "00", "05"], linux_only=True),
+    Part("hub", ["tests/platforms/hub.py"], linux_only=True),
+    Part("conda", ["tests/platforms/conda.py"], linux_only=True),
+    Part("slurm", ["tests/platforms/slurm.py"], linux_only=True),
     Part("night", [*PYTEST, "-m", "night", "-o", "faulthandler_timeout=7200"]),
 ]
 PARTS = {part.name: part for part in [*QUICK, *NIGHT]}
