@@ -14,7 +14,7 @@ source .venv/bin/activate
 ringlab run --wire mpi --ranks "$SLURM_NTASKS" --json ring-trace.json
 
 # alpha and beta between two nodes: one rank on each
-scontrol show hostnames "$SLURM_JOB_NODELIST" | sed 's/$/ slots=1/' > "hosts-$SLURM_JOB_ID"
+scontrol show hostnames "$SLURM_JOB_NODELIST" > "hosts-$SLURM_JOB_ID"
 ringlab fit --wire mpi --hosts "hosts-$SLURM_JOB_ID" --ranks 2
 
 ringlab bench --wires mpi --ranks "$SLURM_NTASKS" --sizes 64KiB,1MiB,16MiB --against none

@@ -78,7 +78,7 @@ class Measured(Network):
     def __repr__(self):
         low, high = self.intervals["alpha"]
         lines = [
-            f"measured here: wire {self.wire}, {self.ranks} ranks on {self.cores:g} cores",
+            self.source or f"measured here: wire {self.wire}, {self.ranks} ranks on {self.cores:g} cores",
             f"alpha   {_us(self.alpha)} us per message ({_us(low)} to {_us(high)})",
         ]
         for name, what in (("beta", "each way"), ("gamma", "added")):
@@ -105,6 +105,7 @@ class Measured(Network):
     def to_dict(self):
         """Plain data, for JSON: seconds, bytes and ranks."""
         return {
+            "source": self.source,
             "wire": self.wire,
             "ranks": self.ranks,
             "cores": self.cores,

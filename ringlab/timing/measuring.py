@@ -10,12 +10,15 @@ what fits into a cache is faster. Of several turns the fastest counts, of each t
 """
 
 import os
+import socket
 import time
 
 import numpy as np
 
 from ..algorithms.chunks import Chunks
+from ..backends.mpi.hostfile import spread
 from ..programs.launch import launch
+from ..ranks.backend import backend_of
 from ..verdicts import BadInput, given, machine
 from ..verdicts.door import door
 from .bench.stopwatch import take_a_core
@@ -48,7 +51,7 @@ def measure(wire="pipe", ranks=2, seconds=1.0, largest: float = BUFFERS[-1], pro
     progress
         Whether to show a progress bar during long measurements.
     world, hosts
-        As for `rl.run`.
+        As for `rl.run`, but the ranks are spread evenly over `hosts`. The result names the hosts on which they ran.
     """
     given.choice("wire", wire, WIRES)
     ranks = given.ranks(ranks)
@@ -56,11 +59,18 @@ def measure(wire="pipe", ranks=2, seconds=1.0, largest: float = BUFFERS[-1], pro
         raise BadInput(f"ranks={ranks}: a message needs a sender and a receiver", "use 2 or more")
     seconds = given.number("seconds", seconds, "seconds", most=3600, advice="use 0 to 3600; 1 is good")
     buffers = _buffers(largest, wire, ranks)
+    if hosts is not None and world is None:
+        hosts = spread(backend_of(wire).hosts(hosts, ranks), ranks)
     found = launch(ping_pong, ranks, wire, args=(buffers, float(seconds)), world=world, progress=progress, hosts=hosts)
-    return from_times(buffers, np.max(found, axis=0), wire, ranks)
+    times = np.max([turns for turns, _, _ in found], axis=0)
+    cores = {host: count for _, host, count in found}
+    if hosts is None and list(cores) == [socket.gethostname()]:
+        return from_times(buffers, times, wire, ranks)
+    source = f"measured on {', '.join(cores)}: wire {wire}, {ranks} ranks"
+    return from_times(buffers, times, wire, ranks, sum(cores.values()), source)
 
 
-def from_times(buffers, times, wire, ranks, cores=None):
+def from_times(buffers, times, wire, ranks, cores=None, source=""):
     """The `Measured` of `times`, of shape (turns, buffers, 2): seconds for one message, and for one addition."""
     points = []
     for which, what in enumerate(("message", "add")):
@@ -75,7 +85,7 @@ def from_times(buffers, times, wire, ranks, cores=None):
         alpha=fits["message"].values[0],
         beta=fits["message"].values[1],
         gamma=fits["add"].values[1],
-        source=f"measured here: wire {wire}, {ranks} ranks on {cores:g} cores",
+        source=source or f"measured here: wire {wire}, {ranks} ranks on {cores:g} cores",
         points=tuple(points),
         fits=fits,
         wire=wire,
@@ -99,7 +109,7 @@ def _part(buffer, ranks):
 
 
 def ping_pong(comm, buffers, seconds):
-    """On a rank: an array (turns, buffers, 2) of seconds per message and per addition; all ranks play as many turns."""
+    """On a rank: an array (turns, buffers, 2) of seconds per message and per addition, its host, and its cores."""
     cores = take_a_core(comm.rank, comm.size)
     whole = comm.empty(max(_part(buffer, comm.size) for buffer in buffers) // ITEM * comm.size, np.float32)
     whole[:] = 0
@@ -113,7 +123,7 @@ def ping_pong(comm, buffers, seconds):
     finally:
         if cores:
             os.sched_setaffinity(0, cores)
-    return np.array(turns)
+    return np.array(turns), socket.gethostname(), machine.cpus()
 
 
 def _turn(comm, whole, buffer):

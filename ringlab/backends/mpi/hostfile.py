@@ -2,6 +2,7 @@
 
 import os
 import re
+from collections import Counter
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
@@ -59,6 +60,15 @@ def hosts_of(given_hosts: Any, ranks: int) -> tuple[Host, ...]:
             "ask for fewer, or raise the numbers of slots: ranks may share a core",
         )
     return tuple(hosts)
+
+
+def spread(hosts: tuple[Host, ...], ranks: int) -> tuple[Host, ...]:
+    """Deal `ranks` ranks to the hosts in turn, within their slots. A launcher would fill the first host instead."""
+    slots: Counter[str] = Counter()
+    for host in hosts:
+        slots[host.name] += host.slots or ranks
+    dealt = [name for turn in range(ranks) for name in slots if turn < slots[name]]
+    return tuple(Host(name, count) for name, count in Counter(dealt[:ranks]).items())
 
 
 def _parse_line(line: object) -> Iterator[Host]:
