@@ -106,6 +106,17 @@ def test_a_bench_of_no_algorithm_is_refused():
         rows.compare([], ranks=2, sizes=256)
 
 
+@pytest.mark.parametrize("more", ["", "--wires mpi --against none", "--wires mpi,pipe --hosts hosts --against none"])
+def test_sizes_that_cannot_fit_are_refused_before_any_rank_starts(monkeypatch, capsys, more):
+    monkeypatch.setenv("RINGLAB_MPIEXEC", "true")
+    monkeypatch.setattr(machine, "free_memory", lambda: 8 * 10**9)
+    monkeypatch.setattr(rows, "_with_ranks", lambda *_: ([], [], []))
+    assert main(f"bench --ranks 1,2 --sizes 4KiB,2GB {more}".split()) == 0
+    monkeypatch.setattr(rows, "_with_ranks", lambda *_: pytest.fail("ranks were started"))
+    assert main(f"bench --ranks 1,2 --sizes 4KiB,1000GiB {more}".split()) == 1
+    assert f"need {4 * 1000 * 2**30 / 1e9:,.1f} GB of memory, 8.0 GB are free" in capsys.readouterr().err
+
+
 def test_ratios_are_those_of_each_turn():
     """The machine was slow in the second and third turn; the medians, 8 and 10, would say 0.8."""
     ours = rows.Row("shm", 2, 256, "private", 8.0, 0.0, 1.0, 1.0, None, "auto", True, False, turns=(2.0, 8.0, 12.0))

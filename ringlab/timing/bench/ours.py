@@ -1,6 +1,7 @@
 """Our own all-reduce in the same measurement, and how fast this machine can copy and add at best."""
 
 import os
+import socket
 import time
 from typing import Any
 
@@ -83,6 +84,14 @@ class OurJob:
     def measure(self, wire, resident, algorithm, nbytes, count, warm):
         """(seconds of the slowest rank per all-reduce, whether all results are right)."""
         return self._launch(one_allreduce, wire, (nbytes, count, warm, resident, algorithm))
+
+    def other_hosts(self) -> list[str]:
+        """The hosts on which the MPI job runs. Empty if there is none, or if it was left to run on this machine."""
+        if self._job is None:
+            return []
+        names = [rank.about["host"] for rank in self._job.ready(self.ranks).ranks]
+        elsewhere = self._job.hosts or set(names) != {socket.gethostname()}
+        return list(dict.fromkeys(names)) if elsewhere else []
 
     def natives(self):
         """name -> `measure(nbytes, count, warm)` of the all-reduces that others offer in our MPI job."""

@@ -14,6 +14,7 @@ from collections.abc import Callable
 from html import escape
 from typing import NamedTuple
 
+from ...backends.mpi import mpi_group, mpiexec
 from ...runs.arguments import resolve
 from ...trace.source import name_of
 from ...verdicts import BadInput, NoResource, given, machine
@@ -90,9 +91,10 @@ class Table(list):
     def __init__(self, rows=(), notes=()):
         super().__init__(rows)
         self.notes = list(notes)
+        self._hosts: dict[int, list[str]] = {}  # for each number of ranks: `OurJob.other_hosts`
 
     def __str__(self):
-        return "\n".join([*bench_table.text(self), *self.notes])
+        return "\n".join([*bench_table.text(self, self._hosts), *self.notes])
 
     __repr__ = __str__
 
@@ -167,8 +169,11 @@ def compare(
     algorithms = [_measured(algorithm) for algorithm in given.several("algorithms", _listed(algorithms))]
     here, notes = _those_here(check_peers(against))
     table = Table(notes=notes)
+    if here or set(wires) != {"mpi"} or not mpi_group._place(mpiexec.chosen(), hosts):  # some ranks run here
+        needed = 2 * max(ranks) * max(sizes)  # at least: a rank's buffer, and a copy while it checks the result
+        given.room(needed, f"buffers of {max(ranks)} x {max(sizes) / 1e9:,.2f} GB and their copies")
     for p in ranks:
-        found, more = _with_ranks(p, sizes, algorithms, wires, here, turns, say, hosts)
+        found, more, table._hosts[p] = _with_ranks(p, sizes, algorithms, wires, here, turns, say, hosts)
         table.extend(found)
         table.notes += [note for note in more if note not in table.notes]
     return table
@@ -204,19 +209,20 @@ def _those_here(names):
 
 
 def _with_ranks(p, sizes, algorithms, wires, peers, turns, say, hosts):
-    """(rows, notes) of all sizes with p ranks."""
+    """(rows, notes, the MPI job's hosts if it ran elsewhere) of all sizes with p ranks."""
     from .ours import OurJob
     from .peers import PeerJob
 
     others, rows, notes = [], [], []
     ours = OurJob(p, wires, hosts)
     try:
+        elsewhere = ours.other_hosts()
         for name in peers:
             say(f"starting {p} processes of {name}")
             others.append(PeerJob(name, p))
         for nbytes in sizes:
             say(f"{p} ranks, {size_text(nbytes)}")
-            found, more = _with_size(p, nbytes, ours, algorithms, wires, others, turns)
+            found, more = _with_size(p, nbytes, ours, algorithms, wires, others, turns, elsewhere)
             rows += found
             notes += more
         notes += [f"{job.name} with {p} ranks {job.failed}" for job in others if job.failed]
@@ -224,7 +230,10 @@ def _with_ranks(p, sizes, algorithms, wires, peers, turns, say, hosts):
         ours.close()
         for job in others:
             job.close()
-    return rows, notes
+    for i, row in enumerate(rows):
+        if elsewhere and row.who in bench_table.IN_JOB:  # this machine's cores and memory say nothing about these
+            rows[i] = row._replace(limit_share=None, oversubscribed=False)
+    return rows, notes, elsewhere
 
 
 class Contender(NamedTuple):
@@ -247,7 +256,7 @@ def _contenders(ours, algorithms, wires, others):
     return mine + [Contender(job.name, "private", job.name, job.measure) for job in others]
 
 
-def _with_size(p, nbytes, ours, algorithms, wires, others, turns):
+def _with_size(p, nbytes, ours, algorithms, wires, others, turns, elsewhere):
     """(rows, notes) of one size: all contenders in turn, the first turn not counted."""
     from .ours import limit_seconds
 
@@ -256,8 +265,9 @@ def _with_size(p, nbytes, ours, algorithms, wires, others, turns):
     found: dict = {contender: [] for contender in contenders}
     limits, notes = [], []
     for turn in range(1 + (turns or usual)):
-        with contextlib.suppress(NoResource):
-            limits.append(ours.memory(nbytes, count))
+        if not elsewhere or set(wires) != {"mpi"}:
+            with contextlib.suppress(NoResource):
+                limits.append(ours.memory(nbytes, count))
         first = turn % len(contenders) if contenders else 0
         for contender in contenders[first:] + contenders[:first]:
             before = found[contender]

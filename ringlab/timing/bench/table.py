@@ -8,19 +8,23 @@ from ...verdicts.units import rate_text, size_text, time_text
 from ...verdicts.wording import plural
 
 VERSION = 1  # of the files that --json writes
+IN_JOB = ("mpi", "MPI_Allreduce", "torch.distributed")  # the rows that are measured on the ranks of the MPI job
 HEAD = ("size", "who", "buffers", "time", "±", "algbw", "busbw", "of limit")
 
 
-def text(rows):
+def text(rows, hosts):
     """The lines of the table, a part for each number of ranks; peers' ratios behind our rows."""
     lines = []
     for ranks in sorted({row.ranks for row in rows}):
         mine = [row for row in rows if row.ranks == ranks]
         names = list(dict.fromkeys(row.who for row in mine if row.algorithm == row.who))
         several = len({row.algorithm for row in mine if row.algorithm not in names}) > 1
-        cores = machine.cpus()
-        head = f"{plural(ranks, 'rank')} on {cores:g} cores, float32, sum, in place"
-        lines.append(head + (": oversubscribed" if mine[0].oversubscribed else ""))
+        cores = f"{machine.cpus():g} cores"
+        head = f"{plural(ranks, 'rank')} on {', '.join(hosts.get(ranks) or [cores])}, float32, sum, in place"
+        local = dict.fromkeys(row.who for row in mine if row.who not in IN_JOB)
+        if hosts.get(ranks) and local:
+            head += f"; but {', '.join(local)} on this machine's {cores}"
+        lines.append(head + (": oversubscribed" if any(row.oversubscribed for row in mine) else ""))
         table = [[*HEAD, *(f"/ {name}" for name in names), *(["algorithm"] if several else [])]]
         for row in mine:
             table.append(_cells(row, mine, names) + ([row.algorithm] if several else []))
