@@ -15,7 +15,7 @@ from pathlib import Path
 
 from . import __version__
 from .commands._parser import Parser
-from .verdicts import Interrupted, RinglabError, given
+from .verdicts import Interrupted, NoResource, RinglabError, StartupFailed, given
 
 GROUPS = {
     "learners": {
@@ -60,7 +60,10 @@ def main(arguments=None):
         sys.stdout.flush()  # here, where it is told when it cannot be written
         return code
     except (RinglabError, Interrupted) as error:
-        print("\n".join(error._render_traceback_()), file=sys.stderr)
+        lines = [line for line in error._render_traceback_() if "err.full()" not in line]  # a terminal has no `err`
+        if isinstance(error, (StartupFailed, NoResource)):  # their details are the launcher's own words
+            lines += [f"    {line}" for line in dict.fromkeys(error.details) if line not in str(error)]
+        print("\n".join(lines), file=sys.stderr)
         return 1
     except KeyboardInterrupt:  # Ctrl-C where no ranks were at work
         print("ringlab: stopped", file=sys.stderr)

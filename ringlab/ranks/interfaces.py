@@ -14,6 +14,8 @@ class Group(ABC):
     id = 0  # tells a worker which of its groups a call is for
     disposable = False  # fresh ranks are cheap enough to replace these after any call that could have changed them
     clock_error = 0.0  # seconds by which the clocks of the ranks may disagree
+    pending = ""  # while `start` waits in a scheduler's queue: what the scheduler says
+    cancelled = False  # nobody waits for `start` any more, so it may give up
 
     def __init__(self, size: int) -> None:
         self.size = size

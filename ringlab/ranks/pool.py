@@ -173,6 +173,7 @@ class Pool:
     def _rest(self):
         self._retire()
         if self._starter is not None:
+            self._starter.group.cancelled = True
             self._starter.await_end()
             self._retired.append(self._starter.group)
             self._starter = None
@@ -191,7 +192,9 @@ class Pool:
     def close(self):
         """Stop the ranks for good. A call in progress raises `Closed`. Closing twice is harmless."""
         self.closed = True
-        group = self._group
+        group, starter = self._group, self._starter
+        if starter is not None:
+            starter.group.cancelled = True
         if group is not None:
             group.kill()
         if self._owner != threading.get_ident() and self._turn.acquire(timeout=CLOSE_SECONDS):
@@ -244,11 +247,16 @@ class Pool:
         return ProcessGroup(Launcher(self.next_size, self._how), {self.wire, *likely})
 
     def _await_start(self):
-        old_news = self._starter is not None and self._starter.ended
+        old_news = self._starter is not None and (self._starter.ended or self._starter.group.cancelled)
         if self._starter is None:
             self._start_in_background()
         starter = self._starter
-        starter.await_end()
+        try:
+            starter.await_end()
+        except KeyboardInterrupt:
+            if not self._backend.local:  # a launcher's job would stay in the queue, or hold other hosts
+                self._rest()
+            raise
         if starter.error is None:
             self._group = starter.group
         self._starter = None
@@ -293,13 +301,18 @@ class _Starter(threading.Thread):
         """Return when it is done."""
         if self.ident is None:  # an interrupt came just before its start
             self.begin()
+        told = False
         with _Waiting("the ranks to start") as notice:
             while not self._ended.wait(EVERY):
                 notice.tick()
+                if not told and not self.group.cancelled and (reason := self.group.pending):
+                    print(f"ringlab: the job is pending ({reason})", file=sys.stderr, flush=True)
+                    told = True
 
 
 def _end(starter, groups):
     if starter is not None:
+        starter.group.cancelled = True
         starter.await_end()
         groups = [*groups, starter.group]
     for group in groups:

@@ -64,14 +64,15 @@ def test_without_a_launcher_the_command_that_installs_one_is_told(monkeypatch):
         ("mpich", ["-n", "3", "-f", "hosts"], "a:2\nb\n"),
         (
             "openmpi",
-            ["-n", "3", "--oversubscribe", "--bind-to", "none", "-x", "PATH", "--hostfile", "hosts"],
+            ["-n", "3", "--oversubscribe", "--bind-to", "none", "-x", "PATH", "-x", "MPI4PY_MPIABI"]
+            + ["--hostfile", "hosts"],
             "a slots=2\nb\n",
         ),
-        ("slurm", ["-n", "3", "--overcommit", "--kill-on-bad-exit=0", "--nodelist", "a,b"], None),
+        ("slurm", ["-n", "3", "--overcommit", "--kill-on-bad-exit=0", "--nodes=2", "--nodelist", "a,b"], None),
     ],
 )
 def test_each_launcher_is_told_in_its_own_words(tmp_path, monkeypatch, kind, options, file):
-    for name in ("LD_LIBRARY_PATH", "PYTHONPATH"):
+    for name in ("LD_LIBRARY_PATH", "PYTHONPATH", "MPI4PY_LIBMPI", "MPI4PY_MPIABI"):
         monkeypatch.delenv(name, raising=False)
     words = mpiexec.command(Launcher(("run", "-v"), kind), 3, (Host("a", 2), Host("b")), PROGRAM, str(tmp_path))
     path = str(tmp_path / "hosts")

@@ -52,7 +52,7 @@ class MpiGroup(Group):
         launcher = mpiexec.chosen()
         self._record = Record(self.size)
         self.blocks = self._record.blocks
-        self._folder = tempfile.mkdtemp(prefix="ringlab-mpi-", dir=_place(launcher, self._hosts))
+        self._folder = os.path.abspath(tempfile.mkdtemp(prefix="ringlab-mpi-", dir=_place(launcher, self._hosts)))
         self._orders = Slate(os.path.join(self._folder, "orders"))
         self.ranks = [FarRank(rank, self.size, self._folder, self._order, self.kill_rank) for rank in range(self.size)]
         self._order()
@@ -75,7 +75,7 @@ class MpiGroup(Group):
     def _wait_until_up(self):
         deadline = Deadline(UP_SECONDS, lambda: process_tree(self._job.pid), importing=True)
         waiting = set(range(self.size))
-        while waiting:
+        while True:
             for rank in sorted(waiting):
                 one = self.ranks[rank]
                 one.look()
@@ -85,11 +85,18 @@ class MpiGroup(Group):
                     raise StartupFailed(f"rank {rank} cannot start: {message['text'][:200]}", rank=rank)
                 if message is not None:
                     waiting.discard(rank)
-            if waiting and self._job.poll() is not None:
-                raise mpiexec.translated(self._words_said(), self.size)
-            if waiting and deadline.expired():
+            if not waiting:
+                return
+            ended, said = not self.running, self._words_said()
+            if ended or self.cancelled or mpiexec.REFUSED.search(said):
+                raise mpiexec.translated(said, self.size)
+            self.pending = "".join(mpiexec.PENDING.findall(said))
+            if deadline.expired():
                 head = f"{plural(len(waiting), 'rank')} of {self.size} did not come up within {UP_SECONDS} s"
-                raise StartupFailed(head, "err.full() has what the launcher said", details=[self._words_said()])
+                if self.pending:
+                    head = f"the job was still pending after {UP_SECONDS} s, so it was cancelled"
+                lines = said.strip().splitlines()
+                raise StartupFailed(head, *lines[-1:], "err.full() has what the launcher said", details=lines)
             time.sleep(PAUSE * 10)
 
     def _words_said(self):
@@ -214,6 +221,8 @@ class MpiGroup(Group):
 def command(launcher, ranks, hosts=(), place="FOLDER"):
     """The words that start the job."""
     program = [sys.executable, "-P", "-m", "ringlab.backends.mpi.mpi_job", place, str(ranks)]
+    if launcher.kind == "mpich" and _place(launcher, hosts) and "-wdir" not in launcher.words:
+        program = ["-wdir", "/", *program]  # or every host must have our working folder; a call enters it if it can
     return mpiexec.command(launcher, ranks, hosts, program, place)
 
 
@@ -228,7 +237,7 @@ def _place(launcher, hosts):
 def _python_path():
     """The PYTHONPATH with which a rank imports this copy of ringlab, whatever else is installed."""
     ours = Path(__file__).resolve().parents[3]
-    paths = [str(ours), os.environ.get("PYTHONPATH")]
+    paths = [str(ours), *os.environ.get("PYTHONPATH", "").split(os.pathsep)]
     if any(file.stem in sys.stdlib_module_names for file in ours.glob("*.py")):  # a learner's random.py in the clone
         paths.insert(0, os.path.dirname(os.__file__))
-    return os.pathsep.join(filter(None, paths))
+    return os.pathsep.join(os.path.abspath(path) for path in paths if path)

@@ -2,6 +2,7 @@
 
 import functools
 import os
+import re
 import shlex
 import shutil
 import subprocess
@@ -19,6 +20,7 @@ MARKS = {  # what a launcher says of itself
     "openmpi": ("Open MPI", "OpenRTE", "PRTE"),
     "slurm": ("slurm",),
 }
+EXPORTED = ("PATH", "LD_LIBRARY_PATH", "PYTHONPATH", "MPI4PY_LIBMPI", "MPI4PY_MPIABI")  # by Open MPI, on request
 INSTALL = "install one: pip install '.[mpi]' in the folder of ringlab"
 
 
@@ -63,7 +65,7 @@ def chosen():
                 f"there is no {words[0]} here, which --launcher or {OWN} names",
                 "name the launcher of your MPI, or none",
             )
-        launcher = Launcher((path, *words[1:]), "")
+        launcher = Launcher((os.path.abspath(path), *words[1:]), "")  # MPICH tells other hosts this path
         return launcher._replace(kind=kind_of(_mpiexec_in(launcher)))
     for kind in MARKS:
         path = find(kind)
@@ -85,7 +87,7 @@ def library(launcher):
     """
     if launcher.kind not in ("mpich", "openmpi") or {"MPI4PY_LIBMPI", "MPI4PY_MPIABI"} & os.environ.keys():
         return {}
-    prefixes = [os.path.dirname(os.path.dirname(_mpiexec_in(launcher)))]
+    prefixes = [os.path.dirname(os.path.dirname(os.path.abspath(_mpiexec_in(launcher))))]
     if launcher.kind == "mpich":
         prefixes.append(sys.prefix)  # that of the wheels, which a script of the user's may start
     for folder in [os.path.join(prefix, "lib") for prefix in prefixes]:
@@ -97,6 +99,8 @@ def library(launcher):
 def environment(launcher):
     """What the ranks of a launcher need beside that: root may start them, where we are root, as in a container."""
     env = library(launcher)
+    if "SLURM_JOB_ID" in os.environ:  # an idle job keeps its cores, and Slurm would make the next one wait for them
+        env["SLURM_OVERLAP"] = "1"
     if launcher.kind == "openmpi":
         env |= {"OMPI_ALLOW_RUN_AS_ROOT": "1", "OMPI_ALLOW_RUN_AS_ROOT_CONFIRM": "1"}
     return env
@@ -110,13 +114,13 @@ def command(launcher, ranks, hosts, program, folder):
     options = ["-n", str(ranks)]
     if launcher.kind == "openmpi":
         options += ["--oversubscribe", "--bind-to", "none"]  # ranks may be more than cores, and take one themselves
-        if hosts:
-            handed_on = [name for name in ("PATH", "LD_LIBRARY_PATH", "PYTHONPATH") if name in os.environ]
-            options += [word for name in handed_on for word in ("-x", name)]
+        defined = os.environ | library(launcher)
+        options += [word for name in EXPORTED if name in defined for word in ("-x", name)]
     if launcher.kind == "slurm":
         options += ["--overcommit", "--kill-on-bad-exit=0"]
         if hosts:
-            options += ["--nodelist", ",".join(host.name for host in hosts)]
+            names = list(dict.fromkeys(host.name for host in hosts))[:ranks]
+            options += [f"--nodes={len(names)}", "--nodelist", ",".join(names)]  # or it adds the allocation's others
     elif hosts:
         mark = " slots=" if launcher.kind == "openmpi" else ":"
         lines = [host.name + (f"{mark}{host.slots}" if host.slots else "") for host in hosts]
@@ -131,10 +135,13 @@ def command(launcher, ranks, hosts, program, folder):
 SAYINGS = {  # what a launcher says: the kind of verdict, its sentence, what to do
     "not enough slots": (NoResource, "the launcher has not enough slots", "raise slots= of the hosts"),
     "More processors requested": (NoResource, "Slurm has not given so many tasks", "ask it for more, with --ntasks"),
-    "Unable to create step": (NoResource, "Slurm has no room for these ranks", "ask it for more nodes or tasks"),
+    "Unable to create step": (NoResource, "Slurm has refused these ranks", "check hosts= and the allocation's size"),
     "running as root": (StartupFailed, "Open MPI does not start as root", "set OMPI_ALLOW_RUN_AS_ROOT=1"),
 }
 UNREACHED = ("Could not resolve hostname", "No route to host", "Connection refused", "Permission denied (", "timed out")
+REFUSED = re.compile(r"^(srun: error: Unable to |ssh: ).*\n", re.M)  # MPICH's launcher may go on waiting after these
+PENDING = re.compile(r"^srun: .*(?:queued and waiting|step creation \w+ disabled).*(?=\s*\Z)", re.M)  # last line
+BOX = re.compile(r"^-{20,}\n(.*?)\n-{20,}$", re.M | re.S)  # around one message of Open MPI's, over several lines
 
 
 def translated(said, ranks):
@@ -146,12 +153,14 @@ def translated(said, ranks):
         return StartupFailed(head, *([way] if way else []), details=lines)
     for mark, (kind, sentence, way) in SAYINGS.items():
         if mark in said:
-            return kind(f"{sentence} ({ranks} asked for)" if kind is NoResource else sentence, way, details=lines)
+            head = f"{sentence} ({ranks} asked for)" if kind is NoResource else sentence
+            return kind(head, next(line for line in lines if mark in line), way, details=lines)
     unreached = [line for line in lines if any(mark in line for mark in UNREACHED)]
     if unreached:
         return StartupFailed(
             f"a host does not answer: {unreached[0][:200]}", "look at the names in hosts=", details=lines
         )
-    telling = [line for line in lines if any(word in line.lower() for word in ("error", "not ", "unable", "fail"))]
-    reason = (telling or lines or ["its launcher ended without a word"])[0][:200]
+    unwrapped = BOX.sub(lambda box: " ".join(box[1].split()), said).splitlines()
+    telling = [line for line in unwrapped if any(word in line.lower() for word in ("error", "not ", "unable", "fail"))]
+    reason = (telling or lines or ["its launcher ended without a word"])[0].strip()[:200]
     return StartupFailed("the MPI job did not start", reason, "err.full() has all that was said", details=lines)
