@@ -104,9 +104,22 @@ def with_edits(function, *edits):
 
 @pytest.mark.slow
 @pytest.mark.night
-def test_shared_momentum_also_beats_nesterov_momentum_after_compression(lesson):
+@pytest.mark.parametrize("by_digit", [False, True])
+def test_with_one_bit_shared_momentum_also_beats_nesterov_momentum_after_compression(lesson, by_digit):
     nesterov = with_edits("train", ("(1 - mu) * velocity", "(1 - mu) * (velocity + mean)"))
-    assert best_loss(lesson, lesson.one_bit, "shared") < best_loss(nesterov, lesson.one_bit, "after") / 1.3
+    shared = best_loss(lesson, lesson.one_bit, "shared", by_digit=by_digit)
+    assert shared < best_loss(nesterov, lesson.one_bit, "after", by_digit=by_digit) / 1.3
+
+
+@pytest.mark.slow
+@pytest.mark.night
+@pytest.mark.parametrize("by_digit", [False, True])
+@pytest.mark.parametrize("step", ["velocity + mean", "mean + mu * velocity"], ids=["the lesson's", "PyTorch's"])
+def test_with_top_k_nesterov_momentum_after_compression_ties_with_shared_momentum(lesson, step, by_digit):
+    nesterov = with_edits("train", ("(1 - mu) * velocity", f"(1 - mu) * ({step})"))
+    shared = best_loss(lesson, lesson.top_k, "shared", by_digit=by_digit)
+    after = best_loss(nesterov, lesson.top_k, "after", by_digit=by_digit)
+    assert after == pytest.approx(shared, abs=0.06)  # 0.05 behind on shuffled images, and 0.03 ahead on sorted ones
 
 
 @pytest.mark.slow

@@ -75,6 +75,39 @@ def test_the_ring_overtakes_the_tree_later_on_more_hosts():
     assert 0 < first < second < third
 
 
+@pytest.mark.parametrize(
+    ("count", "size", "saved_ms", "for_a_bucket"), [(8, 12e6, 0.1, "ring"), (128, 3.2e9, 2.3, "tree")]
+)
+def test_the_sizes_from_which_the_ring_wins_in_problem_3(count, size, saved_ms, for_a_bucket):
+    sizes = np.geomspace(1e3, 1e12, 10_000)
+    times = LESSON.model_times(sizes, count)
+    ring_wins = times["ring"] < times["tree"]
+    first = ring_wins.argmax()
+    assert ring_wins[first:].all()
+    assert float(f"{sizes[first]:.2g}") == size
+
+    latency = LESSON.model_times(0, count)
+    assert round(1e3 * (latency["ring"] - latency["tree"]), 1) == saved_ms
+    bucket = LESSON.model_times(25 * 2**20, count)
+    assert min(bucket, key=bucket.get) == for_a_bucket
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("beta_in", "ratio"), [(1e-10, 1.6), (0, 8 / 9)])
+def test_on_eight_hosts_of_eight_the_phases_within_a_host_slow_the_hierarchical_allreduce(beta_in, ratio):
+    """Without latencies, any size behaves as a very large one. With beta_in = 0, only the NICs count."""
+    network = definitions("15", alpha_in=0, beta_in=beta_in, alpha_net=0, beta_net=1e-9).cluster(8)
+
+    def hierarchical(comm, algorithm=LESSON.hierarchical):
+        algorithm(np.array_split(np.ones(512), 64), comm.rank, comm.send, comm.recv, 8)
+
+    def rings(comm, algorithm=LESSON.multi_ring):
+        algorithm(comm, np.ones(512), 8, 8)
+
+    phased, parallel = (rl.launch(program, 64, "virtual", network=network) for program in (hierarchical, rings))
+    assert phased.seconds / parallel.seconds == pytest.approx(ratio)
+
+
 # ---- the exercise ------------------------------------------------------------------------------------------
 
 

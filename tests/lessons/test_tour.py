@@ -176,6 +176,14 @@ def test_the_fan_doubles_from_16_to_64_ranks():
     assert many / few == pytest.approx(2, rel=0.1) and f"{many}%" in CELLS["drift-end"]
 
 
+def test_the_error_itself_grows_about_four_times_while_the_sum_doubles():
+    data = after("", "spread")["gradients"](64)
+    exact = data.cumsum(axis=0)
+    errors = np.array(list(itertools.accumulate(data.astype(np.float16)))) - exact
+    assert np.linalg.norm(errors[63]) / np.linalg.norm(errors[15]) == pytest.approx(4, rel=0.1)
+    assert np.linalg.norm(exact[63]) / np.linalg.norm(exact[15]) == pytest.approx(2, rel=0.1)
+
+
 @pytest.mark.parametrize("seed", [1, 2, 3])
 def test_the_drift_in_the_text_holds_for_other_data_in_plain_numpy(seed):
     data = np.random.default_rng(seed).standard_normal((1024, 2048))
