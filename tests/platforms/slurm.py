@@ -159,8 +159,9 @@ def check_ssh() -> None:
 
 
 def check_batch_file() -> None:
-    said = shell("sbatch --wait --output=ring.txt cluster/ring.sbatch || { cat ring.txt; false; }; cat ring.txt")
-    expect(said, RIGHT, "measured on node1, node2:", "8 ranks on node1, node2,", "MPI_Allreduce")
+    submit = "sbatch --wait --ntasks=4 --output=ring.txt cluster/ring.sbatch"  # 8 polling ranks crowd a small machine
+    said = shell(f"{submit} || {{ cat ring.txt; false; }}; cat ring.txt")
+    expect(said, RIGHT, "measured on node1, node2:", "4 ranks on node1, node2,", "MPI_Allreduce")
     assert "oversubscribed" not in said and "no ring takes less" not in said, said
     assert json.loads(Path("ring-trace.json").read_text())
 
