@@ -1,6 +1,6 @@
 """Redraw the pictures in docs/images from the pages' own code: python docs/animations.py. It needs the media extra.
 
-The explorer's picture is a screenshot, and is left alone.
+It leaves the screenshots alone: the explorer's, and those of take_screenshots.py.
 """
 
 from pathlib import Path
