@@ -16,7 +16,9 @@ function themes(light, dark, colours) {
   return `${light} { ${variables(pairs, 0)} }\n@media screen { ${dark} { ${variables(different, 1)} } }\n`;
 }
 
+// A frame has its own paper, except in JupyterLab (see player/host.js). The manual's pages define no --jp-* colours.
 const paper = _FIGURE.paper.map((colour) => `var(--jp-layout-color0, ${colour})`);
+const onJupyter = themes(".frame:where(.on-jupyter)", ".frame.dark:where(.on-jupyter)", { paper });
 
 // A contrast theme recolours HTML but not SVG, and erases swatches and pressed buttons. So a frame opts out, and mixes
 // its own greys from that theme's text and background.
@@ -32,7 +34,7 @@ const forced = `@media (forced-colors: active) {
 // Plotly has no themes. Text in our charts' grey gets the page's ink, and a halo where a grid line may cross it. A direct
 // label keeps its line's colour, made dark or light enough for text.
 const grey = `text[style*="fill: rgb(${GREY.match(/\w\w/g).map((pair) => parseInt(pair, 16)).join(", ")})"]`;
-const charts = `.js-plotly-plot { --ink: var(--jp-ui-font-color1, ${GREY}); --paper: var(--jp-layout-color0); --label: .75; }
+const charts = `.js-plotly-plot { --ink: var(--jp-ui-font-color1, currentColor); --paper: var(--jp-layout-color0); --label: .75; }
 [data-jp-theme-light="false"] .js-plotly-plot { --label: 1.5; }
 @media (forced-colors: active) {
   :root .js-plotly-plot {
@@ -45,10 +47,18 @@ const charts = `.js-plotly-plot { --ink: var(--jp-ui-font-color1, ${GREY}); --pa
 .annotation-text[style*="font-weight: 600"] { filter: brightness(var(--label)); }
 `;
 
+// In VS Code and Colab, widgets and charts have their own paper too. widgets/adapting.js marks the page with its theme.
+const ours = `:is(.ringlab-box, .js-plotly-plot:has(${grey}))`;
+const { ink, soft, faint, bad } = _FIGURE;
+const { good, link, border } = _BOOK;
+const inEditor = { ink, soft, faint, bad, good, link, border, paper: _FIGURE.paper, label: [0.75, 1.5], scheme: ["light", "dark"] };
+const editors = themes(`[data-ringlab-theme] ${ours}`, `[data-ringlab-theme="dark"] ${ours}`, inEditor);
+
 export const SHEETS = {
-  "frame-colours.css": themes(".frame", ".frame.dark", { ..._FIGURE, paper }) + forced,
+  "frame-colours.css": themes(".frame", ".frame.dark", _FIGURE) + onJupyter + forced,
   "player-colours.css": themes(".frame", ".frame.dark", _PLAYER),
   "book-colours.css": themes("body", 'body[data-jp-theme-light="false"]', { ..._FIGURE, ..._BOOK }),
   "widget-colours.css": `:root { --ringlab-passed: ${PASSED}; --ringlab-failed: ${FAILED}; }\n`,
   "chart-colours.css": charts,
+  "editor-colours.css": `${editors}[data-ringlab-theme] ${ours} { background: var(--paper); }\n`,
 };

@@ -15,7 +15,7 @@ from ._sheet import Drawing, sheet
 from ._static import Static
 from ._titles import title_html
 
-INK = f"color:var(--jp-ui-font-color1, inherit);font:13px {FONT}"
+INK = f"font:13px {FONT}"
 PAPER = "#fff"
 TURNS = "ringlab-ink"
 DARK = f"<style>{dark.dark_rules(f'svg{{color:{dark.INK}}}')}</style>"

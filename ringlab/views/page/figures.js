@@ -1,6 +1,6 @@
 // plotly's figures, each drawn when it comes near the window. Until then, and on paper, stands its still picture.
 
-import { adaptCharts } from "../widgets/plotly.js";
+import { adaptPage } from "../widgets/adapting.js";
 import { giveKeys } from "../widgets/sliders.js";
 
 const SETTINGS = { displayModeBar: false };
@@ -91,7 +91,7 @@ function plot(holder) {
 export function draw() {
   if (!("Plotly" in window)) return;
   giveKeys();
-  adaptCharts();
+  adaptPage();
   const near = new IntersectionObserver(
     (entries) => {
       for (const { isIntersecting, target } of entries) {

@@ -1,6 +1,7 @@
 // What the frames of all figures share: buttons, the full screen, and the light or dark look.
 
 import { html } from "./glyphs.js";
+import { followTheme, pageTheme } from "./host.js";
 import { clamp } from "./layout.js";
 
 export function button(words, act, more) {
@@ -37,32 +38,17 @@ export function fillScreen(host, frame) {
 
 // -- light and dark ------------------------------------------------------------------------------------------
 
-const [FORCED, DARK] = ["(forced-colors: active)", "(prefers-color-scheme: dark)"];
-
-function isDark() {
-  if (matchMedia(FORCED).matches) return matchMedia(DARK).matches; // a contrast theme overrides the page's
-  const { body, documentElement: page } = document;
-  if (body.dataset.jpThemeLight) return body.dataset.jpThemeLight === "false"; // JupyterLab and its pages
-  const [, code] = body.className.match(/vscode-(dark|light|high-contrast-light|high-contrast)/) ?? [];
-  if (code) return !code.endsWith("light");
-  if (page.getAttribute("theme")) return page.getAttribute("theme") === "dark"; // Colab
-  return matchMedia(DARK).matches;
-}
-
 // Follows the theme; gives { watch, leave }. The observer goes when the output leaves the page and must be told to
 // watch again when it comes back, since a notebook takes outputs out of the page and puts them in again.
 export function makeTheme(host, frame, listen) {
-  const observer = new MutationObserver(() => (host.isConnected ? recolour() : observer.disconnect()));
   function recolour() {
-    const dark = isDark() && !frame.classList.contains("slide"); // as light as the files that are saved with it
+    const page = pageTheme();
+    const isSlide = frame.classList.contains("slide"); // as light as the files that are saved with it
+    const dark = page.dark && !isSlide;
     frame.classList.toggle("dark", dark);
+    frame.classList.toggle("on-jupyter", page.program === "jupyter" && !isSlide);
     host.style.colorScheme = frame.style.colorScheme = dark ? "dark" : "light";
   }
-  function watch() {
-    observer.disconnect();
-    observer.observe(document.body, { attributes: true, attributeFilter: ["data-jp-theme-light", "class"] });
-    recolour();
-  }
-  for (const query of [FORCED, DARK]) listen(matchMedia(query), "change", recolour);
-  return { watch, leave: () => observer.disconnect() };
+  const { watch, leave } = followTheme(() => (host.isConnected ? recolour() : leave()), listen);
+  return { watch: () => (watch(), recolour()), leave };
 }

@@ -37,9 +37,10 @@ if TYPE_CHECKING:
     import plotly.graph_objects as go
 
 # VS Code runs a copy of each script, appended to the output. The figure stands before the original, which is the first
-# script with the same text that has not been used yet.
+# script with the same text that has not been used yet. The classic notebook runs its copies in the head.
 LOADER = """<script>(async (running) => {
-const own = [...running.parentNode.querySelectorAll("script")].find((s) => !s.used && s.text === running.text);
+const around = running.parentNode === document.head ? document.body : running.parentNode;
+const own = [...around.querySelectorAll("script")].find((s) => !s.used && s.text === running.text);
 own.used = true;
 const host = own.previousElementSibling, still = host.firstElementChild;
 try {

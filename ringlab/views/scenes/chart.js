@@ -120,7 +120,7 @@ function formula({ data, state }, narrow, width) {
     width: x(to) - x(from),
     height: 60,
     colour,
-    opacity: 0.13,
+    opacity: 0.1,
   });
   return [
     box(latency, 0.515, 0.685),

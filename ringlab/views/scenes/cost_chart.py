@@ -150,7 +150,7 @@ class Chart:
         work = "send + add" if self.model.gamma else "transfer"
         per_byte = "(β+γ/2)" if self.model.gamma else "β"
         for colour, start, end in ((blue, 0.515, 0.685), (orange, 0.725, 0.965)):
-            yield rect(60 + 880 * start, 2, 880 * (end - start), 60, colour=colour, opacity=0.13)
+            yield rect(60 + 880 * start, 2, 880 * (end - start), 60, colour=colour, opacity=0.1)
         for share, colour, symbol, value, name in (
             (0.08, "ink", "T", time_text(self.totals[0, at]), "total"),
             (0.31, "ink", schedule.rounds, _count(rounds), "rounds"),

@@ -1,10 +1,10 @@
 // Runs with the text below a chart, so that a chart does not depend on our lab's settings.
 
 import { keepInView } from "./in_view.js";
-import { adaptCharts } from "./plotly.js";
+import { adaptPage } from "./adapting.js";
 import { guardPlainOutputs } from "./keeping.js";
 
-adaptCharts();
+adaptPage();
 guardPlainOutputs();
 
 // The chart is the output before this one. One inside a widget is drawn again at every change, and must not move the page.

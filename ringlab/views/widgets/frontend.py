@@ -8,15 +8,17 @@ A widget is displayed as two outputs:
 
 Only one of them is visible. A view that is connected to a kernel hides the copy (presence.js). Where each output has
 its own frame it cannot, and asks Python to fold the copy instead. The copy in turn hides a view that is not connected,
-which Jupyter would show as "model not found".
+which Jupyter would show as "model not found", and VS Code as a rendering error.
 """
 
+import os
 import sys
 from collections import Counter
 
 WIDGET_MIME = "application/vnd.jupyter.widget-view+json"
 HIDE_DEAD_VIEW = (
-    "<style>:is(.jp-OutputArea-child, .output_area):has(.ringlab-still) + :not(:has(.ringlab-live))"
+    "<style>:is(.jp-OutputArea-child, .output_area):has(.ringlab-still) + :not(:has(.ringlab-live)),"
+    " .output_container:has(.ringlab-still) + :has(.no-renderer-error)"
     " { display: none !important; }</style>"
 )
 # For a front end that cannot show the view. Without it, VS Code and nbconvert complain of an unknown type.
@@ -27,6 +29,18 @@ _copies: Counter[int] = Counter()  # static copies so far, by the execution coun
 def in_jupyter():
     """True in a notebook's kernel. IPython is not imported to find out: without it there is no kernel."""
     return hasattr(_shell(), "kernel")
+
+
+def takes_input() -> bool:
+    """Whether a person runs this cell. Every editor's request allows input; those of nbclient and nbval do not."""
+    request = getattr(_shell(), "parent_header", {})
+    return bool(request.get("content", {}).get("allow_stdin"))
+
+
+def notebook_path() -> str:
+    """The path of this kernel's notebook, as VS Code or a Jupyter server gives it, or ""."""
+    variables = getattr(_shell(), "user_ns", {})
+    return str(variables.get("__vsc_ipynb_file__") or os.environ.get("JPY_SESSION_NAME", ""))
 
 
 def variable_of(value):

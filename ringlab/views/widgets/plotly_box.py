@@ -43,6 +43,7 @@ class PlotlyBox(ipywidgets.VBox, Showable):  # type: ignore[misc]
         self.reconnector = _Reconnector(others=[one.model_id for one in children if isinstance(one, go.FigureWidget)])
         self.reconnector.on_msg(lambda widget, message, buffers: self._show() if message == "reconnected" else None)
         super().__init__(tuple(children))
+        self.add_class("ringlab-box")  # for its colours
 
     def save(self, path: str | os.PathLike[str], frame: int | None = None, **options: Any) -> None:
         """Save the chart at its current settings, with the arguments of any other chart's `save`."""

@@ -4,7 +4,7 @@
 import { hear } from "./hearing.js";
 import { keepInView } from "./in_view.js";
 import { guardPlainOutputs, keepToItself } from "./keeping.js";
-import { adaptCharts } from "./plotly.js";
+import { adaptPage } from "./adapting.js";
 import { giveKeys } from "./sliders.js";
 
 const POLL_MS = 500; // no event covers all the ways in which front ends lose a kernel
@@ -52,7 +52,7 @@ async function render({ model, el }) {
   update();
   giveKeys();
   guardPlainOutputs();
-  adaptCharts();
+  adaptPage();
   return () => {
     clearInterval(timer);
     attached.disconnect();

@@ -22,7 +22,7 @@ def question(text, labels, chosen=None):
 def verdict(text, right):
     """A line about a guess, marked right or wrong by a glyph and a colour."""
     colour, mark, word = (PASSED, "✓", "Right") if right else (FAILED, "✗", "Wrong")
-    glyph = f'<b role="img" aria-label="{word}:" style="color:{colour}">{mark}</b>'
+    glyph = f'<b role="img" aria-label="{word}:">{mark}</b>'
     return f'<p style="border-left:3px solid {colour};margin:0;padding-left:8px">{glyph} {escape(text)}</p>'
 
 

@@ -2,6 +2,7 @@
 
 import { currentCell, keepInView } from "./in_view.js";
 import { guardPlainOutputs } from "./keeping.js";
+import { adaptPage } from "./adapting.js";
 
 // Screen readers announce a change in a live region, but often not a region that arrives with its text.
 function announce(banner) {
@@ -13,6 +14,7 @@ function announce(banner) {
   setTimeout(() => region.remove(), 20000);
 }
 
+adaptPage();
 guardPlainOutputs();
 const banner = document.currentScript?.previousElementSibling;
 if (currentCell(banner)) {

@@ -1,7 +1,8 @@
 """A front end that shows each output in its own sandboxed iframe, connected to a real kernel.
 
 It is stricter than Colab, which has one frame per cell, and it runs scripts the way VS Code does. Without a widget
-manager it stands for front ends such as Kaggle's. The page is in frames/.
+manager it stands for front ends such as Kaggle's. With a host, each cell has one frame, with that host's colours.
+The page is in frames/.
 """
 
 import contextlib
@@ -16,8 +17,28 @@ from pathlib import Path
 from harness import ROOT
 from jupyter_client import KernelManager
 from playwright.sync_api import expect
+from plotly.offline import get_plotlyjs
 
 FRAMES = Path(__file__).with_name("frames")
+# The default themes of each host: how it marks its page, the system's preference, and its text and background.
+HOSTS = {
+    "vscode": [
+        {"mark": "vscode-dark", "system": "light", "ink": "#bbbebf", "paper": "#121314"},
+        {"mark": "vscode-light", "system": "dark", "ink": "#202020", "paper": "#ffffff"},
+        {"mark": "vscode-high-contrast", "system": "light", "ink": "#ffffff", "paper": "#000000"},
+        {
+            "mark": "vscode-high-contrast-light vscode-high-contrast",
+            "system": "dark",
+            "ink": "#292929",
+            "paper": "#fff",
+        },
+    ],
+    "colab": [
+        {"mark": "dark", "system": "light", "ink": "#d5d5d5", "paper": "#383838"},
+        {"mark": "light", "system": "dark", "ink": "#212121", "paper": "#ffffff"},
+        {"mark": "adaptive", "system": "dark", "ink": "#d5d5d5", "paper": "#383838"},
+    ],
+}
 
 
 @functools.cache
@@ -51,12 +72,15 @@ def kernel(folder, command=(sys.executable, "-m", "ipykernel_launcher")):
 class Notebook:
     """Cells in `page`, run by `client`. `scripts` is what `widget_scripts` returns, or None for no widgets."""
 
-    def __init__(self, page, client, scripts):
+    def __init__(self, page, client, scripts, host=None):
         self.page, self._client = page, client
         page.route("**/*", lambda route: route.abort())
         page.expose_function("kernel", self._exchange)
         page.set_content("<!doctype html><body>")
         settings = {"frame": (FRAMES / "frame.js").read_text(encoding="utf-8"), "scripts": scripts}
+        if host:
+            settings["host"] = {"name": host, "theme": HOSTS[host][0]}
+            settings["plotly"] = get_plotlyjs() if host == "vscode" else None  # Colab shows a chart's still picture
         page.evaluate("(settings) => void (window.settings = settings)", settings)
         page.add_script_tag(path=FRAMES / "notebook.js")
 

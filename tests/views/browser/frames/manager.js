@@ -4,11 +4,14 @@
 import * as base from "@jupyter-widgets/base";
 import { ManagerBase } from "@jupyter-widgets/base-manager";
 import * as controls from "@jupyter-widgets/controls";
+import VARIABLES from "@jupyter-widgets/controls/css/labvariables.css";
 import STYLE from "@jupyter-widgets/controls/css/widgets.built.css";
 import { Widget } from "@lumino/widgets";
 
 class OutputView extends base.DOMWidgetView {
   render() {
+    this.el.classList.add("jupyter-widgets", "widget-output");
+    this.el.style.display = "block";
     const draw = () => {
       this.el.replaceChildren();
       for (const output of this.model.get("outputs")) this.model.widget_manager.host.renderOutput(output, this.el);
@@ -77,6 +80,8 @@ async function loadModule(name) {
 }
 
 export function createWidgetManager(host) {
-  document.head.append(Object.assign(document.createElement("style"), { textContent: STYLE }));
+  // Both hosts' managers define these variables, with their light values in every theme.
+  const textContent = VARIABLES.replace(/@import.*/g, "") + STYLE;
+  document.head.append(Object.assign(document.createElement("style"), { textContent }));
   return new Manager(host);
 }

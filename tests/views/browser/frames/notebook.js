@@ -11,6 +11,8 @@ function completion(id) {
   return finished.get(id);
 }
 
+let outputs = 0;
+
 function addFrame(cell, bundle) {
   const frame = document.createElement("iframe");
   if ("application/vnd.jupyter.widget-view+json" in bundle) frame.className = "view";
@@ -20,7 +22,13 @@ function addFrame(cell, bundle) {
   frame.srcdoc = `<!doctype html><body style="margin: 4px; font: 14px sans-serif"><script>${settings.frame}</script>`;
   const loaded = new Promise((resolve) => (frame.onload = resolve));
   cell.append(frame);
-  const show = (next) => loaded.then(() => frame.contentWindow.postMessage({ bundle: next }, "*"));
+  return loaded.then(() => frame);
+}
+
+function addOutput(cell, bundle) {
+  if (!settings.host || !cell.loaded) cell.loaded = addFrame(cell, bundle);
+  const [loaded, place] = [cell.loaded, { slot: (outputs += 1), theme: settings.host?.theme }];
+  const show = (next) => loaded.then((frame) => frame.contentWindow?.postMessage({ bundle: next, ...place }, "*"));
   show(bundle);
   return show;
 }
@@ -36,7 +44,7 @@ function receive({ type, parent, content }) {
   else if (type === "status" && content.execution_state === "idle") completion(parent).resolve();
   else if (cell && ["display_data", "execute_result", "stream", "error"].includes(type)) {
     if (type === "error") cell.dataset.error = `${content.ename}: ${content.evalue}`;
-    const show = addFrame(cell, content.data ?? { "text/plain": content.text ?? cell.dataset.error });
+    const show = addOutput(cell, content.data ?? { "text/plain": content.text ?? cell.dataset.error });
     if (display) displays.set(display, show);
   }
 }
@@ -45,8 +53,9 @@ addEventListener("message", async ({ source, data: request }) => {
   const reply = (value) => source.postMessage({ ticket: request.ticket, reply: value }, "*");
   if ("height" in request) {
     const frame = [...document.querySelectorAll("iframe")].find((one) => one.contentWindow === source);
-    frame.style.height = `${Math.ceil(request.height)}px`;
+    if (frame) frame.style.height = `${Math.ceil(request.height)}px`;
   } else if (request.scripts) reply(settings.scripts);
+  else if (request.plotly) reply(settings.plotly);
   else if (request.state) reply(states.get(request.state));
   else {
     if (request.data.method === "update") Object.assign(states.get(request.comm), request.data.state);
@@ -59,7 +68,8 @@ let sending = Promise.resolve(); // a cell must be in the page before its first 
 
 window.run = async (code) => {
   const cell = document.body.appendChild(document.createElement("section"));
-  sending = kernel("execute_request", { code, silent: false, store_history: true }).then((id) => (cell.id = id));
+  const request = { code, silent: false, store_history: true, allow_stdin: true };
+  sending = kernel("execute_request", request).then((id) => (cell.id = id));
   completion(await sending).promise.then(() => (cell.dataset.done = ""));
   return cell.id;
 };
