@@ -5,13 +5,12 @@ longer has the cell, nothing is claimed.
 """
 
 import ast
-import os
 import symtable
 from dataclasses import dataclass
 
 from ..verdicts import RinglabError
 from ..verdicts.stored_files import MAX_NOTEBOOK_BYTES, read_json
-from ..views.widgets.frontend import _shell
+from ..views.widgets.frontend import _shell, notebook_path
 from ._cells import plain, statements_in
 
 
@@ -27,7 +26,7 @@ def saved_notebook() -> SavedNotebook:
     """Read this kernel's notebook. The running cell is found by its id, or else by its source."""
     try:
         request = _shell().get_parent()
-        notebook = read_json(os.environ["JPY_SESSION_NAME"], "notebook", max_bytes=MAX_NOTEBOOK_BYTES)
+        notebook = read_json(notebook_path(), "notebook", max_bytes=MAX_NOTEBOOK_BYTES)
         cells = [cell for cell in notebook["cells"] if cell["cell_type"] == "code"]
         sources = tuple("".join(cell["source"]) for cell in cells)
         by_id = [at for at, cell in enumerate(cells) if cell.get("id", "") == request["metadata"].get("cellId")]

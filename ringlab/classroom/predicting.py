@@ -8,13 +8,13 @@ is one line of text, and the guess is made with `guess`.
 """
 
 import ast
-import os
 from itertools import permutations
 
 from ..verdicts import BadInput, given
 from ..views.widgets import stills
-from ..views.widgets.frontend import Output, in_jupyter, library_call, show_html, variable_of
+from ..views.widgets.frontend import Output, in_jupyter, library_call, show_html, takes_input, variable_of
 from . import ledger
+from ._encoded_answers import decode
 from ._running_cell import question_above
 from .answering import how_far, number_in, one_line, orders, plain, same, several_choices
 from .claims import claims
@@ -24,9 +24,11 @@ from .question_ids import guesses_by_id, question_id
 
 __all__ = ["Prediction", "claims", "guess", "predict"]
 
-FIRST = "Make a guess above, and the answer will appear here. To skip the question, run this cell again."
+FIRST = "Make a guess above. If no answer appears here, run this cell again. To skip the question, run it twice."
+LATE = " It is not scored, because the answer was shown before."
 
-# A question that was answered stays answered when its cell runs again: (question, choices) -> Prediction
+# A question that was answered stays answered when its cell runs again: (question, choices) -> Prediction.
+# One whose answer was printed without a guess is here too. It is asked afresh, but no longer scored.
 _answered: dict = {}
 _asked: dict = {}  # id -> the Prediction that was last asked under it
 
@@ -68,7 +70,11 @@ def predict(question, choices=None, *, number=None, order=None, id=None):
         asked.id = id
     if repr(asked) in _answered and _answered[repr(asked)].is_forgotten():
         del _answered[repr(asked)]
-    asked = _answered.get(repr(asked), asked)
+    earlier = _answered.get(repr(asked), asked)
+    if earlier.guessed is None:
+        asked._skipped = earlier._skipped
+    else:
+        asked = earlier
     asked.recall()
     asked.show()
     _asked[asked.id] = asked
@@ -125,6 +131,7 @@ class Prediction:
         self.right = None  # which choice that is
         self.guessed = None  # which choice was taken
         self._held = None  # (value, text, Output) of an answer that waits for a guess; no Output once it is skipped
+        self._skipped = False  # whether the answer was printed before any guess
         self._written = False  # whether the guess stood in the ledger
         self._widget = self._output = None
         self._note = ""
@@ -143,7 +150,9 @@ class Prediction:
         return None if self.guessed is None else code_of(self.id, self.guessed, lessons(retired=True))
 
     def _poll_note(self):
-        """The sentence that gives an open guess as a code, if the id has the form for one. It reads no lesson."""
+        """The sentence that gives an open guess as a code for a poll, or says that it is late. It reads no lesson."""
+        if self.guessed is not None and self._is_late():
+            return LATE
         if self.guessed is None or self.answer is not None:
             return ""
         choice = f"={self.guess}" if isinstance(self, Number) else LETTERS[self.guessed : self.guessed + 1]
@@ -190,14 +199,20 @@ class Prediction:
         value = plain(value)
         return next((i for i, choice in enumerate(self.choices) if same(choice, value)), None)
 
-    def reveal(self, value):
+    def reveal(self, value=..., *, encoded=None):
         """Print the answer, the same line whatever was guessed; the buttons show whether the guess was right.
 
         value: what the run gave. A value that is none of the choices is printed, and said to be none of them. In
         Jupyter, a reader who has not guessed is asked to, once, and the question stays open until they do. The first
         answer stays: a cell that was changed and run again prints what came out this time, and the guess is judged by
-        the first.
+        the first. A guess made after the answer was printed is not scored.
+
+        encoded: stands for `value` in a learner's copy, so that the code does not give the answer away.
         """
+        if (value is ...) == (encoded is None):
+            raise BadInput("reveal takes one answer", "for example: reveal(14)")
+        if encoded is not None:
+            value = decode(encoded)
         if advice := self._meant_for_another(value):
             print(advice)
             return
@@ -205,6 +220,7 @@ class Prediction:
         if self._held is not None:  # run once more without a guess: what came out first is the answer
             first, told, _ = self._held
             self._held = first, told, None
+            self._skip()
             self._refresh()
             print(f"Answer: {told}")
             if told != text:
@@ -213,18 +229,27 @@ class Prediction:
         if self.answer not in (None, text):
             print(f"This time: {plain(value)}")
             return
-        if self.answer is None and self.guessed is None and self._has_reader():
+        if self.answer is None and self.guessed is None and takes_input():
             self._held = value, text, Output(f"Answer: {text}", stills.answer(FIRST))
             self._refresh()
             return
+        if self.guessed is None:
+            self._skip()
         self._close(self.index(value), text)
         print(f"Answer: {text}", flush=True)
         if self.guessed is not None and in_jupyter():
             show_html(self._verdict())
 
-    def _has_reader(self) -> bool:
-        """Whether someone can click. During Run All no page is heard, but a Jupyter server names its session."""
-        return self._widget is not None and (self._widget.met or "JPY_SESSION_NAME" in os.environ)
+    def _skip(self) -> None:
+        self._skipped = True
+        _answered[repr(self)] = self
+
+    def _is_late(self) -> bool:
+        """Whether the answer was printed before this guess: without any guess, or for another one that was scored."""
+        stored = self._stored()
+        if self._skipped or stored is None or stored.right is None:
+            return self._skipped
+        return bool(stored.label_among(self.labels) != self.labels[self.guessed])
 
     def _meant_for_another(self, value):
         """What to say if this answer belongs to another question, else "".
@@ -246,7 +271,7 @@ class Prediction:
 
     def _verdict(self):
         """The guess and whether it was right, as HTML to stand beside the answer."""
-        said = f"You said {self.labels[self.guessed]}. {self._judged()}".strip()
+        said = f"You said {self.labels[self.guessed]}. {self._judged()}".strip() + self._poll_note()
         return stills.verdict(said, self.guessed == self.right)
 
     def _judged(self):
@@ -276,7 +301,7 @@ class Prediction:
         said = stored and stored.label_among(self.labels)
         if self.guessed is None and self.answer is None and isinstance(said, str):
             self._remembered(said)
-            self._written = True
+            self._written, self._skipped = True, stored.late
 
     def is_forgotten(self):
         """Whether `rl.reset` took the guess out of the ledger, here or in another notebook: then it counts no more."""
@@ -330,6 +355,10 @@ class Prediction:
         if self.guessed is not None and not self.is_forgotten():
             right = None if self.answer is None else self.guessed == self.right
             entry = {"said": self.labels[self.guessed], "right": right}
+            if self._skipped:
+                entry |= {"right": None, "late": True}
+            elif self._is_late():  # the guess that was scored stays
+                return
             if self.id != self.question:
                 entry |= {"id": self.id, "choice": self.guessed}
             self._written = ledger.keep("predictions", self.question, entry)

@@ -30,6 +30,7 @@ class StoredGuess:
     said: Any
     right: Any
     position: int | None
+    late: bool = False  # made after the answer was printed, and so never scored
 
     def label_among(self, labels: Sequence[str]) -> Any:
         """The label of the same choice in another wording of the question."""
@@ -65,5 +66,6 @@ def guesses_by_id(predictions: Mapping[str, object]) -> dict[str, StoredGuess]:
         if not isinstance(position, int):
             choices = released()[text].choices if text in released() else ()
             position = choices.index(said) if said in choices else None
-        guesses[question_id(text, entry)] = StoredGuess(text, said, entry.get("right"), position)
+        late = entry.get("late") is True
+        guesses[question_id(text, entry)] = StoredGuess(text, said, entry.get("right"), position, late)
     return guesses

@@ -7,11 +7,13 @@ from pathlib import Path
 from ..verdicts import BadInput
 from ..verdicts.atomic_write import save_file
 from ..verdicts.stored_files import MAX_NOTEBOOK_BYTES, read_bytes, read_json
+from ..views.widgets.frontend import notebook_path
 from . import ledger, progress
 from .grading import asked
 from .lab import copies
 
-RELOAD = "To see the fresh copy: File > Reload Notebook from Disk."
+RELOAD = "To see the fresh copy, choose File > Reload Notebook from Disk (in VS Code, File > Revert File)."
+IN_COLAB = "open the lesson's link again for a fresh copy; the one that you saved in Drive stays as it is"
 
 
 def reset(what=None):
@@ -29,7 +31,12 @@ def reset(what=None):
     BadInput
         If there is no such lesson or exercise, or no current notebook.
     """
-    path, master, exercise = _meant(what)
+    try:
+        path, master, exercise = _meant(what)
+    except BadInput:
+        if "COLAB_RELEASE_TAG" in os.environ:
+            raise BadInput("Colab does not let ringlab change this notebook", IN_COLAB) from None
+        raise
     if path.resolve().parent == copies.masters_folder():
         raise BadInput("this is the lesson as it is published", "reset your own copy of it")
     mine, number = path.with_name(f"{path.stem}-mine.ipynb"), 1
@@ -51,7 +58,7 @@ def reset(what=None):
 
 def _meant(what):
     """(the learner's notebook, its master, the Exercise or None)."""
-    masters, here = copies.masters_folder(), os.environ.get("JPY_SESSION_NAME", "")  # so JupyterLab tells a kernel
+    masters, here = copies.masters_folder(), notebook_path()
     if here.endswith(".ipynb") and Path(here).exists():
         master = masters / Path(here).name
         while "-" in master.stem and not master.exists():  # week-1-2 is the second copy of week-1

@@ -43,9 +43,10 @@ def follow(block):
 
 
 def run_all_cells(notebook, folder):
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setenv("JPY_SESSION_NAME", "homework.ipynb")  # as in JupyterLab, where questions then stay open
-        nbclient.execute(notebook, cwd=str(folder), timeout=120)
+    """As JupyterLab does it: its requests allow input, so questions stay open."""
+    client = nbclient.NotebookClient(notebook, timeout=120)
+    client.on_notebook_start = lambda notebook: setattr(client.kc, "allow_stdin", True)
+    client.execute(cwd=str(folder))
 
 
 def bars(text):

@@ -6,6 +6,7 @@ import subprocess
 import sys
 from fractions import Fraction
 
+import nbclient
 import nbformat
 import numpy as np
 import pytest
@@ -15,6 +16,8 @@ from ringlab.classroom import ledger, predicting
 from ringlab.classroom.answering import how_far, number_in
 from ringlab.classroom.claims import CLAIMS, claims
 from ringlab.classroom.jsonfiles import LOCK
+from ringlab.classroom.poll.joining import join_class
+from ringlab.classroom.poll.sending import settled
 from ringlab.classroom.predicting import predict
 from ringlab.verdicts import BadInput
 from ringlab.views.figures.figures import Figure, layout
@@ -236,16 +239,66 @@ def in_a_notebook(monkeypatch, tmp_path):
     """Predictions as in a kernel that started in tmp_path."""
     monkeypatch.setattr(predicting, "in_jupyter", lambda: True)
     monkeypatch.setattr(predicting, "Output", Place)
-    monkeypatch.delenv("JPY_SESSION_NAME", raising=False)
     monkeypatch.setattr(predicting, "show_html", lambda html: None)
     monkeypatch.setattr(ledger, "in_jupyter", lambda: True)
     monkeypatch.setattr(ledger, "_folder", [tmp_path])
 
 
+def with_a_reader(monkeypatch):
+    monkeypatch.setattr(predicting, "takes_input", lambda: True)
+
+
 @pytest.mark.usefixtures("in_a_notebook")
-def test_who_has_not_guessed_is_asked_once_and_the_click_brings_the_answer(capsys):
+@pytest.mark.parametrize("then", ["click", "ask again", "guess, and restart"])
+def test_a_guess_after_the_printed_answer_counts_as_made_but_is_neither_scored_nor_a_vote(then, monkeypatch, tmp_path):
+    with_a_reader(monkeypatch)
+    (shared := tmp_path / "class").mkdir()
+    join_class(shared)
     g = predict(QUESTION, CHOICES)
-    g._widget._handle_custom_msg("again", [])  # a page is there, and the kernel had time to hear it
+    g.reveal(384)
+    g.reveal(384)
+    if then == "guess, and restart":
+        g.guess = 384
+        predicting._answered.clear()
+    if then != "click":
+        g = predict(QUESTION, CHOICES)
+    g.guess = 384
+    g.reveal(384)
+    (entry,) = ledger.read(ledger.file())["predictions"].values()
+    assert (entry["said"], entry["right"]) == ("384", None)
+    assert "not scored" in g._verdict()
+    assert settled(30)
+    assert [json.loads(seat.read_bytes())["predictions"] for seat in shared.glob("seat-*")] == [{}]
+
+
+@pytest.mark.usefixtures("in_a_notebook")
+def test_a_scored_guess_cannot_be_improved_in_a_new_kernel():
+    for guess in (192, 384):
+        predicting._answered.clear()
+        g = predict(QUESTION, CHOICES)
+        g.guess = guess
+        g.reveal(384)
+        assert ledger.read(ledger.file())["predictions"] == {QUESTION: {"said": "192", "right": False}}
+        assert ("not scored" in g._verdict()) == (guess == 384)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("allow_stdin", [True, False])
+def test_only_the_request_decides_whether_an_answer_waits(allow_stdin, tmp_path, monkeypatch):
+    if not allow_stdin:
+        monkeypatch.setenv("JPY_SESSION_NAME", "other.ipynb")  # inherited by a headless run that a cell starts
+    cell = nbformat.v4.new_code_cell("import ringlab as rl\nrl.predict('How many?', [3, 6]).reveal(6)")
+    client = nbclient.NotebookClient(nbformat.v4.new_notebook(cells=[cell]), timeout=120)
+    if allow_stdin:
+        client.on_notebook_start = lambda notebook: setattr(client.kc, "allow_stdin", True)
+    last = client.execute(cwd=str(tmp_path)).cells[0].outputs[-1]
+    assert ("Answer: 6" in (last.get("text") or last.data["text/html"])) is not allow_stdin
+
+
+@pytest.mark.usefixtures("in_a_notebook")
+def test_who_has_not_guessed_is_asked_once_and_the_click_brings_the_answer(capsys, monkeypatch):
+    g = predict(QUESTION, CHOICES)
+    with_a_reader(monkeypatch)
     g.reveal(384)
     waiting = g._held[2]
     assert "Make a guess above" in waiting.html and "384" not in waiting.html
@@ -257,9 +310,9 @@ def test_who_has_not_guessed_is_asked_once_and_the_click_brings_the_answer(capsy
 
 
 @pytest.mark.usefixtures("in_a_notebook")
-def test_who_is_asked_and_runs_on_gets_the_answer(capsys):
+def test_who_is_asked_and_runs_on_gets_the_answer(capsys, monkeypatch):
     g = predict(QUESTION, CHOICES)
-    g._widget._handle_custom_msg("again", [])
+    with_a_reader(monkeypatch)
     g.reveal(384)
     g.reveal(384)
     assert capsys.readouterr().out == "Answer: 384\n"
@@ -269,9 +322,9 @@ def test_who_is_asked_and_runs_on_gets_the_answer(capsys):
 
 
 @pytest.mark.usefixtures("in_a_notebook")
-def test_who_runs_on_with_something_changed_gets_the_first_answer_too(capsys):
+def test_who_runs_on_with_something_changed_gets_the_first_answer_too(capsys, monkeypatch):
     g = predict(QUESTION, CHOICES)
-    g._widget._handle_custom_msg("again", [])
+    with_a_reader(monkeypatch)
     said = []
     for value in (384, 768, 384):
         g.reveal(value)
@@ -283,7 +336,7 @@ def test_who_runs_on_with_something_changed_gets_the_first_answer_too(capsys):
 
 @pytest.mark.usefixtures("in_a_notebook")
 def test_a_lesson_that_runs_as_a_whole_is_never_held_up(capsys):
-    predict(QUESTION, CHOICES).reveal(384)  # no page has answered: what it says waits behind the cells
+    predict(QUESTION, CHOICES).reveal(384)
     assert capsys.readouterr().out == "Answer: 384\n"
 
 
@@ -655,10 +708,10 @@ def test_a_question_of_no_kind_is_refused(asked, said):
 
 
 @pytest.mark.usefixtures("in_a_notebook")
-def test_what_is_typed_in_the_page_is_a_guess_and_is_there_again(tmp_path):
+def test_what_is_typed_in_the_page_is_a_guess_and_is_there_again(monkeypatch):
     g = predict("How many?", number="rounds")
     assert "rl.guess('How many?', 100)" in g._output.html
-    g._widget._handle_custom_msg("again", [])
+    with_a_reader(monkeypatch)
     g.reveal(2149)
     assert g._widget.status == "Make a guess to see the answer."
     g._widget.typed = "lots"

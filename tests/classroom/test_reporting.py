@@ -3,6 +3,7 @@
 import json
 import shutil
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from bank import handed_in, submissions
@@ -10,9 +11,11 @@ from bank import handed_in, submissions
 import ringlab as rl
 from ringlab import __main__
 from ringlab.classroom import ledger, predicting, progress
+from ringlab.classroom._encoded_answers import readable
 from ringlab.classroom.grading import asked, submission
 from ringlab.classroom.lab import copies
 from ringlab.commands import report as reporting
+from ringlab.views.widgets import frontend
 
 NAME = "03_the_ring_step_by_step"
 
@@ -118,14 +121,27 @@ def test_a_report_of_no_folder(mine, capsys):
     assert f"there is no folder {mine / 'none'}" in capsys.readouterr().err
 
 
-def test_an_exercise_is_put_back_and_the_rest_of_the_notebook_stays(mine, monkeypatch, capsys):
+@pytest.mark.parametrize("what", [None, "my_ring", "04"])
+def test_in_colab_a_reset_advises_the_link(what, tmp_path, monkeypatch):
+    monkeypatch.setenv("RINGLAB_LESSONS", str(tmp_path))
+    monkeypatch.setenv("JPY_SESSION_NAME", "fileId=123")
+    monkeypatch.setenv("COLAB_RELEASE_TAG", "release")
+    with pytest.raises(rl.BadInput, match="link again") as refused:
+        rl.reset(what)
+    assert "new-copy" not in str(refused.value)
+
+
+@pytest.mark.parametrize("editor", ["JupyterLab", "VS Code"])
+def test_an_exercise_is_put_back_and_the_rest_of_the_notebook_stays(mine, monkeypatch, capsys, editor):
     path = mine / f"{NAME}.ipynb"
-    monkeypatch.setenv("JPY_SESSION_NAME", str(path))
+    monkeypatch.setenv("JPY_SESSION_NAME", str(path) if editor == "JupyterLab" else "inherited.ipynb")
+    if editor == "VS Code":
+        monkeypatch.setattr(frontend, "_shell", lambda: SimpleNamespace(user_ns={"__vsc_ipynb_file__": str(path)}))
     before = path.read_text(encoding="utf-8")
     rl.reset("my_ring")
     assert capsys.readouterr().out == (
         f"my_ring is as it was at first. Your version is in {NAME}-mine.ipynb. "
-        "To see the fresh copy: File > Reload Notebook from Disk.\n"
+        "To see the fresh copy, choose File > Reload Notebook from Disk (in VS Code, File > Revert File).\n"
     )
     assert "def my_ring(chunks, rank, send, recv):\n    return chunks" in text_of(path)
     assert "Ada Lovelace" not in text_of(path) and "mark = 3" in text_of(path)
@@ -143,7 +159,9 @@ def test_a_lesson_is_put_back(mine, monkeypatch, how):
         before = path.read_text(encoding="utf-8")
         rl.reset(*([] if how == "here" else ["03"]))
         assert (mine / f"{NAME}-mine{number}.ipynb").read_text(encoding="utf-8") == before
-        assert text_of(path) == text_of(copies.masters_folder() / path.name)
+        assert readable(text_of(path)).replace('"', "'") == text_of(copies.masters_folder() / path.name).replace(
+            '"', "'"
+        )
     assert ledger.read(mine / ledger.FILE) == {
         "predictions": {"Who?": {"said": "0", "right": True}},
         "exercises": {"star": True},

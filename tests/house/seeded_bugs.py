@@ -1396,8 +1396,8 @@ BUGS = [
     Bug(
         "a lesson that runs as a whole waits for guesses",
         "classroom/predicting.py",
-        '(self._widget.met or "JPY_SESSION_NAME" in os.environ)',
-        "True",
+        " and takes_input():",
+        ":",
         "classroom/test_predicting.py::test_a_lesson_that_runs_as_a_whole_is_never_held_up",
     ),
     Bug(

@@ -78,7 +78,7 @@ def a_test_that_needs_a_deleted_cell_is_caught(check, stub):
 
 
 def main():
-    copy, check, clear, grade = re.findall(r"```console\n(.*?)```", RECIPE, re.S)
+    copy, check, hand_out, grade = re.findall(r"```console\n(.*?)```", RECIPE, re.S)
     os.environ["PATH"] = os.pathsep.join([os.path.dirname(sys.executable), os.environ["PATH"]])
     os.environ["JUPYTER_PREFER_ENV_PATH"] = "1"
     os.environ["RINGLAB_LESSONS"] = os.getcwd()  # all three as in the lab's terminal
@@ -91,8 +91,8 @@ def main():
     follow(check)
     a_test_that_needs_a_deleted_cell_is_caught(check, stub)
     run_all_cells(MASTER)  # as if the teacher had run it while editing
-    follow(clear)
-    assert not any(cell.get("outputs") for cell in nbformat.read(MASTER, as_version=4).cells)
+    handout = follow(hand_out).strip()
+    assert not any(cell.get("outputs") for cell in nbformat.read(handout, as_version=4).cells)
     solve("submissions/ada.ipynb", "2 * (p - 1)")
     solve("submissions/bob.ipynb", "p - 1")
     follow(grade)

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from types import CodeType
 
 from .. import _cells
+from .._encoded_answers import readable
 
 FLAGS = ast.PyCF_ALLOW_TOP_LEVEL_AWAIT | __future__.annotations.compiler_flag
 FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
@@ -42,7 +43,8 @@ class Statement:
                     binds.add(step.argval)
                 elif step.opname in ("LOAD_NAME", "LOAD_GLOBAL", "LOAD_FROM_DICT_OR_GLOBALS"):
                     uses.add(step.argval)
-        text = ast.unparse(node).replace('"', "'")  # Python versions quote f-strings differently
+        text = readable(ast.unparse(node))  # a copy's answer cell is its master's
+        text = text.replace('"', "'")  # Python versions quote f-strings differently
         digest = hashlib.sha256(text.encode("utf-8", "replace")).hexdigest()[:16]
         return cls(cell, node, code, frozenset(binds), frozenset(uses), digest)
 

@@ -108,7 +108,6 @@ def _set_up(set_up: Callable[[], None], config: pytest.Config) -> None:
         patch.setattr(options, "nbval_sanitize_with", options.nbval_sanitize_with or str(SANITIZER))
         patch.setattr(options, "nbval_current_env", not options.nbval_kernel_name)  # not some other "python3" kernel
         patch.setenv("RINGLAB_PROGRESS", "off")  # on a slow machine, bars would be outputs that nobody saved
-        patch.delenv("JPY_SESSION_NAME", raising=False)  # if started from a cell; answers would wait for a guess
         patch.setattr(nbval.kernel, "start_new_kernel", functools.partial(_start_kernel, nbval.kernel.start_new_kernel))
         set_up()
 

@@ -14,6 +14,7 @@ from pathlib import Path
 
 from ...verdicts.atomic_write import atomic_write
 from ...verdicts.wording import listed
+from .._encoded_answers import encode_answers
 from ..jsonfiles import change_json, read_json
 from ._kernel import LAST_RUN
 from ._links import without_dead_links
@@ -268,6 +269,7 @@ def _content(master):
         return master.read_bytes()
     bare = without_outputs(json.loads(master.read_bytes()))
     bare["metadata"]["language_info"] = language_info()
+    encode_answers(bare["cells"])
     for cell in bare["cells"]:
         text = "".join(cell["source"])
         if cell["cell_type"] == "markdown" and (linked := without_dead_links(text, master.parent)) != text:
@@ -310,14 +312,25 @@ def numbered(folder, name, number):
 
 
 def add_arguments(parser):
-    parser.add_argument("lesson", nargs="*", help="number or name, such as 03; by default, all missing lessons")
+    about = "number or name, such as 03, or your own notebook's file; by default, all missing lessons"
+    parser.add_argument("lesson", nargs="*", help=about)
+
+
+def _master_of(word: str) -> Path:
+    """The lesson that a word names, or else the teacher's own notebook at that path."""
+    try:
+        return Path(masters_folder(), f"{find_lesson(word)}.ipynb")
+    except ValueError:
+        if not word.endswith(".ipynb") or not _prose(Path(word)):
+            raise
+        return Path(word)
 
 
 def command(options):
     """Make the missing copies, or a fresh one of each lesson named, and say so. Gives the exit code."""
     try:
-        names = [find_lesson(lesson) for lesson in options.lesson]  # all of them, before anything is written
-        new = [new_copy(name) for name in names] if names else make()
+        names = [_master_of(lesson) for lesson in options.lesson]  # all of them, before anything is written
+        new = [new_copy(name.stem, name.parent) for name in names] if names else make()
     except (OSError, ValueError) as error:
         print(f"ringlab: {error}", file=sys.stderr)
         return 1

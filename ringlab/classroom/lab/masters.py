@@ -12,6 +12,7 @@ import sys
 import time
 from pathlib import Path
 
+from ringlab.classroom._encoded_answers import readable
 from ringlab.classroom.audit import page
 from ringlab.classroom.lab import copies
 from ringlab.classroom.lab._tour import TOUR
@@ -119,6 +120,8 @@ def stamped(notebook, name):
     if name[0].isdigit() or name == TOUR:
         notebook.metadata["ringlab"] = {"lesson": name.partition("_")[0]}
     for cell in notebook.cells:
+        if cell.cell_type == "code":
+            cell.source = readable(cell.source)  # a teacher's master may have begun as a copy
         for tag in FOLDED.keys() & cell.metadata.get("tags", ()):
             if not cell.source.startswith("#"):
                 cell.source = f"{FOLDED[tag]}\n{cell.source}"

@@ -103,7 +103,9 @@ def _newest(folder, read):
     if joined is None:
         return None
     last = read_json(Path(folder) / MEMBERSHIP).get("last")
-    return seat_file(*joined), {"seat": joined[1], "last": last, **read()}
+    kept = read()
+    votes = {text: one for text, one in kept["predictions"].items() if not (isinstance(one, dict) and one.get("late"))}
+    return seat_file(*joined), {"seat": joined[1], "last": last, **kept, "predictions": votes}
 
 
 atexit.register(settled)

@@ -10,6 +10,7 @@ from urllib.parse import unquote
 import jinja2
 
 from ...verdicts import BadInput
+from .._encoded_answers import encode_answers
 from ..lab import copies, masters
 from ..lab._links import CODE_OR_LINK, SIBLING
 from ..lab._tour import TOUR
@@ -72,6 +73,7 @@ def notebook(path: Path, source: Source, link: Callable[[str], str | None]) -> d
 
     book: dict[str, Any] = copies.without_outputs(pages.read(path))
     cells = book["cells"]
+    encode_answers(cells)
     for cell in cells:
         if cell["cell_type"] == "markdown":
             cell["source"] = CODE_OR_LINK.sub(absolute, cell["source"])
