@@ -41,17 +41,17 @@ def encode_answers(cells: list[dict[str, Any]]) -> None:
         source = "".join(cell["source"])
         if cell["cell_type"] != "code" or not re.search("predict|reveal", source):
             continue
-        answers = []
+        answers: list[ast.expr | ast.keyword] = []
         is_tagged = "answer" in cell["metadata"].get("tags", ())
         for node in _cells.nodes_in(source):
             match node:
                 case ast.Assign([target, *_], value) | ast.AnnAssign(target, _, ast.Call() as value) if _asks(value):
                     predictions.add(ast.unparse(target))
-                case ast.Call(ast.Attribute(owner, "reveal")):
+                case ast.Call(ast.Attribute(owner, "reveal"), args, named) if len(args) + len(named) == 1:
                     if is_tagged or _asks(owner) or ast.unparse(owner) in predictions:
-                        answers.append(node)
-        for call in sorted(answers, key=lambda node: (node.lineno, node.col_offset), reverse=True):
-            source = _with_encoded_argument(source, call)
+                        answers += args or [word for word in named if word.arg == "value"]
+        for argument in sorted(answers, key=lambda node: (node.lineno, node.col_offset), reverse=True):
+            source = _with_encoded(source, argument)
         if answers:
             cell["source"] = source if isinstance(cell["source"], str) else source.splitlines(keepends=True)
 
@@ -60,15 +60,8 @@ def _asks(node: ast.expr) -> bool:
     return isinstance(node, ast.Call) and ast.unparse(node.func).rpartition(".")[2] == "predict"
 
 
-def _with_encoded_argument(source: str, call: ast.Call) -> str:
-    match call.args, call.keywords:
-        case ([argument], []):
-            value = argument
-            replaced: ast.expr | ast.keyword = argument
-        case ([], [ast.keyword("value", value) as replaced]):
-            pass
-        case _:
-            return source
+def _with_encoded(source: str, argument: ast.expr | ast.keyword) -> str:
+    value = argument.value if isinstance(argument, ast.keyword) else argument
     try:
         ast.literal_eval(value)
     except (ValueError, TypeError):  # a computed answer
@@ -77,8 +70,8 @@ def _with_encoded_argument(source: str, call: ast.Call) -> str:
     # The parser saw each line without a leading magic or indentation, so columns are counted from the end.
     lines = source.encode().splitlines(keepends=True)
     parsed = _cells.plain(source).encode().splitlines(keepends=True)
-    first, last = replaced.lineno - 1, (replaced.end_lineno or 0) - 1
-    before = lines[first][: replaced.col_offset - len(parsed[first])]
-    after = lines[last][(replaced.end_col_offset or 0) + len(lines[last]) - len(parsed[last]) :]
+    first, last = argument.lineno - 1, (argument.end_lineno or 0) - 1
+    before = lines[first][: argument.col_offset - len(parsed[first])]
+    after = lines[last][(argument.end_col_offset or 0) + len(lines[last]) - len(parsed[last]) :]
     lines[first : last + 1] = [before, b'encoded="', encoded, b'"', after]
     return b"".join(lines).decode()

@@ -31,12 +31,9 @@ def reset(what=None):
     BadInput
         If there is no such lesson or exercise, or no current notebook.
     """
-    try:
-        path, master, exercise = _meant(what)
-    except BadInput:
-        if "COLAB_RELEASE_TAG" in os.environ:
-            raise BadInput("Colab does not let ringlab change this notebook", IN_COLAB) from None
-        raise
+    if "COLAB_RELEASE_TAG" in os.environ and not any(copies.copies_folder().glob("*.ipynb")):
+        raise BadInput("Colab does not let ringlab change this notebook", IN_COLAB)
+    path, master, exercise = _meant(what)
     if path.resolve().parent == copies.masters_folder():
         raise BadInput("this is the lesson as it is published", "reset your own copy of it")
     mine, number = path.with_name(f"{path.stem}-mine.ipynb"), 1

@@ -77,9 +77,11 @@ def choose_lessons(words: Sequence[str], masters: Path) -> list[str]:
     return list(chosen)
 
 
-def choose_exercises(words: Sequence[str], known: Sequence[Lesson], assigned: list[str]) -> dict[Exercise, float]:
+def choose_exercises(
+    words: Sequence[str], lessons: Sequence[Lesson], assigned: Sequence[str] = ()
+) -> dict[Exercise, float]:
     """Resolve the values of ``--exercise``: the name of an exercise or of its function, and perhaps ``=POINTS``."""
-    available = [exercise for one in known if one.name in assigned or not assigned for exercise in one.exercises]
+    available = [exercise for one in lessons if one.name in assigned or not assigned for exercise in one.exercises]
     chosen: dict[Exercise, float] = {}
     for word in words:
         name, weighted, weight = (part.strip() for part in word.partition("="))

@@ -12,9 +12,9 @@ IN_JOB = ("mpi", "MPI_Allreduce", "torch.distributed")  # the rows that are meas
 HEAD = ("size", "who", "buffers", "time", "±", "algbw", "busbw", "of limit")
 
 
-def text(rows, hosts):
+def text(rows, hosts=None):
     """The lines of the table, a part for each number of ranks; peers' ratios behind our rows."""
-    lines = []
+    lines, hosts = [], hosts or {}
     for ranks in sorted({row.ranks for row in rows}):
         mine = [row for row in rows if row.ranks == ranks]
         names = list(dict.fromkeys(row.who for row in mine if row.algorithm == row.who))
