@@ -1,4 +1,4 @@
-"""Time `rl.run` in this checkout and in another, in alternating calls: python tools/bench_run.py OTHER_CHECKOUT."""
+"""Time the main calls here and in another checkout, in turn: python tools/bench_run.py OTHER_CHECKOUT."""
 
 import contextlib
 import statistics
@@ -17,24 +17,28 @@ CASES = {
     "10 million of fp32, added in fp16": ("normal('float32'), accumulate='fp16'", 3),
     "1,024 simulated ranks": ("ranks=1024, size=1024, wire='virtual'", 15),
 }
+CALLS = {name: (f"rl.run('ring', {arguments})", calls) for name, (arguments, calls) in CASES.items()} | {
+    "with rl.show": ("rl.show(rl.run('ring'))._repr_html_()", 100),
+    "show_drift, 8 x 10 million": ("rl.show_drift(list(normal('float32', 8)))._repr_html_()", 5),
+}
 WARM_UP = 2
 WORKER = """
 import functools, resource, sys, time
 import numpy as np
 import ringlab as rl
 halves = functools.cache(lambda: [np.random.default_rng(r).normal(size=2**23).astype("float16") for r in range(4)])
-normal = functools.cache(lambda dtype: np.random.default_rng(0).standard_normal((4, 10**7), dtype))
+normal = functools.cache(lambda dtype, ranks=4: np.random.default_rng(0).standard_normal((ranks, 10**7), dtype))
 for _ in sys.stdin:
     start, cpu = time.perf_counter(), time.process_time()
-    rl.run("ring", {})
+    {}
     memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
     print(time.perf_counter() - start, time.process_time() - cpu, memory, flush=True)
 """
 
 
-def measure(folders: list[Path], arguments: str, calls: int) -> list[list[float]]:
+def measure(folders: list[Path], code: str, calls: int) -> list[list[float]]:
     """Return for each checkout the medians of the time, and of the caller's CPU time and peak memory."""
-    command = [sys.executable, "-c", WORKER.format(arguments)]
+    command = [sys.executable, "-c", WORKER.format(code)]
     rows: list[list[list[float]]] = [[] for _ in folders]
     with contextlib.ExitStack() as stack:
         workers = [
@@ -52,7 +56,7 @@ def measure(folders: list[Path], arguments: str, calls: int) -> list[list[float]
 if __name__ == "__main__":
     if len(sys.argv) != 2 or not Path(sys.argv[1], "ringlab").is_dir():
         sys.exit(__doc__)
-    for name, case in CASES.items():
+    for name, case in CALLS.items():
         ours, theirs = measure([Path(__file__).parents[1], Path(sys.argv[1])], *case)
         time, cpu, memory = (a / b for a, b in zip(ours, theirs))
         print(f"{name}: {1e3 * ours[0]:.1f} ms; ratios: time {time:.2f}, CPU {cpu:.2f}, memory {memory:.2f}")
