@@ -12,7 +12,7 @@ from . import ledger, progress
 from .grading import asked
 from .lab import copies
 
-RELOAD = "To see the fresh copy, choose File > Reload Notebook from Disk (in VS Code, File > Revert File)."
+RELOAD = "Copy any unsaved work, then choose File > Reload Notebook from Disk (in VS Code, File > Revert File)."
 IN_COLAB = "open the lesson's link again for a fresh copy; the one that you saved in Drive stays as it is"
 
 
@@ -50,7 +50,7 @@ def reset(what=None):
     else:
         _put_back(path, exercise)
         ledger.forget(path.parent, exercises=[exercise.name])
-    print(f"{what or path.name} is as it was at first. Your version is in {mine.name}. {RELOAD}")
+    print(f"{what or path.name} is as it was at first. Your last saved version is in {mine.name}.\n{RELOAD}")
 
 
 def _meant(what):

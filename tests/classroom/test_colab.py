@@ -25,6 +25,7 @@ from packaging.version import Version
 
 from ringlab.__main__ import main
 from ringlab.classroom import ledger
+from ringlab.classroom._encoded_answers import readable
 from ringlab.classroom.grading import editions, submission
 from ringlab.classroom.lab.copies import ROOT
 from ringlab.classroom.site import addresses, colab
@@ -177,7 +178,8 @@ def test_every_lesson_is_folded_linked_free_of_answers_and_known_to_the_grader(t
                 continue
             folded = {"question", "answer"} & set(cell.metadata.get("tags", ()))
             assert not folded or (cell.metadata.cellView == "form" and cell.source.startswith("# @title "))
-            assert cell.source.replace("# @title ", "# ") == original.source and not cell.outputs
+            code = readable(cell.source.replace("# @title ", "# "))
+            assert code.replace('"', "'") == original.source.replace('"', "'") and not cell.outputs
         if path.stem != "explorer":
             (tmp_path / "Untitled0.ipynb").write_text(saved_by_colab(book), encoding="utf-8")
             found = editions.recognize(submission.read(tmp_path / "Untitled0.ipynb")[0], lessons())

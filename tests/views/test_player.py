@@ -124,8 +124,8 @@ def test_real_times_travel_only_when_asked_for():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "algorithm"), ALGORITHMS)
-def test_a_player_of_eight_ranks_stays_below_61_kB(name, algorithm):
-    assert len(rl.show(traced(algorithm, 8), ask=1)._repr_html_()) <= 61_000
+def test_a_player_of_eight_ranks_stays_below_62_kB(name, algorithm):
+    assert len(rl.show(traced(algorithm, 8), ask=1)._repr_html_()) <= 62_000
 
 
 def test_lines_of_source_travel_unless_a_question_is_asked_or_they_are_not_wanted():

@@ -148,7 +148,7 @@ def _sections(table: Table) -> list[tuple[list[Place], list[Column]]]:
 def _section_as_html(table: Table, title: str, places: list[Place], columns: list[Column], count: int) -> str:
     """Some rows under their own headings. `count` is the number of columns in the widest section."""
     focused = any(column.wrong for column in table.columns) and not table.columns[0].label.startswith("rank")
-    styles = [f"{CELL};border-left:{RULE}" + ";opacity:0.68" * (focused and not one.wrong) for one in columns]
+    styles = [f"{CELL};border-left:{RULE}" + ";opacity:0.72" * (focused and not one.wrong) for one in columns]
     cell_width = min(VALUES_WIDTH // count, 12)
     code_width = min(UNWRAPPED, TABLE_WIDTH - count * (cell_width + 2))
     head = f'<td colspan="2" style="{CELL}">{escape(title)}</td>'

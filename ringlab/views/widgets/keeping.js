@@ -1,9 +1,9 @@
 // Keys and clicks that stay in an output, and keys that do not.
 
-// Shortcuts of the page and of the browser, and Shift+Enter, which goes on to the next cell.
+// Shortcuts of the page and of the browser, function keys, and Shift+Enter, which goes on to the next cell.
 // Ctrl+Backspace and Ctrl+Shift+M would merge cells.
 export const isForPage = ({ key, ctrlKey, metaKey, altKey, shiftKey }) =>
-  ctrlKey || metaKey || altKey ? !/^(Backspace|M)$/.test(key) : key === "Enter" && shiftKey;
+  ctrlKey || metaKey || altKey ? !/^(Backspace|M)$/.test(key) : /^F\d/.test(key) || (key === "Enter" && shiftKey);
 
 // Safari focuses a clicked control only if it has a tabindex, and would otherwise focus the cell around it.
 function makeFocusable(event) {

@@ -56,9 +56,9 @@ TEXTS = """(root) => {
       if (outer.filter !== "none") filter = outer.filter;
       if (outer.clipPath === "inset(50%)") isShown = false; // for screen readers only
     }
-    if (!isShown || opacity < 1 || style.fill === "none" && e instanceof SVGElement) continue; // fading in or out
+    if (!isShown || opacity === 0 || (style.fill === "none" && e instanceof SVGElement)) continue;
     pen.reset();
-    Object.assign(pen, { filter, fillStyle: e instanceof SVGElement ? style.fill : style.color });
+    Object.assign(pen, { filter, globalAlpha: opacity, fillStyle: e instanceof SVGElement ? style.fill : style.color });
     pen.fillRect(0, 0, 1, 1);
     const [x, y] = [box.x - origin.x, box.y - origin.y];
     const place = [x, y, x + box.width, y + box.height].map(Math.round);

@@ -5,7 +5,10 @@ import * as base from "@jupyter-widgets/base";
 import { ManagerBase } from "@jupyter-widgets/base-manager";
 import * as controls from "@jupyter-widgets/controls";
 import VARIABLES from "@jupyter-widgets/controls/css/labvariables.css";
-import STYLE from "@jupyter-widgets/controls/css/widgets.built.css";
+import LUMINO from "@jupyter-widgets/controls/css/lumino.css";
+import COLOURS from "@jupyter-widgets/controls/css/materialcolors.css";
+import SLIDERS from "@jupyter-widgets/controls/css/nouislider.css";
+import STYLE from "@jupyter-widgets/controls/css/widgets-base.css";
 import { Widget } from "@lumino/widgets";
 
 class OutputView extends base.DOMWidgetView {
@@ -80,8 +83,8 @@ async function loadModule(name) {
 }
 
 export function createWidgetManager(host) {
-  // Both hosts' managers define these variables, with their light values in every theme.
-  const textContent = VARIABLES.replace(/@import.*/g, "") + STYLE;
-  document.head.append(Object.assign(document.createElement("style"), { textContent }));
+  // Both hosts' managers bundle these sheets, whose variables have their light values in every theme.
+  const textContent = [COLOURS, VARIABLES, LUMINO, SLIDERS, STYLE].join("").replace(/^@import.*/gm, "");
+  document.head.prepend(Object.assign(document.createElement("style"), { textContent }));
   return new Manager(host);
 }
