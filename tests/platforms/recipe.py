@@ -52,8 +52,8 @@ def edit(stub, test):
     nbformat.write(notebook, MASTER)
 
 
-def solve(path, rounds):
-    notebook = nbformat.read(MASTER, as_version=4)
+def solve(path, rounds, source=MASTER):
+    notebook = nbformat.read(source, as_version=4)
     for cell in notebook.cells:
         if cell.source.startswith("def my_ring("):
             cell.source = RING + cell.source.splitlines()[-1]
@@ -93,8 +93,8 @@ def main():
     run_all_cells(MASTER)  # as if the teacher had run it while editing
     handout = follow(hand_out).strip()
     assert not any(cell.get("outputs") for cell in nbformat.read(handout, as_version=4).cells)
-    solve("submissions/ada.ipynb", "2 * (p - 1)")
-    solve("submissions/bob.ipynb", "p - 1")
+    solve("submissions/ada.ipynb", "2 * (p - 1)", handout)
+    solve("submissions/bob.ipynb", "p - 1", handout)
     follow(grade)
 
 

@@ -63,4 +63,4 @@ def test_every_step_of_every_animation_fits_a_small_laptop(page, server, name, c
     page.set_viewport_size(LARGE)
     for frame in frames.all():
         frame.scroll_into_view_if_needed()
-        expect(frame).to_have_class("frame")
+        expect(frame).to_have_class("frame on-jupyter")
