@@ -49,7 +49,7 @@ def installed(kind: str) -> str:
 @pytest.fixture(autouse=True)
 def shared(tmp_path, monkeypatch):
     """The folder for the jobs' files, in which nothing may be left."""
-    folder = tmp_path / "shared"
+    folder = tmp_path / "common"
     folder.mkdir()
     monkeypatch.setenv(mpi_group.FOLDER, str(folder))
     yield folder
@@ -135,7 +135,7 @@ def test_the_working_folder_need_not_be_shared_and_paths_may_be_relative_to_it(r
     (local / "hosts").write_text("127.0.0.2:2\n")
     launcher = f"{os.path.relpath(installed('mpich'), local)} -f hosts"
     words = [sys.executable, "-m", "ringlab", "run", "--wire", "mpi", "--ranks", "2", "--launcher", launcher]
-    env = os.environ | {mpi_group.FOLDER: "../shared"}
+    env = os.environ | {mpi_group.FOLDER: "../common"}
     done = subprocess.run(words, cwd=local, env=env, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
     assert not local.exists()

@@ -90,7 +90,9 @@ def test_the_kill_panel(notebook):
 
 def test_the_explorer(notebook):
     explorer = notebook.run("rl.explore()")
-    explorer.view.get_by_role("button", name="fp16").click()
+    shows(explorer.copy, "Static copy")  # folding it moves the frame below, so a click could miss
+    expect(explorer.view.get_by_role("button", name="Play")).to_be_visible()
+    explorer.view.get_by_role("button", name="fp16").press("Enter")
     shows(explorer.view, "7.47 ms")
     expect(explorer.view.get_by_role("img", name="ring: 4.98 ms on 2, 7.47 ms on 4")).to_be_visible()
     expect(explorer.view.get_by_role("button", name="Play")).to_be_visible()
