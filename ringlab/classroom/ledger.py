@@ -14,10 +14,11 @@ from ..views.widgets.frontend import in_jupyter
 from .jsonfiles import change_json, note_once, read_json
 from .lab.copies import ROOT
 from .poll import sending
-from .question_ids import question_id
+from .question_ids import StoredGuess, guesses_by_id, question_id
 
 FILE = ".ringlab-progress.json"
 KINDS = ("predictions", "exercises")  # question -> {"said": a choice, "right": bool or None}; name -> whether solved
+SKIPPED = "skipped"  # the entry, under its id, of a question whose answer was shown without a guess
 NOT_KEPT = (
     "Guesses and progress are not kept in notebooks/, and the outputs saved here show the answers. For personal copies "
     "of the lessons, run python3 lab.py, or run ringlab new-copy and open them in the folder that it names."
@@ -56,7 +57,34 @@ def notice():
 
 
 def read(path):
-    """{"predictions": {...}, "exercises": {...}} from `path` (None: empty)."""
+    """{"predictions": {...}, "exercises": {...}} from `path` (None: empty). A skipped question is no prediction."""
+    entries = _current(path)
+    entries["predictions"] = {key: entry for key, entry in entries["predictions"].items() if entry != SKIPPED}
+    return entries
+
+
+def read_guess(question: str) -> StoredGuess | None:
+    """What is stored for the question with this id. If it was skipped, that is a late guess that says None."""
+    predictions = _current(file())["predictions"]
+    if predictions.get(question) == SKIPPED:
+        return StoredGuess(question, None, None, None, late=True)
+    return guesses_by_id(predictions).get(question)
+
+
+def keep_guess(question: str, guess: StoredGuess) -> None:
+    """Store what `read_guess` is to return for the question with this id."""
+    if guess.said is None:
+        keep("predictions", question, SKIPPED)
+        return
+    entry = {"said": guess.said, "right": guess.right}
+    if guess.late:
+        entry["late"] = True
+    if question != guess.text:
+        entry |= {"id": question, "choice": guess.position}
+    keep("predictions", guess.text, entry)
+
+
+def _current(path):
     return _entries(_applied(_unsaved.get(path, ()), read_json(path)) if path is not None else {})
 
 
@@ -106,7 +134,7 @@ def keep(kind, key, value):
             "Make sure that this folder exists, is writable and has free space.",
         )
         return False
-    if before is not True:
+    if before is not True and value != SKIPPED:
         sending.tell(path.parent, partial(read, path), (kind, key))
     return True
 

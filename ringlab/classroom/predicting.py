@@ -5,6 +5,9 @@ keeps its outputs; the guess is kept beside the learner's notebooks, and seen in
 
 This module knows no widgets. In Jupyter it asks `ringlab.views.widgets.guess` for the buttons; elsewhere the question
 is one line of text, and the guess is made with `guess`.
+
+One rule decides the score: the guess that stood when the answer was first shown counts, until `rl.reset`. Its state is
+the question's `StoredGuess` in the ledger, which only `Prediction._keep` changes.
 """
 
 import ast
@@ -20,7 +23,7 @@ from .answering import how_far, number_in, one_line, orders, plain, same, severa
 from .claims import claims
 from .poll.codes import CODE, LETTERS, code_of
 from .progress import lessons
-from .question_ids import guesses_by_id, question_id
+from .question_ids import StoredGuess, question_id
 
 __all__ = ["Prediction", "claims", "guess", "predict"]
 
@@ -68,11 +71,10 @@ def predict(question, choices=None, *, number=None, order=None, id=None):
         if not isinstance(id, str) or not id.strip():
             raise BadInput(f"id={id!r} is not a question id", 'use text such as "03-2"')
         asked.id = id
-    if repr(asked) in _answered and _answered[repr(asked)].is_forgotten():
-        del _answered[repr(asked)]
     earlier = _answered.get(repr(asked), asked)
+    earlier.recall()
     if earlier.guessed is None:
-        asked._skipped = earlier._skipped
+        asked._last_stored = earlier._last_stored
     else:
         asked = earlier
     asked.recall()
@@ -131,8 +133,7 @@ class Prediction:
         self.right = None  # which choice that is
         self.guessed = None  # which choice was taken
         self._held = None  # (value, text, Output) of an answer that waits for a guess; no Output once it is skipped
-        self._skipped = False  # whether the answer was printed before any guess
-        self._written = False  # whether the guess stood in the ledger
+        self._last_stored: StoredGuess | None = None  # as last seen in the ledger, or in its place if there is none
         self._widget = self._output = None
         self._note = ""
 
@@ -150,11 +151,11 @@ class Prediction:
         return None if self.guessed is None else code_of(self.id, self.guessed, lessons(retired=True))
 
     def _poll_note(self):
-        """The sentence that gives an open guess as a code for a poll, or says that it is late. It reads no lesson."""
-        if self.guessed is not None and self._is_late():
-            return LATE
-        if self.guessed is None or self.answer is not None:
+        """The sentence that gives the guess as a code for a poll, or says that it is late. It reads no lesson."""
+        if self.guessed is None:
             return ""
+        if self._is_late():
+            return LATE
         choice = f"={self.guess}" if isinstance(self, Number) else LETTERS[self.guessed : self.guessed + 1]
         return f" Code for a class poll: {self.id}{choice}" if CODE.fullmatch(self.id + choice) else ""
 
@@ -181,10 +182,10 @@ class Prediction:
 
     def choose(self, index):
         """Take the choice at `index` as the guess, unless the answer is out; True when it was taken."""
+        self.recall()
         if self.answer is not None or index not in range(len(self.choices)):
             return False
-        self.guessed, self._written = index, False
-        _answered[repr(self)] = self
+        self.guessed = index
         if self._held is None:
             self._keep()
             return True
@@ -216,12 +217,12 @@ class Prediction:
         if advice := self._meant_for_another(value):
             print(advice)
             return
+        self.recall()
         text = self.in_words(value)
         if self._held is not None:  # run once more without a guess: what came out first is the answer
             first, told, _ = self._held
             self._held = first, told, None
-            self._skip()
-            self._refresh()
+            self._keep()
             print(f"Answer: {told}")
             if told != text:
                 print(f"This time: {plain(value)}")
@@ -233,23 +234,19 @@ class Prediction:
             self._held = value, text, Output(f"Answer: {text}", stills.answer(FIRST))
             self._refresh()
             return
-        if self.guessed is None:
-            self._skip()
         self._close(self.index(value), text)
         print(f"Answer: {text}", flush=True)
         if self.guessed is not None and in_jupyter():
             show_html(self._verdict())
 
-    def _skip(self) -> None:
-        self._skipped = True
-        _answered[repr(self)] = self
-
     def _is_late(self) -> bool:
         """Whether the answer was printed before this guess: without any guess, or for another one that was scored."""
         stored = self._stored()
-        if self._skipped or stored is None or stored.right is None:
-            return self._skipped
-        return bool(stored.label_among(self.labels) != self.labels[self.guessed])
+        if stored is None:
+            return False
+        if stored.right is None:
+            return stored.late
+        return bool(self._label_of(stored) != self.labels[self.guessed])
 
     def _meant_for_another(self, value):
         """What to say if this answer belongs to another question, else "".
@@ -296,19 +293,22 @@ class Prediction:
         return marked(figure, self.guess, axis)
 
     def recall(self):
-        """Take the guess of an earlier day, when there is one and none of today."""
+        """Start again from the ledger if something else has changed it: an earlier kernel, or `rl.reset` anywhere."""
         stored = self._stored()
-        said = stored and stored.label_among(self.labels)
-        if self.guessed is None and self.answer is None and isinstance(said, str):
+        if stored == self._last_stored:
+            return
+        self._last_stored = stored
+        self.guessed = self.right = self.answer = self._held = None
+        if stored is not None and isinstance(said := self._label_of(stored), str):
             self._remembered(said)
-            self._written, self._skipped = True, stored.late
 
-    def is_forgotten(self):
-        """Whether `rl.reset` took the guess out of the ledger, here or in another notebook: then it counts no more."""
-        return self._written and self._stored() is None
+    def _stored(self) -> StoredGuess | None:
+        if ledger.file() is None:
+            return self._last_stored
+        return ledger.read_guess(self.id)
 
-    def _stored(self):
-        return guesses_by_id(ledger.read(ledger.file())["predictions"]).get(self.id)
+    def _label_of(self, stored: StoredGuess) -> object:
+        return stored.label_among(self.labels)
 
     def _remembered(self, said):
         if said in self.labels:
@@ -350,18 +350,17 @@ class Prediction:
         self._keep()
 
     def _keep(self):
-        """Show what is known now, and write the guess down."""
+        """Store a new guess, or that the answer was shown, and display it. A guess that was scored stays."""
+        stored = self._stored()
+        if stored is None or stored.right is None:
+            said = None if self.guessed is None else self.labels[self.guessed]
+            late = said is None or self._is_late()
+            right = None if late or self.answer is None else self.guessed == self.right
+            self._last_stored = StoredGuess(self.question, said, right, self.guessed, late)
+            ledger.keep_guess(self.id, self._last_stored)
+        self._last_stored = self._stored()
+        _answered[repr(self)] = self
         self._refresh()
-        if self.guessed is not None and not self.is_forgotten():
-            right = None if self.answer is None else self.guessed == self.right
-            entry = {"said": self.labels[self.guessed], "right": right}
-            if self._skipped:
-                entry |= {"right": None, "late": True}
-            elif self._is_late():  # the guess that was scored stays
-                return
-            if self.id != self.question:
-                entry |= {"id": self.id, "choice": self.guessed}
-            self._written = ledger.keep("predictions", self.question, entry)
 
     def _refresh(self):
         if self._widget is not None:
@@ -385,7 +384,7 @@ class Said(Prediction):
         said = f"You said {self.labels[self.guessed]}."
         if self.answer is None:
             return f"{said} You can change your guess until you run the answer cell.{self._poll_note()}"
-        return f"{said} The answer: {self.answer}. {self._judged()}".strip()
+        return f"{said} The answer: {self.answer}. {self._judged()}".strip() + self._poll_note()
 
     def still(self):
         """The question as HTML, and what is to be said of the guess, or how to make one."""
@@ -415,14 +414,15 @@ class Number(Said):
     @property
     def guess(self):
         """The guessed number, or None."""
-        return self.choices[0] if self.choices else None
+        return None if self.guessed is None else self.choices[0]
 
     @guess.setter
     def guess(self, value):
         found = number_in(value)
         if found is None:
             raise BadInput(f"{plain(value)} is not a number")
-        if self.answer is not None and (found,) != self.choices:
+        self.recall()
+        if self.answer is not None and found != self.guess:
             raise BadInput("the answer is already shown, so this guess is too late")
         self.choices = (found,)
         self.choose(0)
@@ -435,7 +435,7 @@ class Number(Said):
     def index(self, value):
         """0 when the guess is near `value`, or None."""
         found = number_in(value)
-        return 0 if self.choices and found is not None and not how_far(self.guess, found) else None
+        return 0 if self.guess is not None and found is not None and not how_far(self.guess, found) else None
 
     def in_words(self, value):
         """The answer, the same whatever was guessed."""
@@ -449,6 +449,9 @@ class Number(Said):
         """Take what was typed in the page, if it is a number and the answer is not out."""
         if self.answer is None and number_in(text) is not None:
             self.guess = text
+
+    def _label_of(self, stored: StoredGuess) -> object:
+        return stored.said  # its position is 0, whatever the number
 
     def _remembered(self, said):
         if number_in(said) is not None:

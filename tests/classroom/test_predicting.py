@@ -2,8 +2,10 @@
 
 import json
 import os
+import random
 import subprocess
 import sys
+from dataclasses import dataclass
 from fractions import Fraction
 
 import nbclient
@@ -12,7 +14,7 @@ import numpy as np
 import pytest
 
 from ringlab.classroom import claims as survey
-from ringlab.classroom import ledger, predicting
+from ringlab.classroom import ledger, predicting, progress
 from ringlab.classroom.answering import how_far, number_in
 from ringlab.classroom.claims import CLAIMS, claims
 from ringlab.classroom.jsonfiles import LOCK
@@ -280,6 +282,111 @@ def test_a_scored_guess_cannot_be_improved_in_a_new_kernel():
         g.reveal(384)
         assert ledger.read(ledger.file())["predictions"] == {QUESTION: {"said": "192", "right": False}}
         assert ("not scored" in g._verdict()) == (guess == 384)
+
+
+@dataclass
+class Model:
+    """The rule for one question: the guess that stood when the answer was first shown counts, until a reset."""
+
+    guess: str | None = None  # the one that progress reports
+    shown: bool = False
+    scored: bool = False
+
+    def take(self, guess):
+        if not self.scored:
+            self.guess = guess
+
+    def show_answer(self):
+        if not self.shown:
+            self.shown, self.scored = True, self.guess is not None
+
+
+KINDS = {  # the arguments of predict, and guesses by their labels, the right one first
+    "choices": ({"choices": [14, 7, 8]}, {"14": 14, "7": 7, "8": 8}),
+    "number": ({"number": "rounds"}, {"14": 14, "0": 0, "2.5": 2.5}),
+    "order": ({"order": ["a", "b", "c"]}, {"b, a, c": ["b", "a", "c"], "a, b, c": ["a", "b", "c"]}),
+}
+ACTIONS = {
+    "guess": ["guess"],
+    "ask again": ["ask"],
+    "reveal": ["reveal"],
+    "skip": ["reveal", "reveal"],
+    "Run All": ["ask", "reveal"],
+    "headless": ["headless"],
+    "restart": ["restart", "ask"],
+    "reset": ["reset"],
+}
+
+
+@pytest.mark.usefixtures("in_a_notebook")
+@pytest.mark.parametrize("id", ["22-1", None])
+@pytest.mark.parametrize("kind", KINDS)
+def test_the_guess_that_stood_when_the_answer_was_first_shown_is_scored(kind, id, monkeypatch, tmp_path, capsys):
+    monkeypatch.setattr(predicting.Prediction, "_buttons", lambda self: None)
+    monkeypatch.setattr(predicting.Said, "_buttons", lambda self: None)
+    arguments, guesses = KINDS[kind]
+    answer, rng = next(iter(guesses)), random.Random(f"{kind} {id}")
+    lesson = progress.Asked("22_own", "", (QUESTION,), (), ids=(id or QUESTION,))
+    model, history, outcomes = Model(), [], set()
+    for action in ["restart", *rng.choices(list(ACTIONS), weights=[4, 1, 2, 1, 2, 1, 2, 2], k=600)]:
+        for step in ACTIONS[action]:
+            history.append(step)
+            monkeypatch.setattr(predicting, "takes_input", lambda step=step: step != "headless")
+            if step == "restart":
+                predicting._answered.clear()
+            elif step == "ask":
+                g = predict(QUESTION, id=id, **arguments)
+            elif step == "reset":
+                ledger.forget(tmp_path, predictions=lesson.keys)
+                model = Model()
+            elif step == "guess":
+                label, waiting = rng.choice(list(guesses)), g._held[2] if g.urged else None
+                try:
+                    g.guess = guesses[label]
+                except BadInput:
+                    assert model.shown, history[-20:]
+                    continue
+                model.take(label)
+                if waiting and "Answer:" in waiting.html:
+                    model.show_answer()
+                is_late = model.shown and not (model.scored and model.guess == label)
+                assert (predicting.LATE in g.still()) == is_late, history[-20:]
+                assert ("22-1" in g.still()) == (id is not None and not is_late), history[-20:]
+            else:
+                g.reveal(guesses[answer])
+                if "Answer:" in capsys.readouterr().out:
+                    model.show_answer()
+            right = model.guess == answer if model.scored else None
+            (entry,) = progress.Progress([lesson], ledger.read(ledger.file())).entries()
+            assert entry[3:] == (model.guess, right), history[-20:]
+            outcomes.add((model.shown, model.guess is not None, right))
+    assert len(outcomes) == 6  # untouched, open, skipped, late, right and wrong
+
+
+@pytest.mark.usefixtures("in_a_notebook")
+@pytest.mark.parametrize("has_ledger", [True, False])
+def test_an_answer_that_a_headless_run_printed_counts_as_shown(has_ledger, monkeypatch):
+    monkeypatch.setattr(ledger, "in_jupyter", lambda: has_ledger)
+    predict(QUESTION, CHOICES).reveal(384)
+    assert ledger.read(ledger.file())["predictions"] == {}
+    g = predict(QUESTION, CHOICES)
+    g.guess = 384
+    g.reveal(384)
+    assert predicting.LATE in g._verdict()
+
+
+@pytest.mark.usefixtures("in_a_notebook")
+@pytest.mark.parametrize(("kind", "code"), [("choices", "22-1A"), ("number", "22-1=14"), ("order", "22-1C")])
+def test_a_guess_after_run_all_gets_its_poll_code(kind, code, monkeypatch):
+    with_a_reader(monkeypatch)
+    arguments, guesses = KINDS[kind]
+    answer = next(iter(guesses.values()))
+    g = predict(QUESTION, id="22-1", **arguments)
+    g.reveal(answer)
+    waiting = g._held[2]
+    g.guess = answer
+    assert code in waiting.html
+    assert code in g._output.html
 
 
 @pytest.mark.slow
