@@ -9,13 +9,21 @@ from ringlab.classroom import progress
 from ringlab.classroom.poll import gathering
 
 LESSONS = [progress.Asked("03_ring", "", ("First?", "Second?"), (), (tuple("ABC"), tuple("ABC")))]
-NAMES = ["Ada", "Ada Park", "Jörg | TU (he)", "李明", "Student 7", "Student 8"]
+NAMES = ["Ada", "Ada Park", "Jörg | TU (he)", "李明", "Student 7", "Student 8", "Park, Ada", "Ana de Sá", "Rui de Sá"]
 FORMATS = {
     "Zoom's recording": "00:{m:02}:07\t{name}:\t{text}\n",
     "Zoom, earlier": "10:{m:02}:07\t From {name} : {text}\n",
+    "Zoom, earlier, with direct messages": "10:{m:02}:07\t From  {name}{direct} : {text}\n",
     "Zoom": "10:{m:02}:07 From {name} to {to}:\n\t{text}\n",
     "Zoom, with dates": "2026-12-17 10:{m:02}:07 From {name} To {to}:\n\t{text}\n\n",
     "Meet": "00:{m:02}:07.120,00:{m:02}:10.120\n{name}: {text}\n\n",
+    "Teams": "{text:.30} by {name}\n{name}\n12/17/2026 9:{m:02} AM\n\n{text}\n\n👍\n1 Like reaction.\n",
+    "Teams, guests": "{text:.30}... by {name}\n{name} (External)\n15:{m:02}\n\n{text}\n\n",
+    "Teams, own messages": "{text:.30} by {name}\nTuesday 09:{m:02}\n{name}\n\n{text}\n\n",
+    "Teams, through a document": "{text:.30} by {name}\n\n{name}\n\n7/30 5:{m:02} PM\n\n{text}\n\n",
+    "Teams, replies": (
+        "Begin Reference, 03-1C, Kim... by {name}\n{name}\n12:{m:02}\nEdited\n\nKim\n25/09/2024 11:15\n03-1C\n{text}\n"
+    ),
     "BigBlueButton": "[10:{m:02}] [{name} : VIEWER]: {text}\n",
     "WhatsApp": "12/17/26, 9:{m:02}\u202fAM - {name}: {text}\n",
 }
@@ -39,7 +47,7 @@ def counted(folder, text, name="chat.txt"):
     return Counter(gathering.gather(folder, LESSONS).guesses)
 
 
-@pytest.mark.parametrize("newline", ["\n", "\r\n", "\r"])
+@pytest.mark.parametrize("newline", ["\n", "\r\n", "\r", " \n", "\t \r\n"])
 @pytest.mark.parametrize("form", FORMATS)
 def test_each_senders_last_vote_counts(tmp_path, form, newline):
     rng = random.Random(form)
@@ -57,7 +65,8 @@ def test_each_senders_last_vote_counts(tmp_path, form, newline):
             if "vote" in kind:
                 last[name, number] = LESSONS[0].questions[number], letter
                 cast += 1
-            chat += FORMATS[form].format(m=minute, name=name, text=text, to=rng.choice(["Everyone", "Kim(privately)"]))
+            to, direct = rng.choice([("Everyone", ""), ("Kim(privately)", "  to  Kim(Direct Message)")])
+            chat += FORMATS[form].format(m=minute, name=name, text=text, to=to, direct=direct)
         assert counted(tmp_path, chat.replace("\n", newline)) == Counter(last.values()), chat
         replaced = [name for name, why in gathering.gather(tmp_path, LESSONS).left_out if name != "chat.txt"]
         assert [int(name.split()[0]) for name in replaced] == [cast - len(last)] * (cast > len(last))

@@ -1,4 +1,4 @@
-"""The codes in a saved chat, with their senders. Zoom's wordings are those found in published chat logs."""
+"""The codes in a saved chat, with their senders. The forms of Zoom and Teams are those of published chat logs."""
 
 import re
 from collections.abc import Iterator
@@ -8,7 +8,8 @@ from .codes import LIKE_ONE, found_in
 # Zoom, BigBlueButton and most others begin a message with its time. Google Meet gives a span, on a line of its own.
 TIME = r"\[?(?:[\d./-]{6,10},? )?\d\d?:\d\d(?::\d\d)?(?:\.\d+,[\d:.]+\n|[^\S\n]?[AP]M)?\]?"
 MESSAGE_START = re.compile(rf"^(?={TIME})", re.MULTILINE)
-NAME = r"(?:From ([^:\n]{1,99}?) [Tt]o [^:\n]+|([^:\n]{1,99})):(?!\d\d(?![-\w]))"  # not the colon of a second time
+ZOOM_NAME = r"From ([^:\n]{1,99}?)(?: [Tt]o [^:\n]+)?"
+NAME = rf"(?:{ZOOM_NAME}|([^:\n]{{1,99}})):(?!\d\d(?![-\w]))"  # not the colon of a second time
 SENDER = re.compile(rf"{TIME}(?:(?<=\n)|[ \t-]{{1,9}}){NAME}")
 NO_NAME = re.compile(r"(?i)^((.*class )?poll|(my )?(answer|code|guess|vote)|anonymous)$")  # words that precede a code
 QUOTING = (
@@ -22,11 +23,19 @@ QUOTE = re.compile(
     r"|(?:^|: )[ \t]{0,9}> .*",  # Markdown
     re.MULTILINE,
 )
+TEAMS_TIME = r"\n+.{0,99}\d:\d\d.{0,9}$"
+TEAMS_HEADER = re.compile(
+    rf"""^(?P<reply>Begin[ ]Reference,)? .{{0,99}} [ ]\w+[ ] (?P<name>[^:\n]{{1,99}})  # a preview: 03-1A by Ada Park
+    (?P<own>{TEAMS_TIME})? \n+(?P=name)(?:[ ]\(.*\))?$ (?(own)|{TEAMS_TIME})  # name and time, in either order
+    (?(reply)(?:(?:\n+.+){{0,2}}?{TEAMS_TIME}\n+.+)?)  # the name, time and text of the quoted message""",
+    re.MULTILINE | re.VERBOSE,
+)
 
 
 def codes_by_sender(text: str) -> Iterator[tuple[str, str]]:
     """Yield the sender and each code that is not just quoted. The sender is "" unless a time and a name precede it."""
-    text = "\n".join(text.replace("\xa0", " ").splitlines())
+    text = "\n".join(line.rstrip() for line in text.replace("\xa0", " ").splitlines())
+    text = TEAMS_HEADER.sub(r"00:00:00 \g<name>:", text)  # as in Zoom's recordings
     for message in MESSAGE_START.split(text):
         sender = ""
         header, first = SENDER.match(message), LIKE_ONE.search(message)
