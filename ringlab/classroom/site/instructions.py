@@ -20,7 +20,7 @@ NEEDS_KERNEL = re.compile(
     r"|\b(?:[Rr]e-?)?[Rr]un (?:the|this|that|these|both|each|all)\b[\w ]{0,20} cells?\b|[Rr]estart the kernel"
     r"|^(?:Add|Change|Set|Try|Replace|Remove|Call)\b.*\b(?:re-?run|run (?:it )?again)\b"
 )
-RUN_AGAIN = re.compile(r"\brun (?:this|the) cell\b", re.IGNORECASE)
+RUN_AGAIN = re.compile(r"\brun (?:this|the|the answer) cell\b|^Make a guess to see", re.IGNORECASE)
 LABEL = '<span class="in-lab">In the lab:</span> '
 
 TAG = re.compile(r"(<script\b.*?</script>|<style\b.*?</style>|<[^>]*>)", re.DOTALL)

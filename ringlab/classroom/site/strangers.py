@@ -18,7 +18,9 @@ from ...views.figures.figures import MIME
 from ...views.player.geometry import with_plans
 from ...views.player.player import loader
 from ...views.widgets.frontend import WIDGET_MIME
-from .instructions import is_interactive
+from ...views.widgets.stills import print_answers
+from . import instructions
+from .questions import ASKED
 from .recording import PANEL
 
 MATHS = "math mi mn mo ms mtext mspace mrow mfrac msqrt mroot msub msup msubsup munder mover munderover mtable mtr mtd"
@@ -68,7 +70,10 @@ def strip(notebook):
     for cell in notebook.cells:
         cell.source = (_outside_formulas if cell.cell_type == "markdown" else without_folders)(cell.source)
         cell.metadata = NotebookNode()
+        print_answers(cell.get("outputs", []))
         for output in cell.get("outputs", ()):
+            if _is_question(output.get("data", {})):
+                output.data["text/html"] = instructions.output(output.data["text/html"])
             if "metadata" in output:
                 output.metadata = NotebookNode()
             for holder in (output, output.get("data", {})):
@@ -79,6 +84,10 @@ def strip(notebook):
             if "traceback" in output:
                 output.traceback = [without_folders(line) for line in output.traceback]
     return notebook
+
+
+def _is_question(data: dict[str, str]) -> bool:
+    return "<p><b>" in data.get("text/html", "") and bool(ASKED.fullmatch(data.get("text/plain", "")))
 
 
 def cleaned(html):
@@ -118,8 +127,10 @@ def static_parts(notebook):
         last_line = cell.source.strip().rpartition("\n")[2]
         name = f"cell {number}, `{last_line[:40]}{'...' * (len(last_line) > 40)}`,"
         outputs = [output.get("data", {}) for output in cell.get("outputs", ())]
-        if any(WIDGET_MIME in data for data in outputs) or (
-            outputs and (is_interactive(cell.source) or PANEL.search(cell.source))
+        if any(map(_is_question, outputs)):
+            yield f"{name} asks for a prediction. The page shows it as text, and does not hide the answer."
+        elif any(WIDGET_MIME in data for data in outputs) or (
+            outputs and (instructions.is_interactive(cell.source) or PANEL.search(cell.source))
         ):
             yield f"{name} shows a widget, which needs a kernel. Use rl.show, rl.curves or rl.show_drift to animate."
         texts = [data.get("text/html", "") for data in outputs if MIME not in data]
