@@ -3,6 +3,7 @@
 import argparse
 import os
 import shlex
+from collections import Counter
 from collections.abc import Callable
 
 from ..algorithms import ALGORITHMS
@@ -12,11 +13,13 @@ from ..runs.arguments import check_count, example_inputs
 from ..runs.foreign_code import adapter_advice
 from ..runs.result import Run
 from ..runs.run import run
+from ..runs.warm import shared_world
 from ..trace._array_text import MAX_WHOLE
 from ..trace._assessment import Outputs
 from ..trace._tables import terms_key
 from ..trace.trace import Trace
 from ..verdicts import BadInput, RinglabError
+from ..verdicts.wording import plural
 from ..views.player.player import show
 from ..views.saving_formats import checked_format
 from ..wires import WIRES
@@ -124,7 +127,16 @@ def _run_and_print(options: argparse.Namespace) -> Run:
             after.append("Rounding can account for this error.")
     steps = _steps(result, options.round, options.state)
     print("\n".join(before), *steps, "\n".join(after), result, sep="\n\n")
+    if options.hosts is not None:
+        print(_hosts_used(ranks, options.wire, options.hosts))
     return result
+
+
+def _hosts_used(ranks: int, wire: str, hostfile: str) -> str:
+    """Where the job's ranks are. A launcher may fill the first host, and leave the others out."""
+    job = shared_world(ranks, wire, hostfile).ready(ranks)
+    counts = Counter(rank.about["host"] for rank in job.ranks[:ranks])
+    return "hosts used: " + ", ".join(f"{host} ({plural(count, 'rank')})" for host, count in counts.items())
 
 
 def _steps(result: Run, round: int | None, state: bool) -> list[str]:

@@ -149,7 +149,8 @@ def check_ssh() -> None:
     (commands,) = [block for block in blocks if "--hosts" in block]
     for launcher in (LAUNCHERS["MPICH"], LAUNCHERS["Open MPI"]):
         os.environ["RINGLAB_MPIEXEC"] = launcher
-        expect(shell(commands), RIGHT, "measured on node1, node2:")
+        expect(shell(commands), RIGHT, "hosts used: node1 (4 ranks), node2 (4 ranks)\n", "measured on node1, node2:")
+        expect(shell("ringlab run --wire mpi --hosts hosts --ranks 3"), RIGHT, "hosts used: node1 (3 ranks)\n")
         unshared = "mkdir -p /run/own; cp hosts /run/own; cd /run/own; ringlab run --wire mpi --hosts hosts --ranks 2"
         expect(shell(unshared, code=1), "node1 does not see the folder")
         expect(shell(f"export RINGLAB_MPI_FOLDER=$HOME; {unshared}"), RIGHT)

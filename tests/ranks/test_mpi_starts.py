@@ -129,6 +129,49 @@ def test_open_mpi_tells_other_hosts_which_library_to_load(reached, monkeypatch):
     assert reached.exists()
 
 
+def test_open_mpi_tells_other_hosts_where_python_finds_modules(reached, tmp_path, monkeypatch):
+    monkeypatch.setenv(mpiexec.OWN, installed("openmpi"))
+    monkeypatch.setenv("PYTHONPATH", str(tmp_path))
+    for path in rl.launch(lambda comm: os.environ.get("PYTHONPATH", ""), 2, "mpi", hosts=["127.0.0.2:2"]):
+        assert str(tmp_path) in path.split(os.pathsep)
+
+
+def test_ssh_gets_the_users_library_path_and_not_the_mpis(reached, tmp_path, monkeypatch):
+    script(tmp_path / "ssh", f'echo "$LD_LIBRARY_PATH" > {tmp_path}/libraries\n{SSH}')
+    monkeypatch.setenv("LD_LIBRARY_PATH", "/my/own")
+    assert rl.run("ring", ranks=2, wire="mpi", hosts=["127.0.0.2:2"]).verdict is None
+    assert (tmp_path / "libraries").read_text() == "/my/own\n"
+
+
+def test_a_job_runs_despite_warnings_from_ssh_and_names_its_hosts(reached, tmp_path, capsys):
+    warnings = [
+        "ssh: /env/lib/libcrypto.so.3: no version information available (required by ssh)",
+        "ssh: Symbol 'stderr' has different size in shared object, consider re-linking",
+        "Warning: Permanently added 'node1' (ED25519) to the list of known hosts.",
+    ]
+    script(tmp_path / "ssh", "".join(f'echo "{line}" >&2\n' for line in warnings) + SSH)
+    (tmp_path / "hosts").write_text("127.0.0.2 slots=4\n127.0.0.3 slots=4\n")
+    assert main(["run", "--wire", "mpi", "--hosts", str(tmp_path / "hosts"), "--ranks", "2"]) == 0
+    assert f"{socket.gethostname()} (2 ranks)" in capsys.readouterr().out
+    assert reached.read_text().split() == ["127.0.0.2"]  # one job, and only the first host
+
+
+@pytest.mark.parametrize(
+    "cause",
+    [
+        "Host key verification failed.",
+        "OpenSSL version mismatch. Built against 30000020, you have 30600050",
+        "kex_exchange_identification: read: Connection reset by peer",
+        "ssh: connect to host node9 port 22: Network is unreachable",
+    ],
+)
+def test_a_failure_of_ssh_is_reported_with_its_cause(reached, tmp_path, cause):
+    script(tmp_path / "ssh", f"echo '{cause}' >&2; exit 255")
+    with pytest.raises(StartupFailed) as caught:
+        rl.run("ring", ranks=2, wire="mpi", hosts=["127.0.0.2:2"])
+    assert cause in "\n".join(caught.value.lines[:2])
+
+
 def test_the_working_folder_need_not_be_shared_and_paths_may_be_relative_to_it(reached, tmp_path):
     local = tmp_path / "local"
     local.mkdir()
@@ -179,6 +222,9 @@ def test_a_wrapped_message_of_open_mpis_is_quoted_whole():
         "srun: error: Unable to create step for job 7: Requested node configuration is not available",
         "srun: error: Unable to confirm allocation for job 7: Invalid job id specified",
         "ssh: connect to host node9 port 22: No route to host",
+        "ssh: Could not resolve hostname node9: Name or service not known",
+        "ssh: symbol lookup error: ssh: undefined symbol: EVP_KDF_ctrl",
+        "ssh: libcrypto.so.1.1: version OPENSSL_1_1_1b not found",
     ],
 )
 def test_a_refusal_ends_the_wait_though_the_launcher_goes_on(srun, refusal):

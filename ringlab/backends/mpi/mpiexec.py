@@ -92,7 +92,7 @@ def library(launcher):
         prefixes.append(sys.prefix)  # that of the wheels, which a script of the user's may start
     for folder in [os.path.join(prefix, "lib") for prefix in prefixes]:
         if os.path.isdir(folder) and any(file.startswith("libmpi.") for file in os.listdir(folder)):
-            return {"MPI4PY_LIBMPI": folder, "LD_LIBRARY_PATH": f"{folder}:{os.environ.get('LD_LIBRARY_PATH', '')}"}
+            return {"MPI4PY_LIBMPI": folder}  # on LD_LIBRARY_PATH, it would give ssh a conda environment's OpenSSL
     return {"MPI4PY_MPIABI": launcher.kind}
 
 
@@ -139,7 +139,9 @@ SAYINGS = {  # what a launcher says: the kind of verdict, its sentence, what to 
     "running as root": (StartupFailed, "Open MPI does not start as root", "set OMPI_ALLOW_RUN_AS_ROOT=1"),
 }
 UNREACHED = ("Could not resolve hostname", "No route to host", "Connection refused", "Permission denied (", "timed out")
-REFUSED = re.compile(r"^(srun: error: Unable to |ssh: ).*\n", re.M)  # MPICH's launcher may go on waiting after these
+TELLING = ("error", "not ", "unable", "fail", "mismatch", "unreachable", "connection reset", "connection closed")
+SSH_FAILED = r"ssh: (?:connect to|Could not|.*(?:error|not found))"  # its loader's warnings begin with "ssh: " too
+REFUSED = re.compile(rf"^(?:srun: error: Unable to |{SSH_FAILED}).*\n", re.M)  # MPICH's launcher may go on waiting
 PENDING = re.compile(r"^srun: .*(?:queued and waiting|step creation \w+ disabled).*(?=\s*\Z)", re.M)  # last line
 BOX = re.compile(r"^-{20,}\n(.*?)\n-{20,}$", re.M | re.S)  # around one message of Open MPI's, over several lines
 
@@ -161,6 +163,6 @@ def translated(said, ranks):
             f"a host does not answer: {unreached[0][:200]}", "look at the names in hosts=", details=lines
         )
     unwrapped = BOX.sub(lambda box: " ".join(box[1].split()), said).splitlines()
-    telling = [line for line in unwrapped if any(word in line.lower() for word in ("error", "not ", "unable", "fail"))]
+    telling = [line for line in unwrapped if any(word in line.lower() for word in TELLING)]
     reason = (telling or lines or ["its launcher ended without a word"])[0].strip()[:200]
     return StartupFailed("the MPI job did not start", reason, "err.full() has all that was said", details=lines)
