@@ -191,12 +191,13 @@ class ClusterFit:
             slowdown = sweep.seconds / np.minimum.accumulate(sweep.seconds[::-1])[::-1]
             if slowdown.max() > 1.5:
                 size = message_size(sweep.nbytes[slowdown.argmax()])
+                settings = "all-reduce algorithms of your MPI" if log._osu else "values of NCCL_PROTO and NCCL_ALGO"
                 yield (
                     f"in {log.name}, {size} takes {slowdown.max():.1f} times as long as a larger message; "
-                    "if that repeats, try other values of NCCL_PROTO and NCCL_ALGO"
+                    f"if that repeats, try other {settings}"
                 )
         if min(sweep.nbytes[0] for sweep in self.sweeps) > SMALL:
-            yield f"no size up to {message_size(SMALL)} was measured, so latencies are largely NCCL's defaults"
+            yield f"no size up to {message_size(SMALL)} was measured, so latencies are largely the model's defaults"
         if max(sweep.nbytes[-1] for sweep in self.sweeps) < LARGE:
             yield f"no size from {message_size(LARGE)} up was measured, so the peak bandwidth is uncertain"
 
@@ -249,7 +250,9 @@ def _sweep(log: Log, per_host: int) -> Sweep:
         if row.nbytes:
             times.setdefault(row.nbytes, []).append(row.seconds)
     if log.ranks < 2 or not times:
-        cause = ["under mpirun or srun, each process is alone unless nccl-tests is built with MPI=1"] * (log.ranks < 2)
+        cause = ["under mpirun or srun, each process is alone unless nccl-tests is built with MPI=1"]
+        if log.ranks > 1 or log._osu:
+            cause = []
         raise BadInput(f"{log.name} measured no communication", "measure sizes above 0, with 2 ranks or more", *cause)
     return Sweep(log.ranks, min(log.ranks, log.per_host or per_host), tuple(times), tuple(map(median, times.values())))
 

@@ -75,6 +75,7 @@ class Log:
         per_host: int | None = None,
         notes: Iterable[str] = (),
     ) -> None:
+        self._osu = False  # whether it measured MPI, to which advice about NCCL does not apply
         self.name, self.rows, self.bad, self.collective, self.ranks = name, tuple(rows), tuple(bad), collective, ranks
         self.per_host, self.notes = per_host and min(per_host, ranks), tuple(dict.fromkeys(notes))
 
@@ -106,7 +107,8 @@ class Log:
     def need_allreduce(self) -> None:
         """BadInput when another collective was timed, of which the models of all-reduces say nothing."""
         if self.collective != "allreduce":
-            raise BadInput(f"{self.name} is about {self.collective}", "give a log of all_reduce_perf")
+            program = "osu_allreduce" if self._osu else "all_reduce_perf"
+            raise BadInput(f"{self.name} is about {self.collective}", f"give a log of {program}")
 
     def fit(self, algorithm: str = "ring", relative: bool = True) -> Fit:
         """Fit alpha and beta to these times, using the plain cost formula of `algorithm`."""
@@ -229,6 +231,7 @@ def _select(
     sections: list[Section], name: str, ranks: int | None, collective: str | None
 ) -> list[tuple[Section, Identity]]:
     """The runs of one collective that match the arguments."""
+    sections = [one for one in sections if candidates(one) or not one.osu] or sections  # not osu_latency and the like
     if ranks is not None:
         sections = [one for one in sections if (one.layout or one.devices.layout).ranks == ranks] or sections
     runs, failures = [], []
@@ -244,8 +247,8 @@ def _select(
         return [(one, its._replace(notes=its.notes + skipped)) for one, its in runs if its.collective == wanted]
     if collective is None:
         if failures:
-            raise failures[0][1]
-        raise BadInput(f"{name} has runs of {listed(found)}", "choose one with collective=")
+            raise next((why for one, why in failures if wanted in candidates(one)), failures[0][1])
+        raise BadInput(f"{name} has runs of {listed(found)}, but no all-reduce", "choose one with collective=")
     # The user's word settles a table that is ambiguous by itself, but not which of several such tables is meant.
     undecided = [one for one in sections if collective in (candidates(one) or [collective])]
     if not undecided:
@@ -285,7 +288,9 @@ def _merge(
         notes.append(f"{len(runs):,} runs are merged{assumed}")
     if (factor := repeats.spread((row.nbytes, row.seconds) for row in rows)) > repeats.TOLERANCE:
         notes.insert(0, f"repeated measurements disagree by a factor of {factor:.1f}")
-    return Log(name, rows, sorted(bad), collective, ranks, per_host, notes)
+    log = Log(name, rows, sorted(bad), collective, ranks, per_host, notes)
+    log._osu = all(section.osu for section, _ in runs)
+    return log
 
 
 def _placement(log: Log) -> str:

@@ -3,6 +3,7 @@
 import contextlib
 import gzip
 import json
+from itertools import permutations
 
 import pytest
 from hypothesis import given, settings
@@ -178,6 +179,34 @@ def test_osu(read):
         read(OSU.format("Allreduce"))
     with pytest.raises(BadInput, match="use a blocking collective"):
         read(OSU.format("Non-blocking Allreduce"), ranks=4)
+
+
+def test_the_order_of_osu_benchmarks_changes_neither_result_nor_refusal(read):
+    others = [
+        "# OSU MPI Latency Test v7.5\n# Size  Avg Latency(us)\n1  2.10\n",
+        "# OSU MPI Bandwidth Test v7.5\n# Size  Bandwidth (MB/s)\n1  3.40\n",
+        OSU.format("Non-blocking Allreduce"),
+    ]
+    for other in others:
+        for parts in permutations([other, OSU.format("Broadcast").replace("12.50", "3.00"), OSU.format("Allreduce")]):
+            for options in ({}, {"collective": "allreduce"}):
+                with pytest.raises(BadInput, match="how many ranks"):
+                    read("".join(parts), **options)
+                assert [row.seconds for row in read("".join(parts), ranks=4, **options).rows] == [12.5e-6, 20e-6]
+        for parts in permutations([other, OSU.format("Broadcast")]):
+            with pytest.raises(BadInput, match="about broadcast, not allreduce"):
+                read("".join(parts), ranks=4, collective="allreduce")
+
+
+def test_an_mpi_log_gets_no_advice_about_nccl(read):
+    uneven = "# OSU MPI Allreduce Latency Test v7.5\n1048576  900.00\n2097152  300.00\n4194304  600.00\n"
+    said = repr(rl.fit_cluster(read(uneven, ranks=4)))
+    assert "3.0 times as long" in said
+    assert "nccl" not in said.lower()
+    for text, ranks in ((uneven, 1), (OSU.format("Broadcast"), 4)):
+        with pytest.raises(BadInput) as caught:
+            rl.fit_cluster(read(text, ranks=ranks))
+        assert "nccl" not in str(caught.value) and "_perf" not in str(caught.value)
 
 
 def test_a_log_cut_off_at_any_character_gives_no_wrong_time(read):
