@@ -69,7 +69,10 @@ def choose_lessons(words: Sequence[str], masters: Path) -> list[str]:
         try:
             name = copies.find_lesson(word, folder)
         except ValueError as error:
-            raise BadInput(str(error), *([] if masters == copies.masters_folder() else [SEVERAL])) from None
+            advice = SEVERAL
+            if masters == copies.masters_folder():
+                advice = "for a notebook of your own, use --masters FILE instead of --lesson"
+            raise BadInput(str(error), advice) from None
         if not masters.is_dir() and name != masters.stem:
             raise BadInput(f"{name} cannot be graded, because --masters names only {masters.name}", SEVERAL)
         if chosen.setdefault(name, word) != word and name not in _shipped.recorded().values():

@@ -69,6 +69,9 @@ def copies_folder():
 def without_outputs(notebook):
     """The notebook (a dict, nbformat 4) as it was before anybody ran it. The argument is not changed."""
     bare = json.loads(json.dumps(notebook))
+    for part in (bare, *bare["cells"]):
+        if not isinstance(part.get("metadata"), dict):
+            part["metadata"] = {}
     bare["metadata"].pop("widgets", None)
     for cell in bare["cells"]:
         if cell["cell_type"] == "code":
@@ -277,13 +280,30 @@ def _content(master):
     return json.dumps(bare, indent=1, ensure_ascii=False) + "\n"
 
 
+def _is_own_notebook(word: str) -> bool:
+    """Whether a word names a notebook's file, present or not, other than a lesson or the learner's copy of one."""
+    path = Path(word)
+    if path.suffix != ".ipynb":
+        return False
+    master = masters_folder() / path.name
+    if not master.exists():
+        return True
+    if path.parent.resolve() == copies_folder().resolve():
+        return False
+    if path.is_file():
+        return _mark(path) != _mark(master)
+    return word != path.name
+
+
 def find_lesson(lesson, masters=None):
     """The name of the one master called so: "03", "the_ring" or a file name. ValueError when none or several are."""
     masters = Path(masters) if masters else masters_folder()
+    if _is_own_notebook(lesson) and masters == masters_folder():
+        raise ValueError(f"the file {lesson} is not one of the course's lessons")
     names = sorted(path.stem for path in _notebooks(masters))
-    word = lesson if lesson in names else Path(lesson).stem  # a name may have a dot in it
+    word = Path(lesson).stem if lesson.endswith(".ipynb") and lesson not in names else lesson
     found = [name for name in names if name == word]
-    if word and not found and Path(lesson).name == lesson:  # of a path the name counts as it is
+    if word and not found and word == lesson:  # a file's name counts as it is
         found = [name for name in names if name.split("_")[0] == word.zfill(2)]  # 3 is 03, and 11 is not 11b
         if not found and word.isdigit():  # a dropped 03 is not 03b, and not the 3 of another lesson's title
             found = [name for name in names if _has_number(name, word)]
@@ -317,13 +337,20 @@ def add_arguments(parser):
 
 
 def _master_of(word: str) -> Path:
-    """The lesson that a word names, or else the teacher's own notebook at that path."""
+    """The teacher's own notebook at that path, or else the lesson that the word names."""
+    path = Path(word)
+    if not _is_own_notebook(word):
+        master = Path(masters_folder(), f"{find_lesson(word)}.ipynb")
+        if path.suffix and path.is_file() and _mark(path) != _mark(master):
+            print(f"Note: this copies the original lesson. To copy your {word}, rename it first.", file=sys.stderr)
+        return master
+    if not path.is_file():
+        raise ValueError(f"there is no file {word}")
     try:
-        return Path(masters_folder(), f"{find_lesson(word)}.ipynb")
-    except ValueError:
-        if not word.endswith(".ipynb") or not _prose(Path(word)):
-            raise
-        return Path(word)
+        _content(path)
+    except (ValueError, LookupError, TypeError, AttributeError, RecursionError):
+        raise ValueError(f"{word} is not a valid notebook: open it in JupyterLab, save it, and try again") from None
+    return path
 
 
 def command(options):

@@ -176,7 +176,9 @@ def refresh(path):
 
 def _names(word: str, path: Path) -> bool:
     """Whether `word` is this lesson's number, or part of its name. "03" names neither 03b nor a title with 03 in it."""
-    word = Path(word).name.removesuffix(".ipynb")
+    if word.endswith(".ipynb"):
+        return Path(word).name == path.name and not copies._is_own_notebook(word)
+    word = Path(word).name
     return copies._has_number(path.stem, word) if word.isdigit() else word in path.stem
 
 
