@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from ...verdicts import BadInput, stored_files
-from . import statements
+from . import _colab_script, statements
 
 MAX_FILE_BYTES = 100_000_000  # a lesson with all its outputs has 300 kB
 MAX_CODE_CHARS = 1_000_000  # per notebook
@@ -68,8 +68,7 @@ def read(path: str | Path) -> list[Notebook]:
             raise Unreadable("it is not a regular file")
         text = stored_files.decode(stored_files.read_bytes(path, max_bytes=MAX_FILE_BYTES))
         if path.suffix.lower() == ".py" and not text.lstrip().startswith("{"):
-            blocks = re.split(r"^(?=# ?%%|# In\[)", _joined(text), flags=re.M)
-            return [_limited(Notebook(tuple(map(Cell, blocks)), path.stem))]
+            return [_script(_joined(text), path.stem)]
         data = _mapping(stored_files.parse_json(text, "it", "notebook or report"))
         is_report = "cells" not in data and "lessons" in data
         return [_limited(one) for one in (_report(data) if is_report else [_notebook(data, path.stem)])]
@@ -79,6 +78,19 @@ def read(path: str | Path) -> list[Notebook]:
         raise Unreadable(error.lines[0]) from None
     except OSError as error:
         raise Unreadable(f"it cannot be read: {error.strerror or type(error).__name__}") from None
+
+
+def _script(text: str, name: str) -> Notebook:
+    is_export = _colab_script.IS_EXPORT.search(text)
+    if is_export:
+        text = _colab_script.with_cell_marks(text)
+    blocks = re.split(r"^(?=# ?%%|# In\[)", text, flags=re.M)
+    notebook = _limited(Notebook(tuple(map(Cell, blocks)), name))
+    if not is_export:
+        return notebook
+    for number in reversed(notebook.parsed[1]):  # a syntax error must not spoil the cells next to it
+        blocks[number - 1 : number] = _colab_script.PARAGRAPH.split(blocks[number - 1])
+    return _limited(Notebook(tuple(map(Cell, blocks)), name))
 
 
 def _limited(notebook: Notebook) -> Notebook:
