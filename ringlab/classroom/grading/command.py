@@ -120,7 +120,9 @@ class _Job:
         names = {one.name: one.name for one in every} | {one.answers[0]: one.name for one in counted}
         names |= {one.name: one.name for one in counted}  # my_ring is an exercise of 03, and the function of one in 17
         names |= {f"{one.lesson}/{one.name}": f"{one.lesson}/{one.name}" for one in every}
-        self.decided = self.decisions.by_student({*self.handed_in, *(self.roster.rows if self.roster else ())}, names)
+        assigned = labels(self.assignment.points(self.known, [lesson.name for lesson in self.known]))
+        students = {*self.handed_in, *(self.roster.rows if self.roster else ())}
+        self.decided = self.decisions.by_student(students, names, assigned.values())
         for student, decision in self.decided.items():
             if decision.points:
                 self.handed_in.setdefault(student, {})

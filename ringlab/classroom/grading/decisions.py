@@ -61,10 +61,12 @@ class Decisions:
                 assigned.setdefault(file, {})[student or Student(printable(who))] = None
         return owners | {file: Owner(tuple(students), owners[file].late) for file, students in assigned.items()}
 
-    def by_student(self, students: Collection[Student], exercises: Mapping[str, str]) -> dict[Student, Decision]:
+    def by_student(
+        self, students: Collection[Student], exercises: Mapping[str, str], assigned: Collection[str] = ()
+    ) -> dict[Student, Decision]:
         """Return the decisions on points and lateness. Raises `BadInput` for a row that is unclear.
 
-        `exercises` maps each name that a teacher may write to the exercise that it stands for.
+        `exercises` maps each name that a teacher may write to the exercise that it stands for. Errors list `assigned`.
         """
         table, names = self._table, {_key(written): name for written, name in {"": "", **exercises}.items()}
         found: dict[Student, Decision] = {}
@@ -78,7 +80,8 @@ class Decisions:
                 continue
             student, exercise = self._find(row, students), names.get(_key(table.get(row, "exercise")))
             if exercise is None:
-                raise BadInput(f"{table.path}: there is no exercise {table.get(row, 'exercise')!r}")
+                advice = f"choose from {', '.join(assigned or exercises)}"
+                raise BadInput(f"{table.path}: there is no exercise {table.get(row, 'exercise')!r}", advice)
             if student is None:
                 who = table.get(row, "learner") or table.get(row, "id")
                 if not who:

@@ -92,6 +92,13 @@ def test_an_unclear_row_is_refused(grade, decided, says, flags):
     assert says in grade(dict.fromkeys(LABELS, 1), flags, status=1)
 
 
+@pytest.mark.parametrize(("flags", "valid"), [(BOTH, list(LABELS.values())), ("--lesson two", ["a", "c"])])
+def test_an_unknown_exercise_is_refused_with_the_valid_names(grade, flags, valid):
+    Path("d.csv").write_text("learner,exercise,points\nada,2/a,0\n")
+    said = grade(dict.fromkeys(LABELS, 1), flags, status=1)
+    assert said.partition("choose from ")[2].strip(".\n").split(", ") == valid
+
+
 def test_the_summary_names_the_lesson_of_a_shared_name(grade):
     said = grade({"one/a": 0, "two/a": 1, "two/c": 1}, students=("ada", "bob", "kim"))
     assert "one/a: WRONG" in said and "    b: not handed in" in said and "one/a (1), b (1), two/a (1), c (1)" in said
