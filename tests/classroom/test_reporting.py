@@ -131,6 +131,13 @@ def test_in_colab_a_reset_advises_the_link(what, tmp_path, monkeypatch):
     assert "new-copy" not in str(refused.value)
 
 
+def test_in_colab_a_copy_on_disk_is_reset(mine, monkeypatch):
+    monkeypatch.setenv("COLAB_RELEASE_TAG", "release")
+    rl.reset("03")
+    assert "Ada Lovelace" not in text_of(mine / f"{NAME}.ipynb")
+    assert "Ada Lovelace" in text_of(mine / f"{NAME}-mine.ipynb")
+
+
 @pytest.mark.parametrize("editor", ["JupyterLab", "VS Code"])
 def test_an_exercise_is_put_back_and_the_rest_of_the_notebook_stays(mine, monkeypatch, capsys, editor):
     path = mine / f"{NAME}.ipynb"

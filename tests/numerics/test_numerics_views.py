@@ -91,6 +91,16 @@ def test_the_ulp_map_of_two_runs(inputs):
     assert "all bits are equal" in repr(rl.ulp_map(one, rl.run("ring", inputs)))
 
 
+@pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.LowPrecision")
+@pytest.mark.parametrize("forms", [("fp16", "bf16"), ("bf16", "fp16")])
+def test_ulp_map_counts_steps_in_the_finer_of_two_formats(forms):
+    inputs = np.random.default_rng(0).uniform(1.4, 1.9, (6, 24))
+    one, other = (rl.run("ring", inputs, wire="virtual", dtype=form) for form in forms)
+    steps = [int(cell or 0) for cell in rl.ulp_map(one, other).data[0]["text"][0]]
+    difference = abs(one.outputs[0].astype(float) - other.outputs[0].astype(float))
+    assert steps == (difference / 2**-7).tolist() and max(steps) > 1  # fp16's step between 8 and 16
+
+
 def test_the_ulp_map_of_replicas():
     around = rl.run("pass_around", HUGE)
     lines = repr(rl.ulp_map(around)).split("\n")
