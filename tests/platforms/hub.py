@@ -1,13 +1,16 @@
 """One student on a real JupyterHub, configured with the lines of docs/teaching.md. Needs root, npm and Chromium.
 
+The hub runs twice: with those lines as they stand, and as the nbgitpuller recipe changes them.
 The hub and its proxy are installed in a temporary folder and listen on 127.0.0.1. The student's account exists only
 during the run, and the hub's environment is not on its PATH.
 """
 
 import contextlib
+import json
 import os
 import re
 import secrets
+import shutil
 import signal
 import socket
 import subprocess
@@ -21,7 +24,7 @@ import nbformat
 import psutil
 from commands import RING
 from common import ROOT, TOOL_MISSING, UV, require
-from playwright.sync_api import Locator, Page, expect, sync_playwright
+from playwright.sync_api import Browser, Locator, Page, expect, sync_playwright
 
 sys.path.append(str(ROOT / "tests" / "views" / "browser"))
 
@@ -31,6 +34,7 @@ MANUAL = (ROOT / "docs" / "teaching.md").read_text(encoding="utf-8")
 STUDENT, PASSWORD, TOKEN = f"student{secrets.token_hex(4)}", secrets.token_hex(), secrets.token_hex()
 SECONDS = 300  # after which a step counts as hanging
 SYSTEM_PATH = "/usr/local/bin:/usr/bin:/bin"
+PROGRESS = ".ringlab-progress.json"
 NOTEBOOK = "jupyterapp.shell.currentWidget.content"
 CONFIG = """
 c.JupyterHub.bind_url = "{0}"
@@ -79,26 +83,46 @@ def install(folder: Path) -> None:
 
 
 @contextlib.contextmanager
-def hub(folder: Path) -> Iterator[str]:
-    """Make the account and run the hub. Gives its address."""
+def account(folder: Path) -> Iterator[None]:
+    subprocess.run(["useradd", "--create-home", "--home-dir", folder / "home", STUDENT], check=True)
+    try:
+        yield
+    finally:
+        subprocess.run(["userdel", "--force", STUDENT], check=True)
+
+
+def for_nbgitpuller(lines: str) -> str:
+    """Change the hub's lines as the manual says."""
+    lines = re.sub(r'RINGLAB_LESSONS="[^"]*"', from_manual(r"set `(RINGLAB_LESSONS=[^`]*)`"), lines)
+    for word in from_manual(r"remove the `([^\n]*?)` lines").split("` and `"):
+        lines, count = re.subn(rf".*{word}.*\n", "", lines)
+        assert count == 1, word
+    return lines
+
+
+@contextlib.contextmanager
+def hub(folder: Path, lines: str) -> Iterator[str]:
+    """Run the hub with these lines of configuration. Gives its address."""
     with contextlib.ExitStack() as stack:
         probes = [stack.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(3)]
         ports = [probe.getsockname()[1] for probe in probes]
     urls = [f"http://127.0.0.1:{port}" for port in ports]
-    private = folder / "hub"
-    private.mkdir(0o700)
+    private = Path(tempfile.mkdtemp(dir=folder))
     config = CONFIG.format(*urls, folder=folder, student=STUDENT, password=PASSWORD, token=TOKEN)
-    (private / "jupyterhub_config.py").write_text(config + from_manual(r"```python\n(.*?)```"))
+    (private / "jupyterhub_config.py").write_text(config + lines)
     with contextlib.ExitStack() as stack:
-        subprocess.run(["useradd", "--create-home", "--home-dir", folder / "home", STUDENT], check=True)
-        stack.callback(subprocess.run, ["userdel", "--force", STUDENT], check=True)
         log = stack.enter_context((folder / "hub.log").open("w"))
         program = folder / "venv/bin/jupyterhub"
         process = subprocess.Popen([program], cwd=private, env={"PATH": SYSTEM_PATH}, stdout=log, stderr=log)
         stack.callback(process.wait)
         stack.callback(process.terminate)  # the hub stops its proxy and the student's server
-        wait_until("the hub is up", lambda: process.poll() is not None or "is now running" in log_of(folder))
+
+        def is_up() -> bool:
+            assert process.poll() is None, "the hub has exited"
+            return "is now running" in log_of(folder)
+
         try:
+            wait_until("the hub is up", is_up)
             yield urls[0]
         except Exception:
             print(log_of(folder)[-5000:])
@@ -107,6 +131,14 @@ def hub(folder: Path) -> Iterator[str]:
 
 def log_of(folder: Path) -> str:
     return (folder / "hub.log").read_text(encoding="utf-8", errors="replace")
+
+
+def new_page(browser: Browser, address: str) -> Page:
+    page = browser.new_page()
+    page.set_default_timeout(1000 * SECONDS)
+    page.route(re.compile(f"^(?!{re.escape(address)}/|data:|blob:)"), lambda route: route.abort())
+    page.on("dialog", lambda dialog: dialog.accept())
+    return page
 
 
 def do(page: Page, command: str) -> None:
@@ -158,69 +190,152 @@ def work(page: Page) -> None:
     do(page, "docmanager:save")
 
 
-def log_in_and_work(page: Page, address: str, folder: Path) -> None:
+def log_in(page: Page, address: str) -> None:
     page.goto(f"{address}/hub/login")
     page.fill("#username_input", STUDENT)
     page.fill("#password_input", PASSWORD)
     page.click("#login_submit")
+    page.wait_for_url(f"**/user/{STUDENT}/lab**")
+
+
+def stop_server(page: Page, address: str) -> None:
+    """Stop the student's server as an idle culler does, and log out."""
+    assert running("ipykernel")
+    page.goto("about:blank")
+    page.context.clear_cookies()
+    url, headers = f"{address}/hub/api/users/{STUDENT}/server", {"Authorization": f"token {TOKEN}"}
+    wait_until("the hub has stopped the server", lambda: page.request.delete(url, headers=headers).status == 204)
+    wait_until("nothing runs after that", lambda: not running())
+
+
+def shells() -> list[psutil.Process]:
+    """The student's processes that are bash. The server's own command has that word too."""
+    return [one for one in running() if re.match(r"(\S*/)?bash\b", " ".join(one.info["cmdline"] or []))]
+
+
+def type_in_terminal(page: Page, command: str) -> None:
+    before = set(shells())
+    do(page, "terminal:create-new")
+    wait_until("a terminal opens", lambda: set(shells()) - before)
+    page.locator(".jp-Terminal:visible").click()
+    page.keyboard.type(f"{command}\n")
+
+
+def log_in_and_work(page: Page, address: str, folder: Path) -> None:
+    log_in(page, address)
     await_tour(page, "ringlab-lessons")
     assert not page.evaluate(f"{NOTEBOOK}.widgets.some(one => one.model.outputs?.length)"), "the copy has answers"
     work(page)
     (server,) = running("jupyterhub-singleuser")
     print(f"The student's server holds {server.memory_info().rss / 1e6:.0f} MB.")
+    stop_server(page, address)
+    log_in(page, address)
+    await_tour(page, "ringlab-lessons")
+    expect(cell(page, "def tour_ring")).to_contain_text("# my work")
     do(page, "application:close")
     wait_until("closing the tab stops its kernel", lambda: not running("ipykernel"))
-    do(page, "terminal:create-new")
-    wait_until("a terminal opens", lambda: running("bash"))
-    page.locator(".jp-Terminal").click()
-    page.keyboard.type("ringlab new-copy 03\n")
+    type_in_terminal(page, "ringlab new-copy 03")
     wait_until("the terminal finds ringlab", lambda: any(folder.glob("home/ringlab-lessons/03_*-2.ipynb")))
 
 
-def pull_and_work(page: Page, address: str, folder: Path) -> None:
-    """Follow the nbgitpuller link, work in Notebook 7, and follow it again after the teacher's update."""
-    course, pulled = folder / "course", folder / "home/course/tour.ipynb"
+def teacher(folder: Path, command: str) -> str:
+    environment = {"PATH": f"{folder}/venv/bin:{SYSTEM_PATH}"}
+    return subprocess.check_output(["sh", "-ec", command], cwd=folder, env=environment, text=True)
 
-    def teacher(command: str) -> None:
-        subprocess.run(command, shell=True, cwd=folder, env={"PATH": f"{folder}/venv/bin:{SYSTEM_PATH}"}, check=True)
 
-    commit = "git -C course -c user.name=Teacher -c user.email=teacher@example.org commit -qam Lessons"
-    teacher(from_manual(r"RINGLAB_LESSONS=course [^\n]*") + " > /dev/null")
-    teacher(f"git init -q -b main course && git -C course add . && {commit}")
+def push(folder: Path) -> None:
+    teacher(folder, "cd course; git add -A; git -c user.name=T -c user.email=teacher@example.org commit -qm Lessons")
+
+
+def publish(folder: Path) -> None:
+    """Make the course with the manual's commands, try it out as its teacher, and commit everything."""
+    course = folder / "course"
+    teacher(folder, from_manual(r"```sh\n(RINGLAB_LESSONS=course .*?)```"))
+    lessons = {path.name for path in course.glob("[!.]*") if path.is_file()}
+    (course / PROGRESS).write_text(json.dumps({"exercises": {"the_teachers": True}}))
+    teacher(folder, "cd course; ringlab report .; RINGLAB_LESSONS=. python -c 'import ringlab; ringlab.reset(1)'")
+    teacher(folder, "git init -q -b main course")
+    push(folder)
+    assert set(teacher(folder, "git -C course ls-files").split()) == {*lessons, ".gitignore"}
     trust = f"[safe]\ndirectory = {course}\ndirectory = {course}/.git\n"  # a local repository of another user
     (folder / "home/.gitconfig").write_text(trust)
+
+
+def update(folder: Path) -> None:
+    """Edit the tour's text and code. A new code cell goes into a file of another name, as the manual advises."""
+    course = folder / "course"
+    tour = nbformat.read(course / "tour.ipynb", as_version=4)
+    tour.cells[0].source = tour.cells[0].source.replace("# ", "# Updated: ", 1)
+    place = next(place for place, one in enumerate(tour.cells) if "first_run = " in one.source)
+    tour.cells[place].source += "  # edited code"
+    tour.cells.insert(place, nbformat.v4.new_markdown_cell("New text"))
+    nbformat.write(tour, course / "tour.ipynb")
+    tour.cells.insert(place + 1, nbformat.v4.new_code_cell("new_code = 1"))
+    nbformat.write(tour, course / "week2.ipynb")
+    push(folder)
+
+
+def pull_and_work(page: Page, address: str, folder: Path) -> None:
+    """Follow the nbgitpuller link, work in Notebook 7, take an update, report, reset, and start again."""
+    course, mine = folder / "course", folder / "home/course"
     link = address + from_manual(r"https://HUB(\S*)").replace("URL", course.as_uri())
-    page.goto(link)
-    await_tour(page, "course")
-    do(page, "application:close")
-    wait_until("the link opened the teacher's copy, and its tab is closed", lambda: not running("ipykernel"))
+
+    def pull() -> str:
+        page.goto(link)
+        await_tour(page, "course")
+        return (mine / "tour.ipynb").read_text(encoding="utf-8")
+
+    def close_tab() -> None:
+        do(page, "application:close")
+        wait_until("the teacher's copy is closed", lambda: not running("ipykernel"))
+
+    publish(folder)
+    log_in(page, address)
+    pull()
+    close_tab()
     page.goto(f"{address}/user/{STUDENT}/notebooks/course/tour.ipynb")
     await_tour(page, "course")
     work(page)
-    edited = nbformat.read(course / "tour.ipynb", as_version=4)
-    edited.cells[0].source = edited.cells[0].source.replace("# ", "# Updated: ", 1)
-    nbformat.write(edited, course / "tour.ipynb")
-    teacher(commit)
-    page.goto(link)
-    await_tour(page, "course")
+    progress = (mine / PROGRESS).read_bytes()
+
+    update(folder)
+    merged = pull()
     expect(page.get_by_role("heading", name="Updated:")).to_be_attached()
-    assert "# my work" in pulled.read_text(encoding="utf-8")
+    for text in ("# my work", "# edited code", "New text"):
+        assert text in merged, text
+    assert "new_code" in (mine / "week2.ipynb").read_text(encoding="utf-8")
+    assert (mine / PROGRESS).read_bytes() == progress
+
+    cell(page, "import ringlab")
+    page.evaluate(f"""{NOTEBOOK}.activeCell.model.sharedModel.setSource('import ringlab as rl; rl.reset("03")')""")
+    expect(run(page, "rl.reset(")).to_contain_text("-mine.ipynb")
+    assert any(mine.glob("03_*-mine.ipynb"))
+    do(page, "docmanager:save")
+    close_tab()
+    type_in_terminal(page, "cd; ringlab report")
+    report = folder / "home/ringlab-report.json"
+    wait_until("the student's report is written", report.exists)
+    assert json.loads(report.read_bytes())["exercises"] == {"tour_ring": True}
+    assert "1 of 2" in teacher(folder, f"ringlab grade {report} --masters course --lesson tour")
+
+    (mine / "tour.ipynb").rename(mine / "old.ipynb")
+    assert pull() == (course / "tour.ipynb").read_text(encoding="utf-8")
 
 
 def main(folder: Path) -> None:
     folder.chmod(0o755)
     install(folder)
-    with hub(folder) as address, sync_playwright() as playwright:
-        page = playwright.chromium.launch(executable_path=chromium_path(), args=FLAGS).new_page()
-        page.set_default_timeout(1000 * SECONDS)
-        page.route(re.compile(f"^(?!{re.escape(address)}/|data:|blob:)"), lambda route: route.abort())
-        page.on("dialog", lambda dialog: dialog.accept())
-        log_in_and_work(page, address, folder)
-        pull_and_work(page, address, folder)
-        assert running("ipykernel")
-        culler = playwright.request.new_context(extra_http_headers={"Authorization": f"token {TOKEN}"})
-        assert culler.delete(f"{address}/hub/api/users/{STUDENT}/server").ok
-        wait_until("nothing runs after the server is stopped", lambda: not running())
+    lines = from_manual(r"```python\n(.*?)```")
+    with account(folder), sync_playwright() as playwright:
+        browser = playwright.chromium.launch(executable_path=chromium_path(), args=FLAGS)
+        with hub(folder, lines) as address:
+            log_in_and_work(new_page(browser, address), address, folder)
+        wait_until("nothing runs after the hub is stopped", lambda: not running())
+        shutil.rmtree(folder / "home/ringlab-lessons")
+        with hub(folder, for_nbgitpuller(lines)) as address:
+            page = new_page(browser, address)
+            pull_and_work(page, address, folder)
+            stop_server(page, address)
 
 
 if __name__ == "__main__":
