@@ -26,11 +26,11 @@ RING = """def my_ring(chunks, rank, send, recv):
 LOGGING = RING.replace("    p = ", "    open(f'rank{rank}.log', 'w').close()\n    p = ")
 ROUNDS = "2 * (p - 1)"
 GRADEBOOK = """\
-Student,ID,SIS Login ID,Section,Rings (7)
-    Points Possible,,,,10.00
-Ada,101,ada,A,
-Bob,102,bob,A,
-Kim,103,kim,A,
+Student,ID,SIS Login ID,Section,Quiz (6),Rings (7)
+    Points Possible,,,,5.00,10.00
+"Park, Ada",101,ada,A,4,
+"Ruiz, Bob",102,bob,A,5,
+"Sato, Kim",103,kim,A,3,
 """
 
 
@@ -59,11 +59,11 @@ def grade(tmp_path, monkeypatch, capsys):
 def test_the_worked_run_prints_what_the_page_shows(grade):
     page = (ROOT / "docs" / "grading.md").read_text(encoding="utf-8")
     first, decided, second = re.findall(r"```(?:console|text)\n(.*?)```", page, re.S)[:3]
-    command, _, first = first.removeprefix("$ ").partition("\n")
+    command, _, first = first.removeprefix("$ ").replace("\\\n", "").partition("\n")
     copy_of_lesson("homework.ipynb", rounds="None")
     Path("gradebook.csv").write_text(GRADEBOOK, encoding="utf-8")
     with zipfile.ZipFile("submissions.zip", "w") as archive:
-        for name, ring in {"ada_101_1": RING, "bob_LATE_102_2": RING, "kim_103_3": LOGGING}.items():
+        for name, ring in {"parkada_101_1": RING, "ruizbob_LATE_102_2": RING, "satokim_103_3": LOGGING}.items():
             archive.write(copy_of_lesson("answer.ipynb", ring, ROUNDS), f"{name}_homework.ipynb")
     assert grade(command) == first
     assert [row["Rings (7)"] for row in rows("gradebook.csv")[1:]] == ["10", "9", ""]
