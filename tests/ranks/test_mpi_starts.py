@@ -132,8 +132,9 @@ def test_open_mpi_tells_other_hosts_which_library_to_load(reached, monkeypatch):
 def test_open_mpi_tells_other_hosts_where_python_finds_modules(reached, tmp_path, monkeypatch):
     monkeypatch.setenv(mpiexec.OWN, installed("openmpi"))
     monkeypatch.setenv("PYTHONPATH", str(tmp_path))
-    for path in rl.launch(lambda comm: os.environ.get("PYTHONPATH", ""), 2, "mpi", hosts=["127.0.0.2:2"]):
-        assert str(tmp_path) in path.split(os.pathsep)
+    (tmp_path / "sitecustomize.py").write_text("import sys\nsys.saw_the_path = True\n")  # read when Python starts
+    seen = rl.launch(lambda comm: hasattr(sys, "saw_the_path"), 2, "mpi", hosts=["127.0.0.2:2"])
+    assert seen == [True, True]
 
 
 def test_ssh_gets_the_users_library_path_and_not_the_mpis(reached, tmp_path, monkeypatch):
