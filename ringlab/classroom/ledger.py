@@ -26,6 +26,7 @@ NOT_KEPT = (
 
 _folder: list = []  # where this kernel started, once it is known
 _unsaved: dict = {}  # path -> the changes that could not be written there yet, each a function of its contents
+_unseen: set = set()  # (path, id) of skips in a run without a reader, such as nbval's: they end with the kernel
 _noticed: list = []  # not empty once NOT_KEPT has been shown
 
 
@@ -66,15 +67,19 @@ def read(path):
 def read_guess(question: str) -> StoredGuess | None:
     """What is stored for the question with this id. If it was skipped, that is a late guess that says None."""
     predictions = _current(file())["predictions"]
-    if predictions.get(question) == SKIPPED:
+    guess = guesses_by_id(predictions).get(question)
+    if guess is None and (predictions.get(question) == SKIPPED or (file(), question) in _unseen):
         return StoredGuess(question, None, None, None, late=True)
-    return guesses_by_id(predictions).get(question)
+    return guess
 
 
-def keep_guess(question: str, guess: StoredGuess) -> None:
+def keep_guess(question: str, guess: StoredGuess, has_reader: bool) -> None:
     """Store what `read_guess` is to return for the question with this id."""
     if guess.said is None:
-        keep("predictions", question, SKIPPED)
+        if has_reader:
+            keep("predictions", question, SKIPPED)
+        else:
+            _unseen.add((file(), question))
         return
     entry = {"said": guess.said, "right": guess.right}
     if guess.late:
@@ -150,4 +155,5 @@ def forget(folder, **keys):
             }
         return found | left
 
+    _unseen.clear()
     _change(Path(folder) / FILE, leave_out)

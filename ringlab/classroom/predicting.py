@@ -357,7 +357,7 @@ class Prediction:
             late = said is None or self._is_late()
             right = None if late or self.answer is None else self.guessed == self.right
             self._last_stored = StoredGuess(self.question, said, right, self.guessed, late)
-            ledger.keep_guess(self.id, self._last_stored)
+            ledger.keep_guess(self.id, self._last_stored, takes_input())
         self._last_stored = self._stored()
         _answered[repr(self)] = self
         self._refresh()

@@ -291,12 +291,18 @@ class Model:
     guess: str | None = None  # the one that progress reports
     shown: bool = False
     scored: bool = False
+    seen: bool = False  # shown to a reader, and not only in a headless run
 
     def take(self, guess):
         if not self.scored:
             self.guess = guess
 
-    def show_answer(self):
+    def restart(self):
+        if self.guess is None and not self.seen:
+            self.shown = False
+
+    def show_answer(self, seen=True):
+        self.seen |= seen
         if not self.shown:
             self.shown, self.scored = True, self.guess is not None
 
@@ -334,6 +340,8 @@ def test_the_guess_that_stood_when_the_answer_was_first_shown_is_scored(kind, id
             monkeypatch.setattr(predicting, "takes_input", lambda step=step: step != "headless")
             if step == "restart":
                 predicting._answered.clear()
+                ledger._unseen.clear()
+                model.restart()
             elif step == "ask":
                 g = predict(QUESTION, id=id, **arguments)
             elif step == "reset":
@@ -355,7 +363,7 @@ def test_the_guess_that_stood_when_the_answer_was_first_shown_is_scored(kind, id
             else:
                 g.reveal(guesses[answer])
                 if "Answer:" in capsys.readouterr().out:
-                    model.show_answer()
+                    model.show_answer(seen=step == "reveal")
             right = model.guess == answer if model.scored else None
             (entry,) = progress.Progress([lesson], ledger.read(ledger.file())).entries()
             assert entry[3:] == (model.guess, right), history[-20:]
@@ -365,10 +373,10 @@ def test_the_guess_that_stood_when_the_answer_was_first_shown_is_scored(kind, id
 
 @pytest.mark.usefixtures("in_a_notebook")
 @pytest.mark.parametrize("has_ledger", [True, False])
-def test_an_answer_that_a_headless_run_printed_counts_as_shown(has_ledger, monkeypatch):
+def test_an_answer_that_a_headless_run_printed_counts_as_shown(has_ledger, monkeypatch, tmp_path):
     monkeypatch.setattr(ledger, "in_jupyter", lambda: has_ledger)
     predict(QUESTION, CHOICES).reveal(384)
-    assert ledger.read(ledger.file())["predictions"] == {}
+    assert not (tmp_path / ledger.FILE).exists()  # nbval must not use up a learner's questions
     g = predict(QUESTION, CHOICES)
     g.guess = 384
     g.reveal(384)
