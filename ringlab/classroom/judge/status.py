@@ -51,4 +51,5 @@ def replay(trace: Trace, wrong_round: int | None) -> str:
         call = "rl.show" if at is None else f"rl.show(..., round={at})"
         return f"<p>{words}: pass this check's result to <code>{call}</code>.</p>"
     summary = f'<summary style="cursor:pointer"><b>{words}</b></summary>'
-    return f'<details class="ringlab-replay">{summary}{player}</details>'
+    picture, tag, script = player.partition("<script>")  # VS Code would not run it inside the fold
+    return f'<details class="ringlab-replay">{summary}{picture}</details>{tag}{script}'

@@ -38,11 +38,13 @@ if TYPE_CHECKING:
 
 # VS Code runs a copy of each script, appended to the output. The figure stands before the original, which is the first
 # script with the same text that has not been used yet. The classic notebook runs its copies in the head.
+# VS Code reads a script in a closed <details> as empty, so a folded figure ends its fold and the script follows that.
 LOADER = """<script>(async (running) => {
 const around = running.parentNode === document.head ? document.body : running.parentNode;
 const own = [...around.querySelectorAll("script")].find((s) => !s.used && s.text === running.text);
 own.used = true;
-const host = own.previousElementSibling, still = host.firstElementChild;
+const before = own.previousElementSibling;
+const host = before.matches("details") ? before.lastElementChild : before, still = host.firstElementChild;
 try {
 still.hidden = true;
 const bytes = Uint8Array.from(atob("%s"), (c) => c.charCodeAt(0));

@@ -7,6 +7,7 @@ import pytest
 from playing import Shown, opening, traced  # noqa: F401
 
 import ringlab as rl
+from ringlab.classroom.judge.status import replay
 from ringlab.trace.trace import Trace
 from ringlab.views.built import script
 from ringlab.views.player.encoding import encode
@@ -140,11 +141,11 @@ def test_what_is_not_known_is_said(show):
     assert many.say() == "80 ranks are too many to draw: 158 rounds, 158 messages, 10,112 bytes were counted."
 
 
-# What VS Code does with an HTML output: the scripts in it stay inert, and a copy of each runs at its end.
+# What VS Code does with an HTML output: the scripts in it stay inert, and a copy of each `innerText` runs at its end.
 AS_VS_CODE = """html => {
   const output = document.querySelector("main").appendChild(document.createElement("div"));
   output.innerHTML = html;
-  for (const { text } of [...output.querySelectorAll("script")])
+  for (const { innerText: text } of [...output.querySelectorAll("script")])
     output.appendChild(Object.assign(document.createElement("script"), { text })).remove();
 }"""
 
@@ -156,6 +157,16 @@ def test_it_starts_where_scripts_are_run_as_copies(show):
     page.wait_for_function("document.querySelectorAll('[data-steps]').length == 3")
     names = [Shown(page, nth).host.get_attribute("aria-label").split()[1] for nth in range(3)]
     assert names == ["ring_allreduce,", "star_allreduce,", "ring_allreduce,"]
+
+
+def test_a_folded_replay_starts_where_scripts_are_run_as_copies(show):
+    page = show(html="").page
+    folded = [replay(traced(), 3), replay(traced("star"), None), replay(traced(), 3)]
+    page.evaluate(AS_VS_CODE, "".join(folded))
+    page.wait_for_function("document.querySelectorAll('details > [data-steps]').length == 3")
+    for summary in page.locator(".ringlab-replay > summary").all():
+        summary.click()
+    assert [Shown(page, nth).say().startswith("Round 3") for nth in range(3)] == [True, False, True]
 
 
 def test_it_plays_alone_in_a_sandboxed_frame(show):

@@ -33,6 +33,7 @@ def test_editors_with_their_widget_managers(browser, tmp_path, host):
         for name, (code, text) in OUTPUTS.items():
             body = notebook.run(code)[0].locator("body")
             wait_until_drawn(body, text)
+            assert body.locator("details script").count() == 0, name  # VS Code would not run it
             if host == "vscode" and name in ("chart", "in a widget"):
                 wait_until_drawn(body.locator(".js-plotly-plot"), "size")
             for theme in framed.HOSTS[host]:

@@ -12,12 +12,13 @@ function ask(request) {
   return new Promise((resolve) => replies.set(ticket, resolve));
 }
 
-// VS Code does not run an output's scripts in place: it appends a copy of each after the original.
+// VS Code does not run an output's scripts in place: it appends a copy of each to the output.
+// It copies `innerText`, which is empty inside a closed <details>.
 function insert(html, container) {
   const holder = container.appendChild(document.createElement("div"));
   holder.innerHTML = html;
   for (const script of holder.querySelectorAll("script"))
-    script.parentNode.append(Object.assign(document.createElement("script"), { text: script.text }));
+    holder.append(Object.assign(document.createElement("script"), { text: script.innerText }));
 }
 
 // The colours of VS Code or Colab. Colab's widget manager corrects four of the light variables, and VS Code's none.
