@@ -31,6 +31,14 @@ def test_each_view_says_how_many_ranks_it_uses(view):
     assert "of your" not in whole and "overflow" in whole
 
 
+@pytest.mark.parametrize(("given", "ranks"), [(64, None), (32, None), (64, 8), (48, None), (20, 4)])
+def test_the_fan_advises_a_change_of_code_only_where_its_menu_lacks_the_ranks(given, ranks):
+    figure = rl.show_drift(np.random.default_rng(0).random((given, 8)), ranks, view="spread")
+    for text in (repr(figure), figure._scene.subtitle, figure._scene.key):
+        assert f"of your {given} ranks" in text
+        assert (f"ranks={given}" in text) == (given in (48, 20))
+
+
 def test_the_table_says_so_once():
     assert repr(rl.show_drift({"a": gradients(48), "b": gradients(48)})).count("first 32 of your 48 ranks") == 1
 

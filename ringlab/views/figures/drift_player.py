@@ -224,8 +224,8 @@ class DriftPlayer(Animation):
         check = np.hstack([values[:ranks] for values in self._data.values()]) if self._real else None
         return traced(function, ranks, check, self._forms)
 
-    def _sums(self, function: Any, ranks: int, name: str, form: str) -> Sums:
-        return Sums(self._traced(function, ranks), self._data[name][:ranks], form, self._wholes.get(name))
+    def _sums(self, function: Any, ranks: int, name: str, form: str, menu: Sequence[int] = ()) -> Sums:
+        return Sums(self._traced(function, ranks), self._data[name][:ranks], form, self._wholes.get(name), menu)
 
     def _rounding(self, data: int = 0) -> Scene:
         name, ring = self._own[data], self._traced(self._ring, self._ranks)
@@ -233,7 +233,7 @@ class DriftPlayer(Animation):
         return ticks_scene(ring, self._data[name][: self._ranks], form, self._wholes.get(name))
 
     def _spreads(self, name: str, pair: tuple[str, str]) -> list[Scene]:
-        first, second = ([self._sums(self._ring, p, name, form) for p in self._counts] for form in pair)
+        first, second = ([self._sums(self._ring, p, name, form, self._counts) for p in self._counts] for form in pair)
         return spread_scenes(list(zip(first, second, strict=True)))
 
     def _order(self, data: int = 0, algorithm: int = 0) -> Scene:

@@ -86,6 +86,7 @@ class Sums:
     """One all-reduce of `values` in one format. Arrays are float64, with a column for each element.
 
     If `values` were taken from `whole`, they are only what is drawn: `totals` is over all of `whole`.
+    `menu` has the numbers of ranks that the reader can choose in the figure.
 
     Attributes
     ----------
@@ -99,8 +100,10 @@ class Sums:
         The unit of the errors that are drawn: the root mean square of the exact sum, before any rounding.
     """
 
-    def __init__(self, algorithm: Traced, values: Array, form: str, whole: Gradients | None = None) -> None:
-        self._whole = whole
+    def __init__(
+        self, algorithm: Traced, values: Array, form: str, whole: Gradients | None = None, menu: Sequence[int] = ()
+    ) -> None:
+        self._whole, self._menu = whole, menu
         self.algorithm, self.form, self.ranks, self._values = algorithm, form, len(values), values
         summation = Summation(form, algorithm.reduction)
         self.totals: Totals
@@ -154,6 +157,8 @@ class Sums:
             return ""
         count = f"{given:,}" if math.isfinite(given) else f"{self._whole.ranks} or more"
         used = f" This uses the first {self.ranks} of your {count} ranks."
+        if given in self._menu:
+            return used
         if given <= self._whole.most_ranks:
             return f"{used} For all, pass ranks={given}."
         return f'{used} For up to 1,024, call rl.numerics.measure_drift(data=..., dtypes=["{self.form}"]).'
