@@ -27,7 +27,7 @@ CASES = [
         "04",
         {"16, 64]": "12]", "ranks=4": "ranks=5", "range(4)": "range(5)"},
         "To turn bytes",
-        ["Every rank sends the same amount", "Answer: rank 1", "5 ranks + switch"],
+        ["Answer: rank 1", "5 ranks + switch"],
         ["64 ranks", "four"],
     ),
     (
@@ -42,14 +42,14 @@ CASES = [
         {"= 1e-6": "= 50e-6", "RANKS = 64": "RANKS = 48", "100, 1e9": "100, 1e4"},
         "It is a tie",
         ["With 1,000,000 bytes, the tree wins", "on 48 ranks"],  # 6 * (50 + 80) < 14 * (50 + 10)
-        [" 1 µs", "close to the fastest"],
+        [" 1 µs", "on 64 ranks"],
     ),
-    ("08", {"1e8, -1e8, 1]": "1e4, -1e4, 3]"}, "## What changes", ["Both elements add up to 3.0", ": 1 0 0"], ["1e8"]),
+    ("08", {"1e8, -1e8, 1]": "1e4, -1e4, 3]"}, "## What changes", ["+ = 3", ": 1 0 0"], ["1e8"]),
     (
         "09",
         {"rl.show_drift": "dict", "* 5000": "* 1000", "range(1, 11)": "range(1, 3)", "), 1024": "), 101"},
         "## Does it matter",
-        ["stops growing in bf16\n", "fp16: 1000", "Answer: 2048", "ring's error grows as √P", "Answer: 50%"],
+        ["bf16: 256", "fp16: 1000", "Answer: 2048", "ring's error grows as √P", "Answer: 50%"],
         ["1,024 ranks"],
     ),
     (

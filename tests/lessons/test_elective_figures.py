@@ -80,7 +80,7 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
         y["ring"][-1] > 100 * y["grid"][-1] > 1e4 * y["exponential"][-1]
     ),
     "Random pairs agree fast, even on many ranks": lambda x, y: y["ring"][-1] > 100 * y["random pairs"][20::21].max(),
-    "On non-IID data, local steps can slow learning": lambda x, y: (
+    "Training loss by split and number of local steps": lambda x, y: (
         y["IID, K = 20"][-1] < 1.1 * y["IID, K = 1"][-1] and y["non-IID, K = 20"][-1] // y["non-IID, K = 1"][-1] == 4
     ),
     "Local steps pay most when": lambda x, y: rises([y[n][0] / y[n].min() for n in ("non-IID", "mixed", "IID")]),
@@ -99,16 +99,14 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     ),
     "DDP starts its all-reduces": lambda x, y: during(x["all-reduce"], x["backward"]),
     "Training with the built-in ring": lambda x, y: y["the built-in ring"] == pytest.approx(y["Gloo"][::4], rel=1e-4),
-    "FSDP communicates in both passes": lambda x, y: all(
-        during(x["all-gather"], x[name]) for name in ("forward", "backward")
-    ),
+    "One step of FSDP": lambda x, y: all(during(x["all-gather"], x[name]) for name in ("forward", "backward")),
     "Tensor parallelism sends less": lambda x, y: (
         np.sign(y["tensor parallel"] - y["data parallel"]).tolist() == [-1, -1, 0, 1]
     ),
-    "Stages wait as the pipeline fills and drains": lambda x, y: (
+    "One step of the GPipe schedule": lambda x, y: (
         seconds_by_lane(x["waiting"], y["waiting"]).tolist() == [90] * 4 and most_held(x) == 8
     ),
-    "1F1B holds no more microbatches than": lambda x, y: most_held(x) == 4,
+    "One step of the 1F1B schedule": lambda x, y: most_held(x) == 4,
     "More microbatches leave": lambda x, y: rises(-y["formula"]) and y["measured"][-1] < y["measured"][0],
 }
 
@@ -150,21 +148,20 @@ def edited(lesson, cells, edits):
 
 EDITS = [  # the lesson, its cells, the edits, and words of the figure, worked out from the lesson's formulas
     ("10", ["ranks = 64"], {"ranks = 64": "ranks = 5"}, "On 5 ranks, every bucket pays the latency 8 times"),
-    ("11", ["weak =", "Strong scaling"], {"0.8, 1e9": "0.8, 4e9"}, f"speedup of {0.8 / (2 * 4 / 50):g} "),
     ("11", ["simulated =", "peaks"], {"=100e-6": "=1e-3", ", 16, 32, 64, 128": ""}, "α = 1000 µs (points)"),
     ("13", ["uptimes", "young"], {"60, 24 * 3600": "50, 3600"}, f"at {(2 * 50 * 3600) ** 0.5 / 60:g} minutes"),
     ("18b", ["def run_stage", "def simulate", "busy"], {"= 4, 8": "= 3, 2"}, f"{2 / (2 + 2):.0%} idle"),
     (
         "18b",
-        ["def run_stage", "def simulate", "busy", "warmup", "alternating =", "1F1B holds no more"],
+        ["def run_stage", "def simulate", "busy", "warmup", "alternating =", "the 1F1B schedule"],
         {"= 4, 8": "= 3, 5"},
-        "at most 3 of 5",
+        "3 stages and 5 microbatches",
     ),
     (
         "20",
         ["def merge", "def ring_attention", "def simulate", "threshold"],
         {"4, 1e9, 64": "2, 1e9, 8", "alpha=1e-6": "alpha=6.5536e-5"},
-        "above 64 tokens",
+        "at 64 tokens",
     ),
 ]
 

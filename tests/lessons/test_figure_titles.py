@@ -1,9 +1,8 @@
-"""What the title of a saved figure claims is true of the data that it draws."""
+"""What a saved figure shows, and what its title claims, is true of the data that it draws."""
 
 import json
 import re
 from html import unescape
-from itertools import pairwise
 
 import numpy as np
 import pytest
@@ -43,22 +42,13 @@ def marks(lesson, words):
 
 @pytest.mark.parametrize(
     ("lesson", "words"),
-    [("00", "less than two arrays"), ("02", "star falls further behind"), ("04", "faster only with two interfaces")],
+    [("00", "less than two arrays"), ("02", "star falls further behind"), ("04", "two-way ring and of the switch")],
 )
 def test_the_runs_lie_on_the_formulas(lesson, words):
     points = curves(lesson, words, "markers")
     assert len(points) > 1
     for name, line in curves(lesson, words).items():
         assert points[name] == pytest.approx(line)
-
-
-@pytest.mark.parametrize("lesson", ["01", "02", "04", "05", "06", "07", "08", "09", "10", "11"])
-def test_no_title_can_be_read_in_the_cell_below_a_prediction(lesson):
-    (path,) = NOTEBOOKS.glob(f"{lesson}_*.ipynb")
-    cells = [cell for cell in json.loads(path.read_text(encoding="utf-8"))["cells"] if cell["cell_type"] == "code"]
-    for before, cell in pairwise(cells):
-        if "question" in before["metadata"].get("tags", ()) and "title=" in "".join(cell["source"]):
-            assert cell["metadata"].get("jupyter", {}).get("source_hidden"), cell["id"]
 
 
 def test_00_and_03_every_chunk_is_a_relay_that_starts_at_its_own_rank():
@@ -70,8 +60,8 @@ def test_00_and_03_every_chunk_is_a_relay_that_starts_at_its_own_rank():
 
 
 def test_02_the_stars_root_is_the_bottleneck():
-    assert numbers("02", "star piles the traffic on its root", r"busiest rank (\S+)") == [2 * 3, 2 * 7, 4 * 7 / 8]
-    star, sharded, ring = numbers("02", "spreads the load like a ring", r"busiest rank (\S+)")
+    assert numbers("02", "Traffic in a star and in a ring", r"busiest rank (\S+)") == [2 * 3, 2 * 7, 4 * 7 / 8]
+    star, sharded, ring = numbers("02", "a sharded server and a ring", r"busiest rank (\S+)")
     assert sharded == ring < star
     times = curves("02", "star falls further behind", "markers")
     assert np.diff(times["star"][1]) / np.diff(times["star"][0]) == pytest.approx(2e-3)
@@ -81,26 +71,26 @@ def test_02_the_stars_root_is_the_bottleneck():
 def test_04_bytes_and_messages():
     assert 1.9 < curves("04", "at most two buffers", "markers")["ring"][1].max() < 2
     assert numbers("04", "need equally many messages", r"(\d) (?:partial|complete)") == [3] * 6
-    text = saved("04", "skips the shortest chunks")[1]
+    text = saved("04", "chunks that each rank sends")[1]
     assert "3 3 2 2" in text and re.search(r"skips c2 \S+ and c3 \S+ sends (\d+)", text)[1] == "16"
     assert max(map(int, re.findall(r"sends (\d+)", text))) == 16
     assert numbers("04", "sends its buffer only once", r"busiest rank (\S+)") == [3, 3, 2]
     assert numbers("04", "sends its buffer only once", r"busiest link (\S+)") == [1.5, 0.75, 1]
-    one, two, switch = (y[-1] for _, y in curves("04", "faster only with two interfaces", "markers").values())
+    one, two, switch = (y[-1] for _, y in curves("04", "two-way ring and of the switch", "markers").values())
     assert two == pytest.approx(one / 2) and 0.5 < switch / one < 0.6
 
 
 def test_05_who_waits():
     text = saved("05", "a cycle of 4")[1]
     assert all(f"rank {r} --> rank {(r + 1) % 4}   until it receives" in text for r in range(4))
-    bars, waits = saved("05", "send one at a time")[0]["data"]
+    bars, waits = saved("05", "When each rank sends")[0]["data"]
     assert bars["base"] == [*range(8), 0] and bars["x"] == [1] * 9 and bars["y"][-1] == "ideal"
     assert waits["y"] == bars["y"][1:8] and waits["x"] == bars["base"][1:8]
     assert saved("05", "hang without a cycle")[1].startswith("rank 2 waits for 1, which has finished")
 
 
 def test_07_the_ring_needs_large_buffers():
-    times = {name: y for name, (_, y) in curves("07", "ring is close to the fastest").items()}
+    times = {name: y for name, (_, y) in curves("07", "All-reduce time on 64 ranks").items()}
     assert times["ring"][0] == max(y[0] for y in times.values())
     assert times["ring"][-1] < 1.01 * min(y[-1] for y in times.values())
     (heat,) = saved("07", "depends on buffer size")[0]["data"]
@@ -117,17 +107,17 @@ def test_07_the_title_of_a_race_names_its_winner(nbytes, winner):
 
 
 def test_08_order_and_cancellation():
-    assert numbers("08", "gives 1.0, and another 0.0", r"\n\+ = (\S+)") == [1, 0]
+    assert numbers("08", "additions behind two elements", r"\n\+ = (\S+)") == [1, 0]
     size, error = curves("08", "Cancellation magnifies", "markers")["measured"]
     assert size[np.argsort(np.nan_to_num(error))[-5:]].max() < np.quantile(size, 0.1)
 
 
 def test_10_overlap():
-    text = saved("10", "Only a background all-reduce")[1]
+    text = saved("10", "under each schedule")[1]
     assert re.findall(r"(\w+): communication overlaps", text) == ["background"]
-    for _, exposed in curves("10", "until their latencies add up").values():
+    for _, exposed in curves("10", "by number of buckets").values():
         assert 0 < exposed.argmin() < len(exposed) - 1
-    cliff, best = (trace["x"][0] for trace in saved("10", "latencies add up")[0]["data"] if "text" in trace)
+    cliff, best = (trace["x"][0] for trace in saved("10", "by number of buckets")[0]["data"] if "text" in trace)
     assert best == round((0.1 / 700e-6) ** 0.5)
     assert cliff == pytest.approx((0.1 - 0.035) / 14e-6, rel=0.1)  # the all-reduces outlast the backward pass
     few = saved("10", "always exposed")[0]["data"]
@@ -138,17 +128,17 @@ def test_10_overlap():
 
 
 def test_11_scaling():
-    (p, weak), (_, strong), (_, limit) = curves("11", "approaches a speedup of 20").values()
+    (p, weak), (_, strong), (_, limit) = curves("11", "weak and in strong scaling").values()
     assert limit == pytest.approx(20)
     assert all(weak > 0.95 * p) and 19 < strong.max() < 20
-    for _, speedup in curves("11", "more ranks can be slower").values():
+    for _, speedup in curves("11", "at each latency").values():
         assert speedup[-1] < speedup.max()
-    peaks = [p[speedup.argmax()] for p, speedup in curves("11", "more ranks can be slower").values()]
-    assert list(marks("11", "more ranks can be slower")) == [f"P = {p:.0f}" for p in peaks]
+    peaks = [p[speedup.argmax()] for p, speedup in curves("11", "at each latency").values()]
+    assert list(marks("11", "at each latency")) == [f"P = {p:.0f}" for p in peaks]
 
 
 def test_11b_memory():
-    memory = curves("11b", "Only ZeRO-3 keeps saving memory")
+    memory = curves("11b", "each stage of sharding")
     assert [name for name, (_, y) in memory.items() if y[-1] < 0.99 * y[-2]] == ["ZeRO-3"]
     (_, held), (_, full) = curves("11b", "one layer's full gradient at a time").values()
     assert held[1::4] == pytest.approx(full[0] / 4, rel=0.01)
@@ -162,9 +152,9 @@ def test_20_ring_attention():
         return np.array([json.loads(row) for row in re.findall(r"score (\[.*\])", saved("20", words)[1])])
 
     assert work("In 4 rounds, every query meets every key").sum() == 24**2
-    assert (work("A causal mask gives later tokens more work") > 0).sum(axis=0).tolist() == [1, 2, 3, 4]
+    assert (work("each rank scores under a causal mask") > 0).sum(axis=0).tolist() == [1, 2, 3, 4]
     assert not np.ptp(work("Pairing early and late tokens evens the work"), axis=1).any()
-    (n, total), (_, alone) = curves("20", "computation hides the transfers").values()
+    (n, total), (_, alone) = curves("20", "Total time and computation time").values()
     assert total[n > 33] == pytest.approx(alone[n > 33]) and all(total[n < 31] > alone[n < 31])
 
 
@@ -180,7 +170,7 @@ def test_21_experts():
     ("lesson", "words"),
     [
         ("20", "every query meets every key"),
-        ("20", "A causal mask gives later tokens more work"),
+        ("20", "each rank scores under a causal mask"),
         ("21", "its expert's rank"),
     ],
 )

@@ -14,17 +14,6 @@ def prose(path):
     return [cell.source for cell in nbformat.read(path, as_version=4).cells if cell.cell_type == "markdown"]
 
 
-def test_no_folded_cell_stands_between_a_question_and_its_answer(path):
-    """Such a cell draws the result, and its title would give the answer away."""
-    is_open = False
-    for cell in nbformat.read(path, as_version=4).cells:
-        tags = cell.metadata.get("tags", ())
-        if "question" in tags or "answer" in tags:
-            is_open = "question" in tags
-        elif is_open:
-            assert not cell.metadata.get("jupyter", {}).get("source_hidden"), cell.id
-
-
 def test_no_text_takes_folding_for_granted(path):
     claim = re.compile(r"(?:folded|collapsed) (?:cell|code)|(?<!even if its )code is (?:folded|collapsed)")
     assert [text for text in prose(path) if claim.search(text)] == []

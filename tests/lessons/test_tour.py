@@ -163,10 +163,17 @@ def test_the_drift_cells_take_other_inputs_and_formats(form):
         assert f"In {form}" in said and all(event.nbytes for event in names["fp16_run"].trace.events)
     inputs = ["standard_normal((ranks, 512))", "random((ranks, 100))", "integers(3, size=(ranks, 64))"]
     for draw, counts in itertools.product(inputs, ([2, 128], [8, 16, 32])):
-        edits = {inputs[0]: draw, "[4, 8, 16, 32, 64]": str(counts), '"fp16"': f'"{form}"'}
+        edits = {inputs[0]: draw, "[4, 8, 16, 32]": str(counts), '"fp16"': f'"{form}"'}
         names, said = edited(["spread", "growth", "growth-chart"], edits)
         assert [run.ranks for run in names["runs"]] == counts and not re.search(r"\b(nan|inf)\b", said)
         assert (f"as {counts[(len(counts) - 1) // 2]} in {form}" in said) == all(names["errors"])
+
+
+def test_the_students_ring_is_not_traced_on_more_than_32_ranks():
+    """The dry run's memory grows with the cube of the ranks. On 64, it takes the tour far past the manual's figure."""
+    runs = after(RING, "choose-ring", "spread", "growth")["runs"]
+    assert {run.algorithm for run in runs} == {"tour_ring"}
+    assert max(run.ranks for run in runs if run.trace.provenance) <= 32
 
 
 def test_the_fan_doubles_from_16_to_64_ranks():
