@@ -1,28 +1,53 @@
-"""One student's peak memory in each lesson, by `ringlab rehearse`. Fails if the tour or a core lesson is over 350 MB.
+"""One student's peak memory in each lesson, with the exercises solved. Fails over 350 MB in the tour or a core lesson.
 
 .venv/bin/python tests/lessons/bench_memory.py          the tour, the core lessons and lesson 17
 .venv/bin/python tests/lessons/bench_memory.py 05 10    these lessons
 
-Linux only. Run it on an idle machine: a library that other processes have loaded counts only in part.
+It measures as `ringlab rehearse` does. Linux only. Run it on an idle machine: a library that other processes have
+loaded counts only in part.
 """
 
-import re
-import subprocess
+import asyncio
+import os
 import sys
+import tempfile
+import tomllib
+from pathlib import Path
 
+import nbformat
+
+from ringlab.classroom.grading import asked
 from ringlab.classroom.lab.core_path import CORE_PATH
+from ringlab.commands.rehearsal.command import named
+from ringlab.commands.rehearsal.memory import Peak
+from ringlab.commands.rehearsal.students import MARK, rehearse
 
 BOUND = 350  # MB
 BOUNDED = ("tour", *CORE_PATH)
+ANSWERS = tomllib.loads((Path(__file__).parents[1] / "compatibility" / "answers.toml").read_text(encoding="utf-8"))
+IMPORTS = "import itertools, math, threading\nimport ml_dtypes, numpy as np"
+
+
+def solved_cells(master: Path) -> list[nbformat.NotebookNode]:
+    """The code cells. Each exercise's cell ends with a correct answer, and asserts that it passes its check."""
+    cells = [cell for cell in nbformat.read(master, 4).cells if cell.cell_type == "code"]
+    for exercise in asked.lesson(master).exercises:
+        entry = ANSWERS[exercise.name][-1]
+        stubs = [cell for cell in cells if f"def {exercise.answers[0]}(" in cell.source]
+        stubs[-1].source = "\n".join([stubs[-1].source, IMPORTS, entry["answer"], entry["check"]])
+    for cell in cells:
+        cell.metadata.tags = ["nbval-ignore-output"]  # the saved outputs are of stubs, so only errors are compared
+    return cells
 
 
 def megabytes(lesson: str) -> int:
-    command = [sys.executable, "-m", "ringlab", "rehearse", "--students", "1", "--lesson", lesson]
-    done = subprocess.run(command, stdout=subprocess.PIPE, text=True)
-    found = re.search(r"(\d+) MB for each student", done.stdout)
-    if done.returncode or not found:
-        sys.exit(f"Lesson {lesson} could not be measured:\n{done.stdout}")
-    return int(found[1])
+    cells = solved_cells(named(lesson))
+    with tempfile.TemporaryDirectory() as folder, Peak(MARK, str(os.getpid()), every=0.1) as peak:
+        results = asyncio.run(rehearse(cells, 1, folder, timeout=300))
+    errors = [result.odd for (result,) in results if result.odd]
+    if errors or not peak.bytes:
+        sys.exit(f"Lesson {lesson} could not be measured: {errors}")
+    return round(peak.bytes / 1e6)
 
 
 def main(lessons: list[str]) -> int:
