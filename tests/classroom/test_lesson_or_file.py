@@ -99,6 +99,8 @@ def test_a_lesson_can_be_named_by_its_file(mine):
     master = copies.masters_folder() / f"{RING}.ipynb"
     Path("unedited").mkdir()
     Path("unedited", master.name).write_bytes(master.read_bytes())
+    for word in ("03.ipynb", str(master.with_suffix("")), str(mine / RING)):
+        assert copies.find_lesson(word) == RING
     for word in (master.name, str(master), f"unedited/{master.name}", str(mine / master.name)):
         assert copies.find_lesson(word) == RING
         assert masters._names(word, master)

@@ -13,6 +13,7 @@ from .marks import Mark
 
 Key = tuple[str, str]  # lesson and exercise
 SEVERAL = "to grade several notebooks, copy them all into one folder, and give that as --masters"
+AMONG_MASTERS = "--lesson takes the name of one of the masters; for a notebook elsewhere, use --masters FILE"
 TOUR_NOT_SET = "beside other lessons, the tour counts only with --lesson tour"
 
 
@@ -69,10 +70,7 @@ def choose_lessons(words: Sequence[str], masters: Path) -> list[str]:
         try:
             name = copies.find_lesson(word, folder)
         except ValueError as error:
-            advice = SEVERAL
-            if masters == copies.masters_folder():
-                advice = "for a notebook of your own, use --masters FILE instead of --lesson"
-            raise BadInput(str(error), advice) from None
+            raise BadInput(str(error), AMONG_MASTERS if masters.is_dir() else SEVERAL) from None
         if not masters.is_dir() and name != masters.stem:
             raise BadInput(f"{name} cannot be graded, because --masters names only {masters.name}", SEVERAL)
         if chosen.setdefault(name, word) != word and name not in _shipped.recorded().values():

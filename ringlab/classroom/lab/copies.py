@@ -283,11 +283,13 @@ def _content(master):
 def _is_own_notebook(word: str) -> bool:
     """Whether a word names a notebook's file, present or not, other than a lesson or the learner's copy of one."""
     path = Path(word)
+    if path.name != word and not path.suffix:  # notebooks/tour
+        path = Path(f"{word}.ipynb")
     if path.suffix != ".ipynb":
         return False
     master = masters_folder() / path.name
     if not master.exists():
-        return True
+        return path.exists() or not path.stem.isdigit()  # without such a file, 03.ipynb is lesson 03
     if path.parent.resolve() == copies_folder().resolve():
         return False
     if path.is_file():
@@ -301,9 +303,9 @@ def find_lesson(lesson, masters=None):
     if _is_own_notebook(lesson) and masters == masters_folder():
         raise ValueError(f"the file {lesson} is not one of the course's lessons")
     names = sorted(path.stem for path in _notebooks(masters))
-    word = Path(lesson).stem if lesson.endswith(".ipynb") and lesson not in names else lesson
+    word = lesson if lesson in names else Path(lesson).name.removesuffix(".ipynb")  # a name may have a dot in it
     found = [name for name in names if name == word]
-    if word and not found and word == lesson:  # a file's name counts as it is
+    if word and not found and Path(lesson).name == lesson:  # of a path the name counts as it is
         found = [name for name in names if name.split("_")[0] == word.zfill(2)]  # 3 is 03, and 11 is not 11b
         if not found and word.isdigit():  # a dropped 03 is not 03b, and not the 3 of another lesson's title
             found = [name for name in names if _has_number(name, word)]
