@@ -352,7 +352,8 @@ class Prediction:
     def _keep(self):
         """Store a new guess, or that the answer was shown, and display it. A guess that was scored stays."""
         stored = self._stored()
-        if stored is None or stored.right is None:
+        rescored = self.answer is not None and self.guessed is not None and not self._is_late()  # it may be corrected
+        if stored is None or stored.right is None or rescored:
             said = None if self.guessed is None else self.labels[self.guessed]
             late = said is None or self._is_late()
             right = None if late or self.answer is None else self.guessed == self.right

@@ -37,11 +37,6 @@ class Progress:
         if self._output is not None:  # a saved widget would reopen as "model not found"
             self._output.update({"text/plain": ""}, raw=True)
 
-    @property
-    def shown(self):
-        """Whether the bar has come."""
-        return self._bar is not None
-
     def reach(self, count, note=""):
         """`count` of the total is done; a note stands beside it."""
         now = time.monotonic()

@@ -372,6 +372,17 @@ def test_the_guess_that_stood_when_the_answer_was_first_shown_is_scored(kind, id
 
 
 @pytest.mark.usefixtures("in_a_notebook")
+def test_a_corrected_answer_rescores_the_same_guess():
+    g = predict(QUESTION, CHOICES)
+    g.guess = 384
+    g.reveal(192)
+    assert ledger.read_guess(QUESTION).right is False
+    predicting._answered.clear()  # a restart
+    predict(QUESTION, CHOICES).reveal(384)
+    assert (ledger.read_guess(QUESTION).said, ledger.read_guess(QUESTION).right) == ("384", True)
+
+
+@pytest.mark.usefixtures("in_a_notebook")
 @pytest.mark.parametrize("has_ledger", [True, False])
 def test_an_answer_that_a_headless_run_printed_counts_as_shown(has_ledger, monkeypatch, tmp_path):
     monkeypatch.setattr(ledger, "in_jupyter", lambda: has_ledger)
