@@ -248,7 +248,7 @@ def _select(
     if collective is None:
         if failures:
             raise next((why for one, why in failures if wanted in candidates(one)), failures[0][1])
-        raise BadInput(f"{name} has runs of {listed(found)}, but no all-reduce", "choose one with collective=")
+        raise BadInput(f"{name} has runs of {listed(found)}, but no all-reduce", "in Python, choose with collective=")
     # The user's word settles a table that is ambiguous by itself, but not which of several such tables is meant.
     undecided = [one for one in sections if collective in (candidates(one) or [collective])]
     if not undecided:
