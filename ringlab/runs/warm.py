@@ -40,14 +40,15 @@ class _Shared:
             self._world.size = max(self._world.size, ranks)
             self._world.used = time.monotonic()  # it is about to be, and must not rest before
             if self._janitor is None or not self._janitor.is_alive():  # a forked process has none
-                self._janitor = threading.Thread(target=self._let_rest, args=(self._world,), daemon=True)
+                self._janitor = threading.Thread(target=self._let_rest, daemon=True)
                 self._janitor.start()
             return self._world
 
-    def _let_rest(self, world):
+    def _let_rest(self):
         wake = threading.Event()
         while True:
             with self.lock:  # who asks for the world now finds either a watch over it or none
+                world = self._world  # after `rl.close`, this is a new one
                 if world.rest_when_idle(IDLE_SECONDS):
                     self._janitor = None
                     return

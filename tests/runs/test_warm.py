@@ -30,3 +30,12 @@ def test_a_world_that_is_asked_for_does_not_rest_before_its_call(shared):
     world.used -= 100
     assert shared.get(2) is world
     assert not world.rest_when_idle(50)
+
+
+@pytest.mark.slow
+def test_the_world_that_replaces_a_closed_one_rests_too(shared, monkeypatch):
+    monkeypatch.setattr(warm, "IDLE_SECONDS", 2)
+    shared.get(2).close()
+    world = shared.get(2)
+    shared._janitor.join(60)
+    assert world._group is None and world._starter is None
