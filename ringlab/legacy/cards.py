@@ -172,9 +172,7 @@ class Card:
         elif self.name in OWN_PORTS:
             network = network.but(ports="per-neighbour")
         buffers = [np.ones(BYTES // 8 * ranks) for _ in range(ranks)]
-        return run_virtual(ALGORITHMS[self.name], buffers, network, None, 10.0, op="sum", wire_dtype=None, adopt=True)[
-            1
-        ]
+        return run_virtual(ALGORITHMS[self.name], buffers, network).check().programs
 
     def costs(self):
         """One sentence: rounds and bytes with 8 ranks."""

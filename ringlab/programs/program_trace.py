@@ -8,15 +8,15 @@ from typing import Any
 from .. import algorithms
 from ..algorithms import movement
 from ..runs import recording
+from ..runs.outcome import to_program
 from ..runs.probe import MAX_RANKS, probe_of
-from ..runs.real import to_program
 from ..runs.tracer import trace_provenance
 from ..trace import source
 from ..trace.calls import Collective, Region
 from ..trace.trace import Trace
 from ..wires.call_log import CallLog, Doing
 from ..wires.matching import COLLECTIVE, context_of, user_tag
-from ..wires.record import RECV, SEND, log_entries
+from ..wires.record import RECV, SEND, RankRecord, log_entries
 
 Function = Callable[..., Any]
 FIXED = algorithms.reduce_scatter, algorithms.all_gather, algorithms.reduce, algorithms.broadcast
@@ -33,10 +33,10 @@ class ProgramRecord:
     more: Sequence[Any] = ()
 
     @classmethod
-    def of_processes(cls, recorded: Sequence[Any], copies: Sequence[Any], begin: int | None) -> "ProgramRecord":
-        """Decode a supervisor's `events` and `logs`. `begin` is time zero in nanoseconds; None for the first event."""
-        events, more = zip(*recorded, strict=True)
-        logs = [CallLog(log_entries(copy)) for copy in copies]
+    def of_processes(cls, records: Sequence[RankRecord], begin: int | None = None) -> "ProgramRecord":
+        """Decode the ranks' records. `begin` is time zero in nanoseconds; None for the first event."""
+        events, more = [record.events for record in records], [record.more for record in records]
+        logs = [CallLog(log_entries(record.call_log)) for record in records]
         if begin is None:
             firsts = [int(mine["start"].min()) for mine in events if len(mine)]
             begin = min(firsts + [start for log in logs for _, start, _ in log.regions], default=0)
@@ -50,9 +50,9 @@ class ProgramRecord:
         return cls(programs, [mine.tolist() for mine in tags], [CallLog(entries) for entries in logs])
 
 
-def build(record: ProgramRecord, functions: Sequence[Function] = (), **about: Any) -> Trace:
+def build(record: ProgramRecord, info: recording.TraceInfo, functions: Sequence[Function]) -> Trace:
     """Return the labelled trace. `functions` are user algorithms that the program may have run."""
-    trace: Trace = recording.build(None, record.programs, record.more, **about)
+    trace = recording.build(None, record.programs, info, record.more)
     groups = _groups(record.logs)
     tagged = [list(zip(trace.by_rank(rank), tags, strict=False)) for rank, tags in enumerate(record.tags)]
     by_tag: dict[int, list[Any]] = {}
@@ -119,8 +119,8 @@ class Schedules:
             probe, lines = self._probe(collective.algorithm, len(ranks))
             # Ranks are renumbered here, so a failure keeps only what marks the schedule as possibly incomplete.
             failure = self._trace.failure and self._trace.failure | {"rank": None, "round": None, "waiting": []}
-            about = {"algorithm": collective.algorithm, "op": op, "source": lines, "failure": failure}
-            self._known[key] = recording.build(probe, programs, **about)
+            info = recording.TraceInfo(algorithm=collective.algorithm, op=op, source=lines, failure=failure)
+            self._known[key] = recording.build(probe, programs, info)
         return self._known[key]
 
     def _probe(self, algorithm: str, ranks: int) -> tuple[Any, Any]:

@@ -1,51 +1,57 @@
 """A program on virtual ranks, which all run in one worker."""
 
+import functools
+
 import numpy as np
 
 from ..ranks.serialization.arrivals import load
 from ..ranks.serialization.shipping import ship
+from ..ranks.supervision.call import CallConfig
 from ..ranks.supervision.reports import Story
-from ..ranks.supervision.supervisor import Supervisor
 from ..ranks.worker.alone import alone
 from ..ranks.worker.pristine import guarded
-from ..runs.sandbox import _packed, _there
+from ..runs.sandbox import as_plain_data, run_in_worker
 from ..runs.simulate import _for_each, _watched, _wire
 from ..runs.warm import single_world
 from ..trace.source import record_sites
 from ..verdicts import Deadlock, Mismatch
+from ..verdicts.locations import decode
+from ..verdicts.waits import Wait
 from ..wires.call_log import CallLog
 from ..wires.codec import encode
 from ..wires.mismatches import TagMismatch, explain_hang, explain_unread
+from ..wires.record import Block
 from ..wires.virtual.endpoint import Marks, VirtualEndpoint
 from ..wires.virtual.failure import RankFailed
 from .communicator.comm import Comm, run_program
 from .quoting import quote_lines
 
 
-def launch_virtual(program, args, ranks, network, limits, labels, world=None, progress=True):
-    """As `run_virtual`, for `program(comm, *args)`; the list `labels` gets the tags and logs, even if it fails."""
+def launch_virtual(program, args, ranks, network, limits, world=None, progress=True):
+    """As `run_in_worker`, for `program(comm, *args)`."""
     shipped = ship((program, network, tuple(args)), ("the function", "the network", "argument"), ranks)
-    command = alone(play_virtual_launch, shipped, ranks=ranks)
-    supervisor = Supervisor(world or single_world(), 1, limits, Story(None, program), virtual=ranks, bar=progress)
-    try:
-        return _there(supervisor, command, labels)
-    except (Mismatch, Deadlock) as error:
-        if labels:
-            quote_lines(error, map(CallLog, labels[1]), supervisor.lines)
-        raise
+    world, story = world or single_world(), Story(None, program)
+    config = CallConfig(world=world, ranks=1, limits=limits, story=story, simulated_ranks=ranks, bar=progress)
+    outcome, value = run_in_worker(config, alone(_prepare, shipped, ranks=ranks))
+    if value is not None and isinstance(outcome.error, (Mismatch, Deadlock)):
+        lines = [decode(Wait(*wait).line) for wait in value["failure"]["waits"]]
+        quote_lines(outcome.error, map(CallLog, value["call_logs"]), lines)
+    return outcome, value
 
 
-def play_virtual_launch(call, block):
+def _prepare(shipped: bytes, block: Block, *, ranks: int):
     """For `alone`: all ranks of any program."""
-    program, network, args = load(call["function"])
-    marks = Marks(call["ranks"])
+    program, network, args = load(shipped)
+    marks = Marks(ranks)
     record_sites(block.add_site)
 
-    def play():
-        outcome = _packed(block, simulate_program, program, args, call["ranks"], network, marks)
-        return outcome, [np.array(tags, np.int64) for tags in marks.tags], marks.logs
+    def run():
+        value = as_plain_data(functools.partial(simulate_program, program, args, ranks, network, marks), block)
+        value["call_logs"] = marks.logs
+        value["tags"] = [np.array(tags, np.int64) for tags in marks.tags]
+        return value
 
-    return play
+    return run
 
 
 def simulate_program(program, args, ranks, network, marks=None, watch=None, **wire_options):

@@ -1,4 +1,4 @@
-"""What a `Supervisor` needs: a group of ranks, and a policy that says what becomes of them after a failure."""
+"""What `supervise` needs: a group of ranks, and a policy that says what becomes of them after a failure."""
 
 from abc import ABC, abstractmethod
 from contextlib import AbstractContextManager

@@ -42,7 +42,7 @@ def nested_ranks(advice: str) -> BadInput:
 
 
 class Pool:
-    """`ranks` processes, ready for the calls of a `Supervisor`; a context manager.
+    """`ranks` processes, ready for the calls of `supervise`; a context manager.
 
     `programs.world.World` is its public face. One call at a time: a second thread waits. `close` ends the ranks; a call
     after that raises Closed, and so does one that is under way.

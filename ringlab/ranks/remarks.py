@@ -46,7 +46,7 @@ def tell(text, category):
 
 
 class Heard:
-    """What the ranks of one program had to say: `collect` is for `Supervisor.call`."""
+    """What the ranks of one program had to say: `collect` is for `supervise`."""
 
     def __init__(self):
         self._remarks, self._balances = [], []

@@ -28,7 +28,7 @@ from ..trace.source import is_builtin
 from ..wires.dtypes import format_of, is_float, is_short
 from ._dry_run import Findings, final_counts
 from ._error import BLOCK, EXACT, all_finite, reduced, typical_error
-from .recording import made_every_call
+from .outcome import made_every_call
 from .reference import Reference, reference, rounding_share
 from .spec import Outcome, RunSpec
 from .wraps import Placed

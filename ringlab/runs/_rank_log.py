@@ -10,6 +10,7 @@ from ..trace._numbers import UNKNOWN, Array
 from ..trace.provenance import Provenance
 from ..wires._value_log import BUFFER, KEPT, RECEIVED, SENT, WIRE_IN, WIRE_OUT, Entries, Logged
 from ..wires.record import SEND
+from .outcome import Program
 
 Parts = dict[int, Array]  # values by chunk
 Layout = list[tuple[list[int], int, int]]  # per array in a message: its chunks, and the other elements before and after
@@ -51,12 +52,10 @@ class RankLog:
     `calls` may go beyond the recorded `events`: a rank that died in a send has logged that message.
     """
 
-    def __init__(
-        self, rank: int, entries: list[Entries], program: Sequence[Sequence[int]], probe: Provenance | None
-    ) -> None:
+    def __init__(self, rank: int, entries: list[Entries], program: Program, probe: Provenance | None) -> None:
         self.rank, self.events = rank, len(program)
         self._entries, self._probe = entries, probe
-        calls = [(event[0], event[1]) for event in program]
+        calls = [(kind, peer) for kind, peer, _, _, _, _ in program]
         if probe is not None:
             calls = list(zip(probe.kinds[rank], probe.peers[rank]))
         counts: Counter[tuple[int, int]] = Counter()

@@ -9,7 +9,7 @@ A value is shown if it was read from where the code keeps it, or if the recordin
 
 import functools
 import itertools
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 import numpy as np
@@ -18,20 +18,19 @@ from ..algorithms.chunks import bounds
 from ..trace._numbers import UNKNOWN, Array, Numbers, RankNumbers, Sample, Step, same_bits
 from ..trace.provenance import Provenance
 from ..trace.source import is_builtin
-from ..wires._value_log import MANY, Entries, Sampling, read
+from ..wires._value_log import MANY, Sampling, read
 from ._confirmed import Evidence, History, confirmed, is_mean, is_result
 from ._holdings import Holdings, Terms
 from ._rank_log import Parts, RankLog, Split
+from .outcome import Programs, ValueLog, events_in
 from .spec import RunSpec
-
-Log = bytes | bytearray | Callable[[], Entries]
 
 
 @dataclass(frozen=True)
 class Logs:
     """The logs of the recorded ranks, and the elements at `positions` of each one's arrays before and after the run."""
 
-    logs: Sequence[Log]
+    logs: Sequence[ValueLog]
     plan: Sampling
     size: int
     op: str
@@ -46,7 +45,7 @@ class Logs:
 
     @classmethod
     def of(
-        cls, spec: RunSpec, logs: Sequence[Log], returned: Sequence[Array] = (), outputs: Sequence[Array] = ()
+        cls, spec: RunSpec, logs: Sequence[ValueLog], returned: Sequence[Array] = (), outputs: Sequence[Array] = ()
     ) -> "Logs | None":
         """Keep what the trace will need, without holding on to large arrays."""
         plan, size, builtin = spec.sampling, spec.buffers[0].size, is_builtin(spec.function)
@@ -81,7 +80,7 @@ class Recorded:
         logs: Logs,
         probe: Provenance | None,
         holdings: list[Holdings],
-        programs: Sequence[Sequence[Sequence[int]]],
+        programs: Programs,
         nchunks: int,
     ) -> None:
         self.logs, self.probe, self.holdings, self.sampled = logs, probe, holdings, not logs.plan.whole
@@ -113,9 +112,9 @@ class Recorded:
         if self.probe is None or self.logs.builtin or self.logs.compressed:
             return False
         nbytes = {
-            message.chunks[0]: event[3]
+            message.chunks[0]: event.nbytes
             for holdings, program in zip(self.holdings, self.programs)
-            for message, event in zip(holdings.messages, program)
+            for message, event in zip(holdings.messages, events_in(program))
             if len(message.chunks) == 1
         }
         if sum(nbytes.values()) == self.logs.size * self.logs.buffers[0].itemsize:  # no need to decode the logs

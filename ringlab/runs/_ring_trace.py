@@ -9,7 +9,6 @@ import functools
 from collections.abc import Iterator, Sequence
 from typing import Any, overload
 
-from ..trace._assessment import Assessment
 from ..trace._memory import RING_EVENT_BYTES, need_memory
 from ..trace._messages import Message, MessageIndex, Row, Totals
 from ..trace.events import Event
@@ -18,8 +17,9 @@ from ..verdicts import locations
 from ..wires.record import RECV, SEND
 from ._recorded import Logs, Recorded
 from .in_step import Steps
+from .outcome import counted
 from .probe import MAX_RANKS
-from .recording import KINDS, counted, with_progress
+from .recording import KINDS, TraceInfo, with_progress
 
 Entry = tuple[Any, ...]  # (kind, peer, line, nbytes, start, end)
 Programs = Steps | Sequence[Sequence[Entry]]
@@ -114,20 +114,13 @@ class RingTrace(Trace):
     _with_progress = staticmethod(with_progress)
     provenance = _has_unknown = False
 
-    def __init__(
-        self,
-        programs: Programs,
-        logs: Logs | None = None,
-        ended: None = None,
-        wrong: str = "",
-        assessment: Assessment | None = None,
-        **about: Any,
-    ) -> None:
-        self._source = _Events(programs, logs)
-        super().__init__([], len(programs), self._source.length // 2, **about)
+    def __init__(self, programs: Programs, info: TraceInfo) -> None:
+        self._source = _Events(programs, info.logs)
+        super().__init__([], len(programs), self._source.length // 2, info.algorithm)
+        info.describe(self)
         del self.events, self.changes  # the cached properties take their place
         self._programs = [_Program(self._source, rank) for rank in range(self.ranks)]
-        self._recorded, self._wrong, self._assessment = self._source.recorded, wrong, assessment or Assessment()
+        self._recorded = self._source.recorded
 
     @functools.cached_property
     def events(self) -> tuple[Event, ...]:  # type: ignore[override]

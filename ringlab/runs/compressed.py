@@ -10,7 +10,7 @@ import numpy as np
 
 from ..algorithms.chunks import bounds
 from ..trace._assessment import Loss, Outputs
-from ..verdicts import RinglabError, WrongResult, given
+from ..verdicts import RinglabError, WrongResult
 from ..wires.dtypes import format_of
 from ..wires.network import ROUNDS
 from ._wording import TEST_THE_CODE, Summary
@@ -64,9 +64,8 @@ def adds_alike(function, ranks):
     """
     function = getattr(function, "marked", function)
     buffers = [np.sin(np.arange(64.0 * ranks * pieces_of(function)) * (rank + 1.3)) for rank in range(ranks)]
-    options = {"op": "sum", "wire_dtype": None, "adopt": True}
     try:
-        returned, *_ = run_virtual(function, buffers, ROUNDS, None, given.Limits.of(10.0), **options)
+        returned = run_virtual(function, buffers, ROUNDS).check().returned
     except RinglabError:  # who can do one size only is given no excuse
         return True
     return all(np.array_equal(mine, returned[0]) for mine in returned)

@@ -1,39 +1,46 @@
-"""What a run that could not finish leaves: the record of its ranks, up to where each of them stopped."""
+"""The trace of a run that could not finish: what its ranks did, up to where each of them stopped."""
 
+import dataclasses
 import functools
+from typing import Any
 
 from ..ranks.serialization.shipping import ship
 from ..ranks.supervision.reports import Story
 from ..trace import source
 from ..trace._assessment import Assessment
+from ..trace.provenance import Provenance
+from ..trace.trace import Trace
 from ..verdicts import RinglabError
-from . import recording
+from ..verdicts.given import Limits
+from .outcome import Outcome, Programs
 from .postconditions import promise_of
-from .probe import probe_in_worker
+from .probe import pieces_of, probe_in_worker
+from .recording import TraceInfo, build, rounds_reached
+from .spec import RunSpec
+from .tracer import Function
 
 
-def keep(error, function, ranks, **about):
-    """Let `error.trace` be the Trace of the run that `error` ended, if its ranks left a record.
+def attach_trace(error: RinglabError, spec: RunSpec, outcome: Outcome) -> None:
+    """Let `error.trace` build the trace when it is first read, if the ranks left a record."""
+    if not outcome.programs:
+        return
+    info = TraceInfo.of(spec, outcome, Assessment(promise=promise_of(spec.function)))
+    error.left = outcome.probe, outcome.programs
+    error.recorded = functools.partial(_trace, error, spec.function, outcome.probe, outcome.programs, info)
 
-    about: op, values and clock of the run.  The trace is made when it is first asked for.
-    """
-    if error.left is not None:
-        probe, programs = error.left
-        error.recorded = functools.partial(_trace, error, function, ranks, probe, programs, about)
 
-
-def _trace(error, function, ranks, probe, programs, about):
+def _trace(
+    error: RinglabError, function: Function, probe: Provenance | None, programs: Programs, info: TraceInfo
+) -> Trace:
     if probe is None and not source.is_builtin(function):
-        probe = _as_far_as_it_comes(function, ranks)
-    failure, found = failure_of(error), Assessment(promise=promise_of(function))
-    about = {"algorithm": source.name_of(function), "source": source.source_of(function), **about}
-    whole = recording.build(probe, programs, failure=failure, assessment=found, **about)
-    whole.rounds = 1 + max((event.round for event in whole.events), default=-1)
-    return whole
+        probe = _partial_dry_run(function, len(programs))
+    trace = build(probe, programs, dataclasses.replace(info, failure=failure_of(error)))
+    trace.rounds = rounds_reached(trace)
+    return trace
 
 
-def failure_of(error):
-    """A verdict as the `failure` of a Trace."""
+def failure_of(error: RinglabError) -> dict[str, Any]:
+    """Describe an error as `Trace.failure` does."""
     first = error.lines[0] if error.lines else error.verdict
     return {
         "verdict": error.verdict,
@@ -44,11 +51,11 @@ def failure_of(error):
     }
 
 
-def _as_far_as_it_comes(function, ranks):
-    """The probe of code that fails on marks too, up to there; None when its process does not come back."""
-    if getattr(function, "pieces", 1) != 1:
+def _partial_dry_run(function: Function, ranks: int) -> Provenance | None:
+    """Trace code whose dry run fails too, up to that failure. None if its worker hangs or dies."""
+    if pieces_of(function) != 1:
         return None
     try:
-        return probe_in_worker(ship(function), ranks, 1.0, Story(None), diagnose=True)
+        return probe_in_worker(ship(function), ranks, Limits.of(1.0), Story(None), diagnose=True)
     except RinglabError:
         return None

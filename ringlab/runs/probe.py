@@ -1,11 +1,11 @@
 """The dry run, or probe, that precedes a run: built-in algorithms are traced here, other code in a worker."""
 
 import functools
-from typing import Any
 
 from ..ranks.serialization.shipping import ship
+from ..ranks.supervision.call import CallConfig
 from ..ranks.supervision.reports import Story
-from ..ranks.supervision.supervisor import Supervisor
+from ..ranks.supervision.supervisor import supervise
 from ..ranks.worker import serving
 from ..ranks.worker.alone import alone
 from ..trace import source
@@ -45,8 +45,13 @@ def probe_of(function: Function, ranks: int, limits: given.Limits | None = None)
     return None if found.ended else found
 
 
-def probe_in_worker(shipped: Any, ranks: int, limits: Any, story: Story, diagnose: bool = False) -> Provenance:
+def probe_in_worker(
+    shipped: bytes, ranks: int, limits: given.Limits, story: Story, diagnose: bool = False
+) -> Provenance:
     """Trace a shipped function where it cannot harm the caller. Raises `RinglabError` if the worker stalls or dies."""
-    supervisor = Supervisor(single_world(), 1, limits, story, quiet=diagnose, virtual=ranks)
-    (reply,), _ = supervisor.call([alone(trace_on_worker, shipped, ranks=ranks, diagnose=diagnose)])
+    config = CallConfig(
+        world=single_world(), ranks=1, limits=limits, story=story, simulated_ranks=ranks, quiet=diagnose
+    )
+    task = alone(trace_on_worker, shipped, ranks=ranks, diagnose=diagnose)
+    (reply,) = supervise(config, lambda group: [task]).check()
     return Provenance(**reply["value"])

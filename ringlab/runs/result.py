@@ -1,5 +1,6 @@
 """A `Run`: what one all-reduce did."""
 
+import dataclasses
 from typing import TYPE_CHECKING
 
 from ..ranks.backend import backend_of
@@ -8,8 +9,9 @@ from ..trace.trace import Trace
 from ..verdicts._spellings import RUN_NAMES, suggests
 from ..verdicts.compat import accepts_old_call, run_arguments
 from ..verdicts.wording import plural
-from . import recording
 from ._ring_trace import RingTrace, is_large_ring
+from .outcome import counted, made_every_call, made_the_calls
+from .recording import TraceInfo, build
 
 if TYPE_CHECKING:  # Jedi completes the result of a property, but not that of a cached one
     from builtins import property as cached_property
@@ -49,15 +51,19 @@ class Run:
         self.choice = choice
         self.outputs, self.seconds, self.network = outputs, seconds, network
         self.words, self.verdict = judged
-        self._programs, self._probe, self._about, self._more = programs, probe, about, more
-        self.sent, self.received, self.messages = recording.counted(programs, more)
+        if not isinstance(about, TraceInfo):  # earlier releases took its fields as a mapping
+            about = TraceInfo(algorithm=algorithm, **about)
+        self._info: TraceInfo = about
+        self._programs, self._probe, self._more = programs, probe, more
+        self.sent, self.received, self.messages = counted(programs, more)
 
     @cached_property
     def trace(self) -> Trace:
         """Every send and receive, up to 4,096 per rank on a real wire."""
+        info = dataclasses.replace(self._info, algorithm=self.algorithm)  # a user may have renamed the run
         if not self._more and is_large_ring(self._programs):
-            return RingTrace(self._programs, algorithm=self.algorithm, **self._about)
-        return recording.build(self._probe, self._programs, self._more, algorithm=self.algorithm, **self._about)
+            return RingTrace(self._programs, info)
+        return build(self._probe, self._programs, info, self._more)
 
     @property
     def error(self) -> float:
@@ -78,14 +84,14 @@ class Run:
 
     @property
     def _assessment(self) -> Assessment:
-        return self._about.get("assessment", Assessment())
+        return self._info.assessment
 
     @property
     def rounds(self):
         """The number of rounds: the run's duration if every message took one unit of time."""
         if not self.trace.missing:
             return self.trace.rounds
-        if not recording.made_every_call(self._probe, self._programs, self._more):
+        if not made_every_call(self._probe, self._programs, self._more):
             self.trace.need_whole()
         return self._probe.rounds
 
@@ -96,7 +102,7 @@ class Run:
         text += f"{plural(sum(self.messages), 'message')}, {sum(self.sent)} bytes"
         if self.sent and any(self.messages) and not self._foretold():
             why = "sends something other than whole chunks"
-            if self._probe.followed and not recording.made_the_calls(self._probe, self._programs):
+            if self._probe.followed and not made_the_calls(self._probe, self._programs):
                 why = "communicates differently for different data"
             return f"{text}, {self.words} (contributions not traced: it {why})"
         return f"{text}, {self.words}"

@@ -103,13 +103,13 @@ def trace_provenance(function: Function, ranks: int, diagnose: bool = False, blo
     )
 
 
-def trace_on_worker(call: dict[str, Any], block: Any) -> Callable[[], dict[str, Any]]:
-    """The same for `handlers.alone`. The record travels back as a dict of its fields."""
-    function = guarded(load(call["function"]))
+def trace_on_worker(shipped: bytes, block: Any, *, ranks: int, diagnose: bool) -> Callable[[], dict[str, Any]]:
+    """The same for `alone`. The record travels back as a dict of its fields."""
+    function = guarded(load(shipped))
 
     def play() -> dict[str, Any]:
         with silence(block):
-            return vars(trace_provenance(function, call["ranks"], call["diagnose"], block))
+            return vars(trace_provenance(function, ranks, diagnose, block))
 
     return play
 

@@ -4,7 +4,7 @@ from contextlib import ExitStack
 
 from ..ranks.backend import Backend, Links
 from ..trace.provenance import Provenance
-from ..verdicts import NoResource, RinglabError, given
+from ..verdicts import NoResource, given
 from ..wires.network import of
 from . import in_step
 from .probe import MAX_RANKS
@@ -16,28 +16,23 @@ CHUNK_BYTES = 150  # the least that the simulator needs for each chunk of each r
 
 def _execute(spec: RunSpec, probe: Provenance | None) -> Outcome:
     network = of(spec.network, spec.eager).check(spec.ranks)
-    options = {"op": spec.op, "wire_dtype": spec.dtypes.cast, "adopt": spec.adopt, "world": spec.world}
     each = CHUNK_BYTES
     if not spec.wraps and in_step.applies(spec.function, network, spec.dtypes.cast):  # all chunks are in one array
         each = spec.buffers[0].itemsize
     given.room(each * spec.ranks**2, f"the chunks of {spec.ranks} simulated ranks", _less_memory(spec))
-    logs: list[object] = []
-    options |= {"record": spec.record, "logs": logs}
     try:
-        returned, programs, seconds = run_virtual(
-            spec.function, spec.buffers, network, probe, spec.limits, spec.wraps, **options
+        outcome = run_virtual(
+            spec.function, spec.buffers, network, probe, spec.limits, spec.wraps, spec.world, spec.options
         )
     except MemoryError:
         raise NoResource(
             f"this process has no memory left for {spec.ranks} simulated ranks", _less_memory(spec)
         ) from None
-    except RinglabError as error:
-        kind, _ = vars(error).get("_exception", ("", ""))
-        if kind.endswith("MemoryError") and spec.ranks > MAX_RANKS:
-            error.lines = (*error.lines, _less_memory(spec))
-        vars(error)["_value_logs"] = logs
-        raise
-    return Outcome(returned, programs, seconds, logs=logs)
+    if outcome.error is not None and spec.ranks > MAX_RANKS:
+        kind, _ = outcome.error._exception
+        if kind.endswith("MemoryError"):
+            outcome.error.lines = (*outcome.error.lines, _less_memory(spec))
+    return outcome
 
 
 def _less_memory(spec: RunSpec) -> str:

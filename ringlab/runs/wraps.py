@@ -7,6 +7,7 @@ from typing import Protocol, runtime_checkable
 from ..verdicts import BadInput, given
 from ..wires import Wrap
 from ..wires.record import SEND
+from .outcome import kinds_and_peers
 
 
 @runtime_checkable
@@ -67,7 +68,7 @@ def never_struck(wraps, probe, programs, virtual=False):
     """
     if probe or not wraps:
         return []
-    kinds = [[event[0] for event in program] for program in programs]
+    kinds, _ = kinds_and_peers(programs)
     counted = [[int(virtual or kind == SEND) for kind in mine] for mine in kinds]  # as a Clock without a probe counts
     rounds = [[0, *itertools.accumulate(mine)][:-1] for mine in counted]
     return [f"{one} never struck" for one in _idle(wraps, kinds, rounds)]

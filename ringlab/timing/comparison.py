@@ -149,7 +149,8 @@ def _row(name, nbytes, network, ranks, wire):
 
     def play(played):
         buffers = [np.ones(ELEMENTS * ranks) for _ in range(ranks)]
-        return run_virtual(function, buffers, played, None, 10.0, op="sum", wire_dtype=None, adopt=True)[1:]
+        outcome = run_virtual(function, buffers, played).check()
+        return outcome.programs, outcome.seconds
 
     unit = Network(0, 1, ports=network.ports, multiport=network.multiport)
     programs, in_a_row = play(unit)

@@ -16,7 +16,7 @@ import numpy as np
 from ..programs.launch import launch
 from ..ranks.progress import Progress
 from ..runs._network_notes import warn_without_gamma
-from ..runs.recording import counted
+from ..runs.outcome import counted
 from ..verdicts import BadInput
 from ..verdicts.compat import accepts_old_call, training_arguments
 from ..verdicts.wording import plural

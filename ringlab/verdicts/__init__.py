@@ -50,9 +50,11 @@ class RinglabError(Exception):
     """
 
     verdict = "ERROR"
-    left: tuple | None = None  # (probe, events per rank) of the run that it ended, for `tracing.build`, where recorded
-    recorded: Callable | None = None  # makes `trace` of them
+    left: tuple | None = None  # (probe, events per rank) of the run that it ended, if they were recorded
+    recorded: Callable | None = None  # builds `trace`
     frames: tuple = ()
+    _line: int = 0  # the source line at which a rank raised or stalled
+    _exception: tuple[str, str] = ("", "")  # the type and text of what a rank raised
 
     def __init__(self, *lines, details=(), rank=None, peer=None, round=None, seconds=None, waiting=()):
         super().__init__(*lines)

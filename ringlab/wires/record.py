@@ -85,6 +85,16 @@ class More(NamedTuple):
     received: int = 0
 
 
+class RankRecord(NamedTuple):
+    """A copy of a rank's block, which the caller can take even if the rank was killed."""
+
+    events: np.ndarray  # its sends and receives, in the dtype EVENT
+    more: More
+    value_log: bytes  # the numbers that it sent, received and held, in `rl.run`
+    call_log: tuple[bytes, int]  # the collectives that it entered, in `rl.launch`
+    last_line: int  # the source line of its last send or receive
+
+
 _own = None  # the Block of this process, when it is a rank
 
 
@@ -192,6 +202,11 @@ class Block:
         """Keep these bytes instead of all that was printed."""
         self._prints[: len(text)] = text
         self.state[PRINTED] = len(text)
+
+    def copy(self) -> RankRecord:
+        """All that a trace is built from."""
+        events, more = self.copy_events()
+        return RankRecord(events, more, self.copy_values(), self.copy_log(), self.last_line())
 
     def copy_events(self):
         """A copy of the events so far, and the More that was not kept."""

@@ -5,9 +5,10 @@ from types import SimpleNamespace
 import pytest
 
 from ringlab.ranks import _deadline
+from ringlab.ranks.supervision.monitor import RankState
 from ringlab.ranks.supervision.silence import Silence
 
-STATE = (0, 0, 0, 7, 0, 0)  # as of monitor.Sight: the fourth says how much it has done
+STATE = RankState(0, 0, 0, moved=7, line=0, checks=0)
 
 
 class Clock:
@@ -55,7 +56,7 @@ def test_who_moves_begins_anew():
     mine = Silence([rank, rank], clock)
     mine.note([STATE, STATE])
     clock.seconds = 3
-    mine.note([(0, 0, 0, 8, 0, 0), STATE])
+    mine.note([STATE._replace(moved=8), STATE])
     assert (mine.of(0), mine.of(1)) == (0, 3)
     assert mine.latest(within=1) == [0]
     assert mine.latest(within=3) == [0, 1]

@@ -18,7 +18,7 @@ from ringlab.ranks.launching import launcher
 from ringlab.ranks.launching.forked import Server
 from ringlab.ranks.launching.portable import send_signal
 from ringlab.ranks.launching.process import Worker
-from ringlab.ranks.supervision import supervisor
+from ringlab.ranks.supervision import watchdog
 from ringlab.ranks.worker.membership import Revoked
 from ringlab.training import members
 from ringlab.training.config import configure
@@ -137,7 +137,7 @@ def test_who_was_stopped_at_rest_costs_a_time_limit_and_no_more(wire):
 
 @pytest.mark.slow
 def test_who_was_stopped_before_its_first_call_had_time_to_load(monkeypatch):
-    monkeypatch.setattr(supervisor, "START_UP", 0.5)
+    monkeypatch.setattr(watchdog, "START_UP", 0.5)
     with Team(2) as team:
         send_signal(team.launcher.workers[1].process.pid, "SIGSTOP")
         with pytest.raises(verdicts.Stall, match=r"for 1 s, its time limit and 0.5 s to load its function"):

@@ -8,8 +8,8 @@ import numpy as np
 import pytest
 
 import ringlab as rl
-from ringlab.programs import simulation
 from ringlab.ranks.remarks import LowPrecision, NotFinite, Overflow
+from ringlab.runs import sandbox
 from ringlab.verdicts import BadInput, Mismatch, NoResource, RankException, WrongResult
 from ringlab.verdicts.door import door
 
@@ -366,13 +366,10 @@ def test_a_number_that_is_not_finite_is_told_with_what_comes_of_it(op, value, sa
 
 def test_a_virtual_program_shows_no_bar_when_none_is_wanted(monkeypatch):
     asked = []
-
-    class Watched(simulation.Supervisor):
-        def __init__(self, *args, bar=True, **options):
-            asked.append(bar)
-            super().__init__(*args, bar=bar, **options)
-
-    monkeypatch.setattr(simulation, "Supervisor", Watched)
+    supervise = sandbox.supervise
+    monkeypatch.setattr(
+        sandbox, "supervise", lambda config, *rest: asked.append(config.bar) or supervise(config, *rest)
+    )
     rl.launch(lambda comm: comm.rank, 2, wire="virtual", progress=False)
     rl.launch(lambda comm: comm.rank, 2, wire="virtual")
     assert asked == [False, True]

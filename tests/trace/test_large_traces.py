@@ -28,7 +28,7 @@ RUNS = {
 def both(name):
     algorithm, options = RUNS[name]
     run = rl.run(algorithm, ranks=65, wire="virtual", **options)
-    return run.trace, recording.build(None, run._programs, algorithm=run.algorithm, **run._about)
+    return run.trace, recording.build(None, run._programs, run._info)
 
 
 @pytest.mark.slow
@@ -91,7 +91,7 @@ def test_what_would_not_fit_is_refused_before_it_begins(large, monkeypatch, tmp_
     monkeypatch.setattr(machine, "free_memory", lambda: 10**8)
     monkeypatch.setattr(_ring_trace, "Event", None)
     trace, path = large.trace, tmp_path / "trace.json"
-    whole = functools.partial(recording.build, None, [range(4092)] * 1024)
+    whole = functools.partial(recording.build, None, [range(4092)] * 1024, large._info)
     for call in (lambda: trace.events, trace.table, lambda: trace.save(path), lambda: trace.to_perfetto(path), whole):
         with pytest.raises(NoResource, match=r"4,190,208 events.* 0\.10 GB"):
             call()

@@ -13,8 +13,9 @@ from typing import Any
 from ...ranks.output import WHO, WHO_END, Printer
 from ...ranks.serialization.arrivals import load
 from ...ranks.serialization.shipping import ship
+from ...ranks.supervision.call import CallConfig
 from ...ranks.supervision.reports import Story
-from ...ranks.supervision.supervisor import Supervisor
+from ...ranks.supervision.supervisor import supervise
 from ...ranks.worker.alone import alone, noting
 from ...runs.warm import single_world
 from ...verdicts import Deadlock, RankException, RinglabError, given
@@ -47,11 +48,16 @@ def capturing_prints() -> Iterator[io.StringIO]:
         yield printed
 
 
-def run_job(job: Job, args: Sequence[Any], ranks: int, limits: Any, record: Collection[int] = (), **how: Any) -> Any:
+def run_job(
+    job: Job, args: Sequence[Any], ranks: int, limits: given.Limits, record: Collection[int] = (), **how: Any
+) -> Any:
     """Return the reply of a worker that has run the job. Raises `RinglabError` if it dies or times out."""
     shipped = ship((job, tuple(args)), ("the function", "argument"), ranks)
-    supervisor = Supervisor(single_world(), 1, limits, Story(None), virtual=ranks, bar=False)
-    (reply,), _ = supervisor.call([alone(_on_worker, shipped, record=list(record), **how)])
+    config = CallConfig(
+        world=single_world(), ranks=1, limits=limits, story=Story(None), simulated_ranks=ranks, bar=False
+    )
+    task = alone(_on_worker, shipped, record=list(record), **how)
+    (reply,) = supervise(config, lambda group: [task]).check()
     return reply["value"]
 
 
@@ -82,8 +88,10 @@ def repeat(
     return Repeat(None, printed.getvalue())
 
 
-def _on_worker(call: dict[str, Any], block: Block) -> Callable[[], dict[str, Any]]:
-    job, args = load(call["function"])
+def _on_worker(
+    shipped: bytes, block: Block, *, record: list[int], endless: bool = False, only_call: int | None = None
+) -> Callable[[], dict[str, Any]]:
+    job, args = load(shipped)
 
     def current_rank() -> int:
         return int(getattr(this_thread, "rank", block.state[CURRENT]))
@@ -95,11 +103,8 @@ def _on_worker(call: dict[str, Any], block: Block) -> Callable[[], dict[str, Any
 
     def play() -> dict[str, Any]:
         sys.stdout = sys.stderr = ByRank(block)
-        recorder, value = (
-            Recorder(current_rank, call["record"], call.get("endless", False), call.get("only_call")),
-            None,
-        )
-        with recorder.running() if call["record"] else contextlib.nullcontext():
+        recorder, value = Recorder(current_rank, record, endless, only_call), None
+        with recorder.running() if record else contextlib.nullcontext():
             with contextlib.suppress(RankFailed, Deadlock):  # the logs say how each rank ended
                 value = job(noting(block), *args)
         return {"value": value, "logs": [(rank, log.to_json()) for rank, log in recorder.logs.items()]}

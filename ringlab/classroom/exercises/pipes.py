@@ -15,6 +15,7 @@ import numpy as np
 from ...ranks.worker.failures import describe_exception
 from ...trace._values import shown, snapshot
 from ...verdicts import RinglabError
+from ...verdicts.given import Limits
 from ...verdicts.locations import Line
 from ...verdicts.wording import listed, plural
 from .._feedback import recorder, waits
@@ -71,7 +72,7 @@ def check(ring_allgather: Callable[..., object], questions: list[Lengths] | None
         case, ranks = f"with array lengths {lengths},", len(lengths)
         register(Attempt(_run_ring, [(ring_allgather, lengths)], ranks, TIMEOUT, needs=(0, 1, 3, 4), unit="round"))
         try:
-            ending = run_job(_run_ring, (ring_allgather, lengths), ranks, TIMEOUT)["value"]
+            ending = run_job(_run_ring, (ring_allgather, lengths), ranks, Limits.of(TIMEOUT))["value"]
         except RinglabError as error:
             point_to(example=_example(lengths))
             outcome: Outcome = failure(error, ranks)

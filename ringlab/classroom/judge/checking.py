@@ -320,7 +320,7 @@ def _grade_of(algorithm, ranks):
 def observe_on_a_rank(shipped, ranks, timeout):
     """The Seen of a function at `ranks` ranks, or the Finding when its process did not come back."""
     try:
-        return Seen(probe_in_worker(shipped, ranks, timeout, _Rounds(), diagnose=True))
+        return Seen(probe_in_worker(shipped, ranks, given.Limits.of(timeout), _Rounds(), diagnose=True))
     except (RankKilled, RankExited) as error:
         family = "killed" if isinstance(error, RankKilled) else "exited"
         return _lost(error, family, error.lines[0])

@@ -13,8 +13,8 @@ import numpy as np
 
 from ...algorithms.chunks import REDUCE, Chunks, bounds
 from ...ranks.reduction import Dtypes
-from ...runs.recording import counted
-from ...runs.run import execute, report
+from ...runs.outcome import counted
+from ...runs.run import report, run_on_wire
 from ...runs.spec import RunSpec
 from ...runs.warm import shared_world, single_world
 from ...verdicts import NoResource, RinglabError, StartupFailed, WrongResult, given
@@ -109,7 +109,7 @@ def _judge(function, seen, what, shift, wire, timeout, seed, op):
         dtypes = Dtypes.of(case.buffers[0].dtype)
         spec = RunSpec(function, case.buffers, case.buffers, dtypes, wire, given.limits(timeout, None), case.op)
         try:
-            done = execute(spec, seen.data)
+            done = run_on_wire(spec, seen.data)
         except (NoResource, StartupFailed):
             raise  # nobody's mistake
         except WrongResult as error:
@@ -124,7 +124,7 @@ def _judge(function, seen, what, shift, wire, timeout, seed, op):
             )
             if found is None or found.family == "bits":  # which need not be a mistake
                 found = _unread(done, case) or found
-            found = found and found._replace(run=report(spec, seen.data, done))
+            found = found and found._replace(run=report(spec, done))
         if found is not None:
             return found._replace(buffers=case.buffers)
     return None
@@ -136,7 +136,7 @@ def traffic(function, seen, wire, timeout):
     spec = RunSpec(function, buffers, buffers, Dtypes.of(buffers[0].dtype), wire, given.limits(timeout, None), "sum")
     try:
         with warnings.catch_warnings(action="ignore"):
-            programs = execute(spec, seen.data).programs
+            programs = run_on_wire(spec, seen.data).programs
     except (NoResource, StartupFailed):
         raise
     except RinglabError:

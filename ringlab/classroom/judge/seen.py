@@ -183,4 +183,4 @@ class Seen:
         rounds = self.rounds if until is None else min(self.rounds, until + 1)
         probe = replace(self.data, rounds=rounds)
         values = [[10.0**rank] * self.ranks for rank in range(self.ranks)]
-        return recording.build(probe, programs, values=values, failure=failure, **about)
+        return recording.build(probe, programs, recording.TraceInfo(values=values, failure=failure, **about))

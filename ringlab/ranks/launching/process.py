@@ -12,6 +12,7 @@ from ...verdicts import BadInput, StartupFailed
 from ...wires.pipe import ready
 from .._deadline import Deadline
 from ..channel import receive_message
+from ..protocol import Environment
 from .portable import exit_status
 
 STARTS = ("spawn", "forkserver")
@@ -34,7 +35,7 @@ def folder():
         return "/"
 
 
-def here():
+def here() -> Environment:
     """What a learner's function finds on its ranks of this process as it is now."""
     return {
         "environment": {**os.environ, **RANK_ENVIRONMENT},

@@ -9,6 +9,7 @@ import pkgutil
 import sys
 import threading
 import types
+from collections.abc import Iterable
 
 import cloudpickle
 
@@ -35,6 +36,11 @@ class Parcel(bytes):
     """What travels, as bytes.  code: OURS, HARMLESS or ANY, the last that applies."""
 
     code: int
+
+
+def origin_of(parts: Iterable[object]) -> int:
+    """Whose code the parcels among `parts` hold: the least trusted of OURS, HARMLESS and ANY."""
+    return max((part.code for part in parts if isinstance(part, Parcel)), default=OURS)
 
 
 def ship(thing, names=("the function",), ranks=None):

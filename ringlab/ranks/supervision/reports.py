@@ -28,6 +28,7 @@ from ...verdicts.wording import harmless
 from ...wires.call_log import CallLog
 from ...wires.mismatches import SAME_CALLS, Position, explain_hang
 from ...wires.record import HELD, INSIDE, RECV, SEND, WANTED, log_entries
+from ..protocol import Failure, Raised, Snapshot
 
 LONGEST = 200  # characters of somebody else's text in a sentence of ours
 ORDER = (*PRECEDENCE, "BAD_FRAME", "NO_RESOURCE", "WRONG_RESULT")
@@ -184,7 +185,7 @@ def _chain(rank, waiting):
     return waits_in_words(direct + others, shown=3)
 
 
-def raised(rank, message, story, events, *, waiting, seconds, ranks):
+def raised(rank, message: Failure, story, events, *, waiting, seconds, ranks):
     """EXCEPTION, EXITED, or the verdict of an exception of ours, for a rank whose code raised.
 
     message: what `exceptions` tells of it.
@@ -234,7 +235,7 @@ def raised(rank, message, story, events, *, waiting, seconds, ranks):
 
 def _located(error, line, stack, exception=("", "")):
     """Attach the line, the stack, and the type and text of any exception, so that checks need not parse sentences."""
-    vars(error).update(_line=line, frames=tuple(map(tuple, stack or ())), _exception=exception)
+    error._line, error.frames, error._exception = line, tuple(map(tuple, stack or ())), exception
     return error
 
 
@@ -242,7 +243,7 @@ def _last_line(stack, otherwise):
     return locations.Line(stack[-1][1], stack[-1][0]) if stack else locations.decode(otherwise or 0)
 
 
-def _values(frames):
+def _values(frames: list[Snapshot]):
     """[the values on the line that raised, and the line that called its function], or [] if there are none."""
     if not frames or is_grading():
         return []
@@ -257,7 +258,7 @@ def _values(frames):
     return ["; ".join(parts)] if parts else []
 
 
-def _what_was_raised(message):
+def _what_was_raised(message: Raised):
     """[the exception with the first line of its text, what else it says]."""
     first, *more = [line.strip() for line in message["text"].splitlines() if line.strip()] or [""]
     did = f"raised {message['type']}{': ' + harmless(first, LONGEST) if first else ''}"
@@ -269,7 +270,7 @@ def _first_line(text):
     return harmless(next((line.strip() for line in text.splitlines() if line.strip()), ""), LONGEST)
 
 
-def failed(message, story, seconds=None):
+def failed(message: Failure, story, seconds=None):
     """The verdict for a virtual run that failed; message: its RankFailed or Deadlock as plain data."""
     if message["rank"] is None:  # nobody raised: the run found that no rank can move
         stuck = {wait[0]: waits.Wait(*wait) for wait in message["waits"]}

@@ -39,7 +39,7 @@ class Silence:
         the time that it spent waiting for another rank is no reason to blame it.
         """
         for rank, process in enumerate(self._ranks):
-            done = states[rank][3], process.channel.moved, states[rank][0], rank in stuck
+            done = states[rank].moved, process.channel.moved, states[rank].phase, rank in stuck
             if rank not in self._moved or self._moved[rank][0] != done:
                 self._moved[rank] = done, self._watch.seconds
                 self._clocks.pop(rank, None)

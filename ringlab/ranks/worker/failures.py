@@ -22,6 +22,7 @@ from ...wires.codec import NotPlain
 from ...wires.mismatches import TagMismatch
 from ...wires.pipe import FrameError
 from ...wires.virtual.failure import RankFailed
+from ..protocol import Exited, Failure, Raised, Snapshot
 from .traces_left import LIBRARIES
 
 LONGEST_TEXT = 2000  # characters
@@ -35,21 +36,26 @@ READS = re.compile("LOAD_(FAST|DEREF|GLOBAL|NAME)")  # the instructions that rea
 NO_KEYBOARD = ("EOF when reading a line", "input(): lost sys.stdin")  # what Python's `input` says then
 
 
+def describe_failure(error: BaseException) -> Failure:
+    """The reply to a call that `error` has ended."""
+    return describe_exit(error) if _is(error, SystemExit) else describe_exception(error)
+
+
 def describe_exception(error):
     """What the kernel needs to know about an exception on a rank, or about what ended a virtual run.
 
     That is a RankFailed, whose `rank` is told, or a Deadlock.
     """
     if _is(error, RankFailed):
-        cause, waits = error.__cause__, [list(wait) for wait in error.waits.values()]
-        told = describe_exit(cause) if _is(cause, SystemExit) else describe_exception(cause)
-        return {**told, "rank": error.rank, "events": error.events, "waits": waits}
+        told, waits = describe_failure(error.__cause__), [list(wait) for wait in error.waits.values()]
+        told["rank"], told["events"], told["waits"] = error.rank, error.events, waits
+        return told
     name, text = _name(error), CHUNKS.sub("chunks", INNER.sub(r"\1()", _text(error, LONGEST_TEXT)))
     steps = _steps(error)
     instead = _instead(error, text, bool(steps["learner"]))
     own = _lines(steps["learner"] or (not instead and (steps["library"] or steps["algorithm"])) or [])
     last = own[-1] if own else None
-    return {
+    raised: Raised = {
         "say": "raised",
         "type": name,
         "text": text,
@@ -66,8 +72,15 @@ def describe_exception(error):
         "others": _others(error)[:MOST_OTHERS],
         "instead": instead,
         "rank": None,
-        **_facts(error),
+        "verdict": None,
+        "peer": None,
+        "detail": "",
+        "waits": [],
+        "done": [],
+        "shut": None,
     }
+    _add_facts(raised, error)
+    return raised
 
 
 def describe_exit(error):
@@ -77,24 +90,22 @@ def describe_exit(error):
         return describe_exception(BdbQuit().with_traceback(_kept(error, "__traceback__")))
     code = SystemExit.__dict__["code"].__get__(error)
     if code is None or isinstance(code, int):
-        return {"say": "left", "code": int.__and__(code or 0, 0xFF), "text": ""}
-    return {"say": "left", "code": 1, "text": _text(code, LONGEST_TEXT)}
+        return Exited(say="left", code=int.__and__(code or 0, 0xFF), text="")
+    return Exited(say="left", code=1, text=_text(code, LONGEST_TEXT))
 
 
-def _facts(error):
+def _add_facts(raised: Raised, error):
     """What only our own exceptions know."""
-    facts = {"verdict": None, "peer": None, "detail": "", "waits": [], "done": [], "shut": None}
     if _is(error, TagMismatch):
-        return facts | {"verdict": "MISMATCH", "peer": error.peer}
-    if _is(error, FrameError):
-        return facts | {"verdict": "BAD_FRAME", "peer": error.peer, "detail": error.detail}
-    if _is(error, NoResource):
-        return facts | {"verdict": "NO_RESOURCE"}
-    if _is(error, WrongResult):
-        return facts | {"verdict": "WRONG_RESULT"}
-    if _is(error, Deadlock):
-        return facts | {"waits": [list(wait) for wait in error.waits], "done": list(error.done), "shut": error.shut}
-    return facts
+        raised.update({"verdict": "MISMATCH", "peer": error.peer})
+    elif _is(error, FrameError):
+        raised.update({"verdict": "BAD_FRAME", "peer": error.peer, "detail": error.detail})
+    elif _is(error, NoResource):
+        raised["verdict"] = "NO_RESOURCE"
+    elif _is(error, WrongResult):
+        raised["verdict"] = "WRONG_RESULT"
+    elif _is(error, Deadlock):
+        raised.update({"waits": [list(wait) for wait in error.waits], "done": list(error.done), "shut": error.shut})
 
 
 def _instead(error, text, running):
@@ -123,7 +134,7 @@ def refuse_debugger(*_, **__):
         raise BdbQuit
 
 
-def _values_on_line(step):
+def _values_on_line(step) -> Snapshot:
     """The place of a traceback entry, the span of the failing expression, and snapshots of what that line reads."""
     frame, values, span = step.tb_frame, {}, None
     with log_and_continue():
@@ -133,8 +144,8 @@ def _values_on_line(step):
             if READS.search(one.opname) and span[0] <= (one.positions.lineno or 0) <= span[1]:
                 names = one.argval if type(one.argval) is tuple else (one.argval,)
                 values |= {name: snapshot(known[name]) for name in names if name in known and name.isidentifier()}
-    place = {"file": frame.f_code.co_filename, "line": step.tb_lineno, "name": frame.f_code.co_name}
-    return place | {"span": span, "values": dict(list(values.items())[:MOST_OTHERS])}
+    code, values = frame.f_code, dict(list(values.items())[:MOST_OTHERS])
+    return {"file": code.co_filename, "line": step.tb_lineno, "name": code.co_name, "span": span, "values": values}
 
 
 def _steps(error):
