@@ -6,7 +6,10 @@ Only on the main thread: in a notebook, what a thread shows would land under wha
 import os
 import threading
 import time
-from typing import Any
+from collections.abc import Iterator, Sequence
+from typing import Any, TypeVar
+
+T = TypeVar("T")
 
 PATIENCE = 2.0  # seconds before a bar is shown
 SLOW_START = 15.0  # seconds before a notice says what a start is waiting for
@@ -75,3 +78,11 @@ class _Waiting(Progress):
 
     def tick(self) -> None:
         self.reach(int(time.monotonic() - self._begin))
+
+
+def with_progress(items: Sequence[T], what: str, unit: str) -> Iterator[T]:
+    """Yield the items, with a progress bar if they take long."""
+    with Progress(what, len(items), unit) as progress:
+        for done, item in enumerate(items):
+            progress.reach(done)
+            yield item

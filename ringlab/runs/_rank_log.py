@@ -10,7 +10,7 @@ from ..trace._numbers import UNKNOWN, Array
 from ..trace.provenance import Provenance
 from ..wires._value_log import BUFFER, KEPT, RECEIVED, SENT, WIRE_IN, WIRE_OUT, Entries, Logged
 from ..wires.record import SEND
-from .outcome import Program
+from .outcome import Program, RawEvent
 
 Parts = dict[int, Array]  # values by chunk
 Layout = list[tuple[list[int], int, int]]  # per array in a message: its chunks, and the other elements before and after
@@ -55,7 +55,7 @@ class RankLog:
     def __init__(self, rank: int, entries: list[Entries], program: Program, probe: Provenance | None) -> None:
         self.rank, self.events = rank, len(program)
         self._entries, self._probe = entries, probe
-        calls = [(kind, peer) for kind, peer, _, _, _, _ in program]
+        calls = [(event.kind, event.peer) for event in map(RawEvent._make, program)]
         if probe is not None:
             calls = list(zip(probe.kinds[rank], probe.peers[rank]))
         counts: Counter[tuple[int, int]] = Counter()

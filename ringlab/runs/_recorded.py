@@ -22,7 +22,7 @@ from ..wires._value_log import MANY, Sampling, read
 from ._confirmed import Evidence, History, confirmed, is_mean, is_result
 from ._holdings import Holdings, Terms
 from ._rank_log import Parts, RankLog, Split
-from .outcome import Programs, ValueLog, events_in
+from .outcome import Programs, RawEvent, ValueLog
 from .spec import RunSpec
 
 
@@ -114,7 +114,7 @@ class Recorded:
         nbytes = {
             message.chunks[0]: event.nbytes
             for holdings, program in zip(self.holdings, self.programs)
-            for message, event in zip(holdings.messages, events_in(program))
+            for message, event in zip(holdings.messages, map(RawEvent._make, program))
             if len(message.chunks) == 1
         }
         if sum(nbytes.values()) == self.logs.size * self.logs.buffers[0].itemsize:  # no need to decode the logs

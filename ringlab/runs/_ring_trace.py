@@ -9,6 +9,7 @@ import functools
 from collections.abc import Iterator, Sequence
 from typing import Any, overload
 
+from ..ranks.progress import with_progress
 from ..trace._memory import RING_EVENT_BYTES, need_memory
 from ..trace._messages import Message, MessageIndex, Row, Totals
 from ..trace.events import Event
@@ -19,7 +20,7 @@ from ._recorded import Logs, Recorded
 from .in_step import Steps
 from .outcome import counted
 from .probe import MAX_RANKS
-from .recording import KINDS, TraceInfo, with_progress
+from .recording import KINDS, TraceInfo
 
 Entry = tuple[Any, ...]  # (kind, peer, line, nbytes, start, end)
 Programs = Steps | Sequence[Sequence[Entry]]

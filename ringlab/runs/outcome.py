@@ -3,7 +3,7 @@
 A rank's *program* is the list of its sends and receives, in order. They have no rounds or chunks yet.
 """
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple, TypeAlias
 
@@ -25,7 +25,7 @@ class RawEvent(NamedTuple):
     end: float
 
 
-# A simulation makes millions of events, so they are stored as plain tuples, which are faster to create and to free.
+# A simulation makes millions of events, so a program stores these fields in plain tuples, which are faster.
 Program: TypeAlias = Sequence[tuple[int, int, int, int, float, float]]
 Programs: TypeAlias = Sequence[Program]
 ValueLog: TypeAlias = bytes | bytearray | Callable[[], Entries]  # see `wires/_value_log.py`
@@ -48,11 +48,6 @@ class Outcome:
         if self.error is not None:
             raise self.error
         return self
-
-
-def events_in(program: Program) -> Iterator[RawEvent]:
-    """Give the fields of stored events their names."""
-    return map(RawEvent._make, program)
 
 
 def to_program(events: Array, begin: int) -> Program:

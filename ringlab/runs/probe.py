@@ -31,18 +31,19 @@ def probe_of(function: Function, ranks: int, limits: given.Limits | None = None)
         return None
     if source.is_builtin(function):
         found = _trace_builtin(function, ranks)
-    elif serving:
+    elif serving:  # this process is a worker already
         found = trace_provenance(function, ranks)
     else:
         startup = getattr(function, "startup_seconds", 0.0)
         if "torch" in getattr(getattr(function, "__code__", None), "co_names", ()):  # it may import PyTorch itself
             startup = max(startup, limits.silence if limits else 10.0)
-        brief = given.Limits(1.0 + startup, (min(3.0, limits.whole / 3) if limits else 3.0) + startup, strict=True)
+        whole = min(3.0, limits.whole / 3) if limits else 3.0  # seconds: a hang is left for the real run to report
+        brief = given.Limits(silence=1.0 + startup, whole=whole + startup, strict=True)
         try:
             found = probe_in_worker(ship(function), ranks, brief, Story(None, function=function))
         except RinglabError:
             return None
-    return None if found.ended else found
+    return None if found.ended else found  # `ended` says what stopped it early
 
 
 def probe_in_worker(

@@ -11,14 +11,14 @@ A chunk's *terms* are the ranks whose inputs it holds.
 
 import dataclasses
 import functools
-from collections.abc import Iterator, Sequence
-from typing import Any, TypeAlias, TypeVar
+from collections.abc import Sequence
+from typing import Any, TypeAlias
 
 import numpy as np
 
 from ..algorithms.chunks import bounds
 from ..ranks.backend import backend_of
-from ..ranks.progress import Progress
+from ..ranks.progress import Progress, with_progress
 from ..trace import source
 from ..trace._assessment import Assessment
 from ..trace._memory import EVENT_BYTES, need_memory
@@ -32,11 +32,10 @@ from ..wires.virtual.rounds import connected, rounds_of
 from ._contradicted import Row, is_contradicted, without_terms
 from ._holdings import Holdings, Terms, holdings_of
 from ._recorded import Logs, Recorded
-from .outcome import Outcome, Programs, events_in, kinds_and_peers, made_the_calls
+from .outcome import Outcome, Programs, kinds_and_peers, made_the_calls
 from .probe import MAX_RANKS, pieces_of
 from .spec import RunSpec
 
-T = TypeVar("T")
 FirstElements: TypeAlias = list[list[float]]  # [rank][chunk]: the first element of each chunk, which the player shows
 
 KINDS = {SEND: "send", RECV: "recv"}
@@ -53,9 +52,9 @@ class TraceInfo:
     clock: str = "real"
     clock_error: float = 0.0
     failure: dict[str, Any] | None = None
-    values: FirstElements | None = None  # of the inputs
+    values: FirstElements | None = None  # of the inputs; only for drawing
     ended: FirstElements | None = None  # of the results
-    logs: Logs | None = None  # the values that the ranks recorded
+    logs: Logs | None = None  # the value logs: the numbers in each message and buffer
     assessment: Assessment = dataclasses.field(default_factory=Assessment)
     wrong: str = ""  # what is wrong with the result, if anything
 
@@ -106,7 +105,7 @@ def build(probe: Provenance | None, programs: Programs, info: TraceInfo, more: S
             trace = _with_dry_run(probe, programs, missing, info, progress)
         if trace is None:
             trace = _without_dry_run(programs, missing, info, progress)
-    trace._with_progress = with_progress  # type: ignore[method-assign]
+    trace._with_progress = with_progress  # type: ignore[method-assign]  # `trace` cannot import it
     return trace
 
 
@@ -155,13 +154,13 @@ def _rows(
     changes: tuple[tuple[int, Terms | None], ...]
     for rank, program in enumerate(programs):
         rows: list[Row] = []
-        for place, raw in enumerate(events_in(program)):
+        for place, (kind, peer, line, nbytes, start, end) in enumerate(program):
             chunks, terms, changes = (), None, ()
             if holdings:
                 _, chunks, terms = holdings[rank].messages[place]
                 changes = tuple(holdings[rank].changes[place].items())
-            round, line = event_rounds[rank][place], decode(raw.line)
-            event = Event(rank, KINDS[raw.kind], raw.peer, chunks, terms, raw.nbytes, round, line, raw.start, raw.end)
+            round = event_rounds[rank][place]
+            event = Event(rank, KINDS[kind], peer, chunks, terms, nbytes, round, decode(line), start, end)
             rows.append((event, changes))
         all_rows.append(rows)
         steps += len(rows)
@@ -226,11 +225,3 @@ def _adds_up_to(trace: Trace, results: FirstElements) -> bool:
             combined = np.where(counts, counts * inputs, 0).sum(axis=-1)
     unknown = ~counts.any(axis=-1)
     return bool((np.isclose(combined, results, rtol=VISIBLE, atol=0, equal_nan=True) | unknown).all())
-
-
-def with_progress(items: Sequence[T], what: str, unit: str) -> Iterator[T]:
-    """Yield the items, with a progress bar if they take long. The `trace` package cannot show one by itself."""
-    with Progress(what, len(items), unit) as progress:
-        for done, item in enumerate(items):
-            progress.reach(done)
-            yield item

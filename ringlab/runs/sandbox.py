@@ -13,7 +13,7 @@ import numpy as np
 
 from ..ranks.interfaces import FailurePolicy
 from ..ranks.output import PrinterForAll
-from ..ranks.progress import Progress
+from ..ranks.progress import Progress, with_progress
 from ..ranks.protocol import Options, Simulated, Simulation
 from ..ranks.remarks import Heard
 from ..ranks.serialization.arrivals import load
@@ -37,13 +37,12 @@ from ..wires.virtual.wire import VirtualWire
 from . import in_step
 from .outcome import Outcome, Program
 from .probe import MAX_RANKS
-from .recording import with_progress
 from .simulate import simulate
 from .tracer import Function
 from .warm import single_world
 
 STEPS_PER_MESSAGE = 5  # that a simulation reports: before and after the send and the receive, and a change of rank
-PLAIN_SUM: Options = {"op": "sum", "wire_dtype": None, "adopt": True, "record": None}
+PLAIN_SUM: Options = {"op": "sum", "wire_dtype": None, "adopt": True, "sampling_args": None}
 LIMITS = Limits.of(10.0)
 
 
@@ -79,8 +78,8 @@ def _run_here(
     with Progress(f"{story.name} on {len(buffers)} virtual ranks", story.messages) as progress:
         try:
             if in_step.applies(function, network, options["wire_dtype"]):
-                op, record = options["op"], options["record"]
-                returned, steps = in_step.play(function, buffers, op, network, progress.reach, record)
+                op, sampling_args = options["op"], options["sampling_args"]
+                returned, steps = in_step.play(function, buffers, op, network, progress.reach, sampling_args)
                 return Outcome(returned, steps, max(steps.now), logs=steps.logs)
             returned, wire = simulate(
                 function, buffers, network=network, logs=logs, lines="ours", on_progress=progress.reach, **options

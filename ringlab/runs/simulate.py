@@ -27,7 +27,7 @@ def simulate(
     wraps=(),
     starts=None,
     watch=None,
-    record=None,
+    sampling_args=None,
     logs=None,
     **wire_options,
 ):
@@ -35,13 +35,13 @@ def simulate(
 
     starts: per rank and event its round, where foretold, for wraps that act in a round. watch(rank, events) is called
     when a rank gets the floor and around its sends and receives, with the number of events behind it. wire_options: as
-    VirtualWire takes them. record: the arguments of `sampling`; the list `logs` then gets the ranks' value logs.
+    VirtualWire takes them. With `sampling_args`, the list `logs` gets the ranks' value logs.
     """
     ranks, adder = len(buffers), ADDERS[op]
     wire = _wire(ranks, network, watch, wire_options)
     recorders = {}
-    if record:
-        plan = sampling(*record)
+    if sampling_args:
+        plan = sampling(*sampling_args)
         wire.wrapped = plan.ranks
         for rank in range(plan.ranks):
             logs.append(bytearray())

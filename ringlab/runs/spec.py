@@ -66,7 +66,7 @@ class RunSpec:
     @property
     def options(self) -> Options:
         """What every wire passes on to its ranks."""
-        return {"op": self.op, "wire_dtype": self.dtypes.cast, "adopt": self.adopt, "record": self.record}
+        return {"op": self.op, "wire_dtype": self.dtypes.cast, "adopt": self.adopt, "sampling_args": self.record}
 
     @property
     def sampling(self) -> Sampling | None:
@@ -103,13 +103,13 @@ def specify(
 
     # The wire.
     checked_network = None if network is None else need(network)  # a `Network`, also for a name
-    views: Sequence[object] = ()
+    engine_views: Sequence[object] = ()
     if engines is not None:
-        views = backend_of(ENGINES).hosts(engines, 0)
-    if views:
+        engine_views = backend_of(ENGINES).hosts(engines, 0)
+    if engine_views:
         wire = backend_of(ENGINES).carrier
         if inputs is None:
-            ranks = len(views)
+            ranks = len(engine_views)
     default_ranks, wire = asked_or_of(world, ranks, wire)  # as given, or else the world's, or else the defaults
     backend = backend_of(wire)
     if backend.simulated:
@@ -130,7 +130,8 @@ def specify(
     if engines is None and (hosts is not None or not backend.local):
         world = world or shared_world(ranks, wire, hosts)
     wraps = check_wraps(wraps, ranks)
-    given.room(COPIES * ranks * arrays[0].nbytes, f"{ranks} ranks with {arrays[0].nbytes / 1e6:,.0f} MB each")
+    memory_needed = COPIES * ranks * arrays[0].nbytes
+    given.room(memory_needed, f"{ranks} ranks with {arrays[0].nbytes / 1e6:,.0f} MB each")
 
     # The number formats. They determine the bytes that travel, on which "auto" depends.
     arrays, dtypes, sum_argument = choose_dtypes(arrays, op, dtype, accumulate, wire_dtype)
@@ -156,7 +157,7 @@ def specify(
         network=checked_network,
         eager=eager,
         world=world,
-        engines=views,
+        engines=engine_views,
         choice=choice,
         compressed=compressed,
         record=(buffers[0].size, ranks, pieces_of(function)) if record_values else None,

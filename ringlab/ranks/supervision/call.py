@@ -14,7 +14,7 @@ from ..protocol import Done, Failure
 from .monitor import Sight
 from .reports import Story
 
-TICK = 0.02  # seconds between two checks of the ranks' records
+TICK = 0.02  # seconds between two checks of the ranks' blocks
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -37,7 +37,7 @@ class CallResult:
 
     replies: Sequence[Done] = ()
     error: RinglabError | None = None
-    records: Sequence[RankRecord] = ()  # empty if the call failed before GO
+    records: Sequence[RankRecord] = ()  # copies of the blocks; empty if the call failed before GO
     unread: Sequence[tuple[int, int, int]] = ()  # (sender, receiver, count) of messages that nobody received
     seconds: float  # as the caller saw it, including loading
 
@@ -57,8 +57,8 @@ class Attempt:
         self.may_repeat = may_repeat
         self.ranks = range(config.ranks)
         self.workers: list[Worker] = group.ranks[: config.ranks]
-        self.blocks = group.blocks[: config.ranks]  # each rank's record, in shared memory
-        self.sight = Sight(self.blocks)  # reads from the records who waits for whom
+        self.blocks = group.blocks[: config.ranks]  # each rank's part of the record, in shared memory
+        self.sight = Sight(self.blocks)  # reads from the blocks who waits for whom
         self.done: dict[int, Done] = {}  # the replies so far, by rank
         self.failures: dict[int, Failure] = {}
         self.running = False  # whether GO has been sent
@@ -71,7 +71,7 @@ class Attempt:
         return time.monotonic() - self._begin
 
     def note_go(self) -> None:
-        """From now on the records belong to this call, and their steps count."""
+        """From now on the blocks belong to this call, and their steps count."""
         self.running = True
         self._steps_at_go = self._all_steps()
 
