@@ -51,7 +51,8 @@ def test_a_failed_allreduce_offers_the_player_at_the_first_wrong_round(shown, mo
     checked = rl.check(wrong.adds_in_copying, ranks=4)
     banner, replay = shown(checked)
     assert banner.startswith(status.banner("failed", checked._report.lead)) and "Failed with 4" in banner
-    assert "round 3" in replay and Player(checked, round=3)._repr_html_() in replay  # the first all-gather round
+    player = Player(checked, round=3)._repr_html_()  # the first all-gather round
+    assert "round 3" in replay and player.replace("<script>", "</details><script>", 1) in replay
     monkeypatch.setattr(status, "LARGEST", 1000)
     assert "<code>rl.show</code>" in shown(checked)[1] and "<script" not in shown(checked)[1]
 

@@ -49,7 +49,7 @@ def here(tmp_path, monkeypatch):
         ("bench --quick --against none --sizes 1MB,zwei", "BAD_INPUT: size 'zwei'"),
         ("bench --against none --sizes none", "BAD_INPUT: sizes is empty"),
         ("bench --against none --hosts mine.py", "BAD_INPUT: hosts are for the mpi wire only"),
-        ("new-copy ../../x", "ringlab: no lesson is called '../../x'"),
+        ("new-copy ../../x", "ringlab: there is no file ../../x"),
         ("check mine.py:Ring", "BAD_INPUT: Ring in {here}/mine.py is a class, not a function\n  it has ring"),
         ("check mine.py:module", "BAD_INPUT: module in {here}/mine.py is a module, not a function\n  it has ring"),
         ("check mine.py:value", "BAD_INPUT: value in {here}/mine.py is a value, not a function\n  it has ring"),
