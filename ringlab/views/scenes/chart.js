@@ -279,7 +279,7 @@ export function chartScene(view, range, width) {
     ...pointsOf(data, state).map(([v, seconds]) => ({ kind: "dot", x: x(v), y: y(seconds), r: 4, outline: true })),
   ];
   const times = totals.map(({ times }, i) => `${data.schedules[i].name} ${time(times[at])}`).join(", ");
-  const title = data.compare ? comparison(view) : finding(view);
+  const title = data.title ?? (data.compare ? comparison(view) : finding(view));
   return {
     title,
     subtitle: subtitle(view),
