@@ -71,7 +71,10 @@ class Backend:
     carrier
         The name of another backend whose links and wire this one uses.
     execute
-        A function `(RunSpec, Provenance) -> Outcome` that replaces the supervised call.
+        A function `(spec, probe)` that carries out `rl.run`, given its `RunSpec` and its dry run or None. It returns an
+        `Outcome`, or any object with `returned`, `programs`, `seconds`, `more` and `logs`. If the run fails, it raises
+        a `RinglabError`, as the built-in ones do, or returns it as `Outcome.error`. The error's trace is built from
+        `error.left = probe, programs`, or from the outcome's `programs`.
     """
 
     costs = REAL["pipe"]

@@ -44,10 +44,13 @@ class Outcome:
     probe: Provenance | None = None  # the dry run that came before, if there was one
 
     def check(self) -> "Outcome":
-        """Return this outcome, or raise its error."""
-        if self.error is not None:
-            raise self.error
-        return self
+        """Return this outcome, or raise its error with the records that `post_mortem.attach_trace` needs."""
+        if self.error is None:
+            return self
+        if self.programs:
+            self.error.left = self.probe, self.programs
+            vars(self.error)["_value_logs"] = self.logs
+        raise self.error
 
 
 def to_program(events: Array, begin: int) -> Program:

@@ -20,13 +20,15 @@ from .spec import RunSpec
 from .tracer import Function
 
 
-def attach_trace(error: RinglabError, spec: RunSpec, outcome: Outcome) -> None:
-    """Let `error.trace` build the trace when it is first read, if the ranks left a record."""
-    if not outcome.programs:
+def attach_trace(error: RinglabError, spec: RunSpec) -> None:
+    """Let `error.trace` build the trace when it is first read, if the ranks left a record and it has no trace yet."""
+    logs = vars(error).pop("_value_logs", ())
+    if error.left is None or error.recorded is not None:
         return
+    probe, programs = error.left
+    outcome = Outcome([], programs, 0, logs=logs, error=error)
     info = TraceInfo.of(spec, outcome, Assessment(promise=promise_of(spec.function)))
-    error.left = outcome.probe, outcome.programs
-    error.recorded = functools.partial(_trace, error, spec.function, outcome.probe, outcome.programs, info)
+    error.recorded = functools.partial(_trace, error, spec.function, probe, programs, info)
 
 
 def _trace(

@@ -1,6 +1,7 @@
 """The simulator as a transport."""
 
 from contextlib import ExitStack
+from dataclasses import replace
 
 from ..ranks.backend import Backend, Links
 from ..trace.provenance import Provenance
@@ -32,7 +33,7 @@ def _execute(spec: RunSpec, probe: Provenance | None) -> Outcome:
         kind, _ = outcome.error._exception
         if kind.endswith("MemoryError"):
             outcome.error.lines = (*outcome.error.lines, _less_memory(spec))
-    return outcome
+    return replace(outcome, probe=probe).check()
 
 
 def _less_memory(spec: RunSpec) -> str:
