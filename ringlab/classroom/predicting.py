@@ -14,6 +14,7 @@ import ast
 from itertools import permutations
 
 from ..verdicts import BadInput, given
+from ..verdicts.door import door
 from ..views.widgets import stills
 from ..views.widgets.frontend import Output, in_jupyter, library_call, show_html, takes_input, variable_of
 from . import ledger
@@ -30,12 +31,13 @@ __all__ = ["Prediction", "claims", "guess", "predict"]
 FIRST = "Make a guess above. If no answer appears here, run this cell again. To skip the question, run it twice."
 LATE = " It is not scored, because the answer was shown before."
 
-# A question that was answered stays answered when its cell runs again: (question, choices) -> Prediction.
+# A question that was answered stays answered when its cell runs again: (id, question and choices) -> Prediction.
 # One whose answer was printed without a guess is here too. It is asked afresh, but no longer scored.
 _answered: dict = {}
 _asked: dict = {}  # id -> the Prediction that was last asked under it
 
 
+@door
 def predict(question, choices=None, *, number=None, order=None, id=None):
     """Ask for a prediction before an experiment. The guess can be changed until `reveal` shows the answer.
 
@@ -71,7 +73,9 @@ def predict(question, choices=None, *, number=None, order=None, id=None):
         if not isinstance(id, str) or not id.strip():
             raise BadInput(f"id={id!r} is not a question id", 'use text such as "03-2"')
         asked.id = id
-    earlier = _answered.get(repr(asked), asked)
+    for namesake in asked._namesakes():  # each must notice a reset before the next guess is stored
+        namesake.recall()
+    earlier = _answered.get((asked.id, repr(asked)), asked)
     earlier.recall()
     if earlier.guessed is None:
         asked._last_stored = earlier._last_stored
@@ -302,8 +306,15 @@ class Prediction:
         if stored is not None and isinstance(said := self._label_of(stored), str):
             self._remembered(said)
 
+    def _namesakes(self) -> list["Prediction"]:
+        """The answered questions with the same words, but with another id or, if there is none, other choices."""
+        same_words = [one for one in _answered.values() if one.question == self.question]
+        return [one for one in same_words if one.id != self.id or (one.id == one.question and repr(one) != repr(self))]
+
     def _stored(self) -> StoredGuess | None:
-        if ledger.file() is None:
+        """The ledger has one entry for each wording. While that is a namesake's, this question keeps its own."""
+        is_taken = any(one._last_stored == ledger.read_guess(one.id) is not None for one in self._namesakes())
+        if ledger.file() is None or is_taken:
             return self._last_stored
         return ledger.read_guess(self.id)
 
@@ -360,7 +371,7 @@ class Prediction:
             self._last_stored = StoredGuess(self.question, said, right, self.guessed, late)
             ledger.keep_guess(self.id, self._last_stored, takes_input())
         self._last_stored = self._stored()
-        _answered[repr(self)] = self
+        _answered[self.id, repr(self)] = self
         self._refresh()
 
     def _refresh(self):
