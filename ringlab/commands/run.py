@@ -111,8 +111,9 @@ def _run_and_print(options: argparse.Namespace) -> Run:
     inputs = None
     if dtype is not None:
         inputs = rounding_inputs(dtype, ranks, options.size)
+    hosts = backend_of(options.wire).hosts(options.hosts, ranks) or None  # read once, since the file may be a pipe
     try:
-        result = run(function, inputs, ranks, options.size, options.wire, hosts=options.hosts, dtype=dtype)
+        result = run(function, inputs, ranks, options.size, options.wire, hosts=hosts, dtype=dtype)
     except RinglabError as error:
         if error.trace is not None and error.trace.events:
             print(error.trace.table(values=True), end="\n\n", flush=True)
@@ -127,15 +128,15 @@ def _run_and_print(options: argparse.Namespace) -> Run:
             after.append("Rounding can account for this error.")
     steps = _steps(result, options.round, options.state)
     print("\n".join(before), *steps, "\n".join(after), result, sep="\n\n")
-    if options.hosts is not None:
-        print(_hosts_used(ranks, options.wire, options.hosts))
+    if hosts is not None:
+        print(_hosts_used(ranks, options.wire, hosts))
     return result
 
 
-def _hosts_used(ranks: int, wire: str, hostfile: str) -> str:
+def _hosts_used(ranks: int, wire: str, hosts: tuple[mpiexec.Host, ...]) -> str:
     """Where the job's ranks are. A launcher may fill the first host, and leave the others out."""
-    job = shared_world(ranks, wire, hostfile).ready(ranks)
-    counts = Counter(rank.about["host"] for rank in job.ranks[:ranks])
+    job = shared_world(ranks, wire, hosts)._served  # it may have ended, and `ready` would start another
+    counts = Counter(job._rank_hosts[:ranks])
     return "hosts used: " + ", ".join(f"{host} ({plural(count, 'rank')})" for host, count in counts.items())
 
 

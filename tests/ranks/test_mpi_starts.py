@@ -157,6 +157,26 @@ def test_a_job_runs_despite_warnings_from_ssh_and_names_its_hosts(reached, tmp_p
     assert reached.read_text().split() == ["127.0.0.2"]  # one job, and only the first host
 
 
+@pytest.mark.parametrize("leftover", ["send(chunks[0], 1 - rank)", "os.environ['LEFT_BEHIND'] = '1'"])
+def test_naming_the_hosts_starts_no_second_job_though_the_first_has_ended(reached, tmp_path, capsys, leftover):
+    lines = ["import os, ringlab as rl", "def mine(chunks, rank, send, recv):"]
+    lines += ["    rl.ring_allreduce(chunks, rank, send, recv)", f"    {leftover}", "    return chunks"]
+    (tmp_path / "mine.py").write_text("\n".join(lines))
+    (tmp_path / "hosts").write_text("127.0.0.2 slots=2\n")
+    main(["run", f"{tmp_path}/mine.py:mine", "--wire", "mpi", "--hosts", str(tmp_path / "hosts"), "--ranks", "2"])
+    assert f"{socket.gethostname()} (2 ranks)" in capsys.readouterr().out
+    assert reached.read_text().split() == ["127.0.0.2"]
+
+
+def test_the_hosts_may_come_from_a_pipe(reached, capsys):
+    reading, writing = os.pipe()
+    with open(writing, "w") as pipe:
+        pipe.write("127.0.0.2 slots=2\n")
+    with open(reading):
+        assert main(["run", "--wire", "mpi", "--hosts", f"/dev/fd/{reading}", "--ranks", "2"]) == 0
+    assert f"{socket.gethostname()} (2 ranks)" in capsys.readouterr().out
+
+
 @pytest.mark.parametrize(
     "cause",
     [

@@ -41,12 +41,14 @@ class MpiGroup(Group):
         self._hosts, self._job, self._folder = hosts, None, None
         self._look, self._record = 0, None
         self._stop, self._kills = False, []
+        self._rank_hosts: list[str] = []  # unlike `ranks`, this outlasts the job
 
     def start(self):
         """Start the job and wait until its ranks are up."""
         with held_back(), reporting_os_errors():
             self._start_all()
         self._wait_until_up()
+        self._rank_hosts = [rank.about["host"] for rank in self.ranks]
 
     def _start_all(self):
         launcher = mpiexec.chosen()
