@@ -142,3 +142,39 @@ def test_what_a_launcher_says_is_translated(said, kind, line):
     assert found.lines[0] == line
     assert len(found.lines) > 1
     assert os.linesep not in found.lines[1]
+
+
+HARMLESS = [
+    "** WARNING: connection is not using a post-quantum key exchange algorithm.\n** The server may need an upgrade.",
+    "Warning: Permanently added 'node1' (ED25519) to the list of known hosts.",
+    "Warning: remote port forwarding failed for listen port 52698: Connection refused",
+    "bash: warning: setlocale: LC_ALL: cannot change locale (en_US.UTF-8)",
+    "locale: Cannot set LC_ALL to default locale: No such file or directory",
+    "X11 forwarding request failed on channel 0",
+    "mesg: ttyname failed: Inappropriate ioctl for device",
+    "stdin: is not a tty",
+    "Could not chdir to home directory /home/ada: No such file or directory",
+    f"{'-' * 74}\nWARNING: There was an error initializing\nan OpenFabrics device.\n{'-' * 74}",
+]
+CAUSES = [
+    "bash: line 1: orted: command not found",
+    "bash: line 1: /env/bin/hydra_pmi_proxy: No such file or directory",
+    "Host key verification failed.",
+    "ssh: connect to host x11-terminal port 22: Connection refused",
+]
+
+
+@pytest.mark.parametrize("warning", HARMLESS)
+@pytest.mark.parametrize("cause", CAUSES)
+def test_a_harmless_warning_does_not_displace_the_cause(warning, cause):
+    for said in (f"{warning}\n{cause}\n", f"{cause}\n{warning}\n"):
+        error = mpiexec.translated(said, 2)
+        assert cause in str(error)
+        assert error.lines == mpiexec.translated(cause, 2).lines
+
+
+@pytest.mark.parametrize("warning", HARMLESS)
+def test_a_warning_alone_is_kept_but_not_given_as_the_cause(warning):
+    error = mpiexec.translated(warning, 2)
+    assert error.lines == mpiexec.translated("", 2).lines
+    assert warning.strip("-\n") in error.full()

@@ -140,6 +140,10 @@ SAYINGS = {  # what a launcher says: the kind of verdict, its sentence, what to 
 }
 UNREACHED = ("Could not resolve hostname", "No route to host", "Connection refused", "Permission denied (", "timed out")
 TELLING = ("error", "not ", "unable", "fail", "mismatch", "unreachable", "connection reset", "connection closed")
+# Warnings, and remarks on what a job does not need: a locale, a terminal, a display or a home directory.
+HARMLESS = re.compile(
+    r"(?i:warning:)|^\*\* |set .* locale|not a (tty|terminal)|Inappropriate ioctl|X11 forwarding|chdir to home"
+)
 SSH_FAILED = r"ssh: (?:connect to|Could not|.*(?:error|not found))"  # its loader's warnings begin with "ssh: " too
 REFUSED = re.compile(rf"^(?:srun: error: Unable to |{SSH_FAILED}).*\n", re.M)  # MPICH's launcher may go on waiting
 PENDING = re.compile(r"^srun: .*(?:queued and waiting|step creation \w+ disabled).*(?=\s*\Z)", re.M)  # last line
@@ -157,12 +161,13 @@ def translated(said, ranks):
         if mark in said:
             head = f"{sentence} ({ranks} asked for)" if kind is NoResource else sentence
             return kind(head, next(line for line in lines if mark in line), way, details=lines)
-    unreached = [line for line in lines if any(mark in line for mark in UNREACHED)]
+    unreached = [line for line in lines if any(mark in line for mark in UNREACHED) and not HARMLESS.search(line)]
     if unreached:
         return StartupFailed(
             f"a host does not answer: {unreached[0][:200]}", "look at the names in hosts=", details=lines
         )
     unwrapped = BOX.sub(lambda box: " ".join(box[1].split()), said).splitlines()
-    telling = [line for line in unwrapped if any(word in line.lower() for word in TELLING)]
-    reason = (telling or lines or ["its launcher ended without a word"])[0].strip()[:200]
+    serious = [line for line in unwrapped if line.strip(" =-*") and not HARMLESS.search(line)]
+    telling = [line for line in serious if any(word in line.lower() for word in TELLING)]
+    reason = (telling or serious or ["its launcher gave no reason"])[0].strip()[:200]
     return StartupFailed("the MPI job did not start", reason, "err.full() has all that was said", details=lines)
