@@ -136,7 +136,9 @@ class Server:
         now = here()
         paths = [os.path.join(now["folder"], entry) for entry in now["path"]]
         numbers = [str(number) for number in (theirs.fileno(), errors, os.getpid())]
-        with contextlib.closing(theirs), without_debugger():
+        with contextlib.closing(theirs), contextlib.ExitStack() as cleanup, without_debugger():
+            if errors != 2:
+                cleanup.callback(os.close, errors)
             self._process = subprocess.Popen(
                 [_python(), *_flags(), "-P", "-c", START, *numbers, *paths, PACKAGE],
                 stdin=subprocess.DEVNULL,
