@@ -70,10 +70,9 @@ def _exit_codes(attempt: Attempt) -> dict[int, int | None]:
     dead = {rank: worker.process.exitcode for rank, worker in enumerate(attempt.workers) if not worker.alive}
     if dead or attempt.failures:
         return dead
-    attempt.workers[0].process.join(1)  # a control socket closed before the operating system knew of the death
     for rank, worker in enumerate(attempt.workers):
         if not worker.channel.open:
-            worker.process.join(1)
+            worker.process.join(1)  # its control socket closed before the operating system knew of the death
             dead[rank] = worker.process.exitcode
     return dead
 
