@@ -1,29 +1,85 @@
-"""The value log of one rank, read by event and cut into chunks."""
+"""The value logs of a run, read by rank and event, and cut into chunks."""
 
+import functools
 import itertools
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 
 import numpy as np
 
 from ..trace._numbers import UNKNOWN, Array
 from ..trace.provenance import Provenance
-from ..wires._value_log import BUFFER, KEPT, RECEIVED, SENT, WIRE_IN, WIRE_OUT, Entries, Logged
+from ..trace.source import is_builtin
+from ..wires._value_log import BUFFER, KEPT, MANY, RECEIVED, SENT, WIRE_IN, WIRE_OUT, Entries, Logged, Sampling, read
 from ..wires.record import SEND
-from .outcome import Program, RawEvent
+from ._holdings import Holdings
+from .outcome import Program, Programs, RawEvent, ValueLog
+from .spec import RunSpec
 
 Parts = dict[int, Array]  # values by chunk
 Layout = list[tuple[list[int], int, int]]  # per array in a message: its chunks, and the other elements before and after
 
 
+@dataclass(frozen=True)
+class Logs:
+    """The logs of the recorded ranks, and the elements at `positions` of each one's arrays before and after the run."""
+
+    logs: Sequence[ValueLog]
+    plan: Sampling
+    size: int
+    op: str
+    builtin: bool
+    tapped: bool  # whether a cast or a wrap stood between the algorithm and the wire
+    compressed: bool  # whether the dry run used the algorithm's uncompressed stand-in
+    positions: Array
+    inputs: list[Array]
+    buffers: list[Array]
+    returned: list[Array]
+    outputs: list[Array]
+
+    @classmethod
+    def of(
+        cls, spec: RunSpec, logs: Sequence[ValueLog], returned: Sequence[Array] = (), outputs: Sequence[Array] = ()
+    ) -> "Logs | None":
+        """Keep what the trace will need, without holding on to large arrays."""
+        plan, size, builtin = spec.sampling, spec.buffers[0].size, is_builtin(spec.function)
+        if plan is None or not logs:
+            return None
+        positions = plan.positions
+        if not (plan.whole or builtin) and size % spec.ranks and spec.ranks <= MANY:
+            # Code that cuts the buffer itself moves the edge of a chunk by fewer elements than there are ranks.
+            nearby = np.add.outer(positions, np.arange(-spec.ranks, spec.ranks))
+            positions = np.unique(nearby.clip(0, size - 1))
+
+        def sampled(arrays: Sequence[Array]) -> list[Array]:
+            found = [UNKNOWN] * plan.ranks
+            for rank, array in enumerate(arrays[: plan.ranks]):
+                if array.size == size and array.dtype.kind in "iufcV":
+                    found[rank] = array.flat[positions]
+                    if not array.dtype.isnative:
+                        found[rank] = found[rank].astype(array.dtype.newbyteorder("="))
+            return found
+
+        tapped = bool(spec.wraps or spec.dtypes.cast)
+        compressed = hasattr(spec.function, "marked")
+        arrays = map(sampled, (spec.inputs, spec.buffers, returned, outputs))
+        return cls(logs[: plan.ranks], plan, size, spec.op, builtin, tapped, compressed, positions, *arrays)
+
+
 class Split:
-    """How the code cuts a buffer of `size` elements. `lengths` are those of its chunks as sent, with any padding."""
+    """How the code cuts its buffer. `lengths` are those of its chunks as sent, with any padding."""
 
-    def __init__(self, lengths: Sequence[int], size: int, head: int) -> None:
-        self.lengths, self._head = list(lengths), head
-        self.edges = [min(size, edge) for edge in itertools.accumulate(lengths, initial=0)]
+    def __init__(self, lengths: Sequence[int], logs: Logs) -> None:
+        self.lengths, self._head = list(lengths), logs.plan.head
+        self.edges = [min(logs.size, edge) for edge in itertools.accumulate(lengths, initial=0)]
+        self.in_snapshot = self._slices(logs.plan.positions)
+        self.in_sample = self._slices(logs.positions)
 
-    def slices(self, positions: Array) -> list[slice]:
+    def chunks(self, sample: Array) -> list[Array]:
+        return [sample[where] for where in self.in_sample]
+
+    def _slices(self, positions: Array) -> list[slice]:
         """Where the first elements of each chunk are, in a sample of a buffer that was taken at `positions`."""
         edges = np.array(self.edges)
         begins = np.searchsorted(positions, edges[:-1])
@@ -109,3 +165,19 @@ class RankLog:
     def _entry(self, kind: int, place: int) -> list[Logged]:
         _, peer, number = self.calls[place]
         return self._entries[self.rank].get((kind, peer, number), [])
+
+
+class RunLog:
+    """The logs of a run with its dry run. `probe` is None unless it knows the chunks of every message."""
+
+    def __init__(
+        self, logs: Logs, probe: Provenance | None, holdings: list[Holdings], programs: Programs, nchunks: int
+    ) -> None:
+        self.logs, self.probe, self.holdings, self.sampled = logs, probe, holdings, not logs.plan.whole
+        self.ranks, self.nchunks = len(programs), nchunks
+        self.programs = [programs[rank] for rank in range(logs.plan.ranks)]
+
+    @functools.cached_property
+    def rank_logs(self) -> list[RankLog]:
+        entries = [log() if callable(log) else read(bytes(log)) for log in self.logs.logs]
+        return [RankLog(rank, entries, self.programs[rank], self.probe) for rank in range(len(entries))]

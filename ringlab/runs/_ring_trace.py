@@ -16,7 +16,8 @@ from ..trace.events import Event
 from ..trace.trace import Trace
 from ..verdicts import locations
 from ..wires.record import RECV, SEND
-from ._recorded import Logs, Recorded
+from ._rank_log import Logs
+from ._recorded import Recorded
 from .in_step import Steps
 from .outcome import counted
 from .probe import MAX_RANKS

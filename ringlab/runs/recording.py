@@ -31,7 +31,9 @@ from ..wires.record import RECV, SEND, More
 from ..wires.virtual.rounds import connected, rounds_of
 from ._contradicted import Row, is_contradicted, without_terms
 from ._holdings import Holdings, Terms, holdings_of
-from ._recorded import Logs, Recorded
+from ._inferred import omits_elements
+from ._rank_log import Logs
+from ._recorded import Recorded
 from .outcome import Outcome, Programs, kinds_and_peers, made_the_calls
 from .probe import MAX_RANKS, pieces_of
 from .spec import RunSpec
@@ -120,7 +122,7 @@ def _with_dry_run(
         return trace
 
     recorded = Recorded(info.logs, probe if trace.provenance else None, holdings, programs, trace.nchunks)
-    if not missing and recorded.omits_elements():
+    if not missing and omits_elements(recorded):
         return None
     if not missing and info.wrong and is_contradicted(recorded):  # the code does not add as the dry run saw it add
         if not all(event.chunks for event in trace.events):
