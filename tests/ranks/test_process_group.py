@@ -68,6 +68,17 @@ def test_training_continues_with_one_of_two_ranks(wire):
     assert (sum(entry.lost for entry in done.log), done.counted) == (1, (1, 1))
 
 
+def test_a_rank_reports_an_interrupted_wait_only_once():
+    with Team(2) as team:
+        with pytest.raises(verdicts.RankKilled):
+            rl.launch(last_rank_dies, world=team)
+        team.repair()
+        assert team.heard[0] > 0
+        team.form([0])
+        team.repair()  # this time it was not waiting
+        assert team.heard == {0: 0}
+
+
 def test_a_subgroup_fails_alone():
     with Team(4) as team:
         left, right = team.subgroup([0, 1]), team.subgroup([2, 3])

@@ -9,6 +9,7 @@ import ringlab as rl
 from ringlab.ranks import protocol
 from ringlab.ranks.channel import Channel
 from ringlab.ranks.serialization.shipping import ANY, OURS
+from ringlab.ranks.supervision.watchdog import Watchdog
 
 
 def by_tag(union, key):
@@ -81,3 +82,64 @@ def test_a_users_code_in_any_part_of_a_task_is_noticed(messages):
     for network in (rl.Network(0, 0), Noisy(0, 0)):
         rl.run("ring", ranks=2, network=network)
     assert [message["origin"] for message in messages if message.get("do") == "call"] == [OURS, OURS, ANY, ANY]
+
+
+def test_a_run_takes_as_long_as_its_slowest_rank(messages):
+    run = rl.run("star", ranks=3)
+    nanoseconds = [message["end"] - message["start"] for message in messages if message.get("say") == "done"]
+    assert len(nanoseconds) == 3
+    assert run.seconds == max(nanoseconds) / 1e9
+
+
+def test_the_deadline_does_not_count_the_time_for_loading(monkeypatch):
+    start_deadline = Watchdog.start_deadline
+
+    def after_slow_loading(watchdog):
+        watchdog._watch.seconds += 1000
+        start_deadline(watchdog)
+        watchdog.check_records({0, 1})  # even if the run ends before the first regular check
+
+    monkeypatch.setattr(Watchdog, "start_deadline", after_slow_loading)
+    assert rl.run("ring", ranks=2, timeout=2000, deadline=500).verdict is None
+
+
+def test_a_call_that_fails_before_go_has_no_trace():
+    class Unloadable:
+        def __reduce__(self):
+            return int, ("not a number",)
+
+        def wrap(self, rank, send, recv, clock):
+            return send, recv
+
+    with rl.World(2) as world:
+        world.run("ring")  # leaves events in the record
+        with pytest.raises(rl.verdicts.RankException, match="not a number") as caught:
+            world.run("ring", wraps=[Unloadable()])
+    assert caught.value.trace is None
+
+
+NOTING_BACKEND = """
+from ringlab.ranks.backend import backend_of
+
+class Noting(type(backend_of("pipe"))):
+    def open(self, rank, *arguments):
+        def note(word):
+            with open(f"{__file__}.{rank}", "a") as file:
+                print(word, file=file)
+
+        wire = super().open(rank, *arguments)
+        begin = wire.begin
+        wire.begin = lambda *call: (note("begin"), begin(*call))
+        wire.end = lambda: note("end")
+        return wire
+"""
+
+
+def test_a_wire_is_told_that_a_call_has_ended_before_the_next_begins(tmp_path, monkeypatch):
+    (tmp_path / "noting_backend.py").write_text(NOTING_BACKEND)
+    monkeypatch.syspath_prepend(tmp_path)
+    with rl.World(2, "noting_backend:Noting") as world:
+        world.run("ring")
+        world.run("ring")
+    for rank in range(2):
+        assert (tmp_path / f"noting_backend.py.{rank}").read_text().split()[:3] == ["begin", "end", "begin"]
