@@ -69,7 +69,7 @@ def timeout(value, name="timeout"):
 
 
 class Limits(NamedTuple):
-    """How long ranks may take, in seconds: without an event while others wait, and for the whole call.
+    """How long ranks may take, in seconds: without an event, except while they wait, and for the whole call.
 
     What goes round for ever shows events for ever; only a limit for the whole call ends it. strict: it was asked for,
     and holds as well for a run that makes no more messages than were foretold, which must come to its end.
