@@ -73,10 +73,9 @@ def predict(question, choices=None, *, number=None, order=None, id=None):
         if not isinstance(id, str) or not id.strip():
             raise BadInput(f"id={id!r} is not a question id", 'use text such as "03-2"')
         asked.id = id
-    for namesake in asked._namesakes():  # each must notice a reset before the next guess is stored
-        namesake.recall()
+    for one in _answered.values():  # all must notice a reset before a question with the same words is stored
+        one.recall()
     earlier = _answered.get((asked.id, repr(asked)), asked)
-    earlier.recall()
     if earlier.guessed is None:
         asked._last_stored = earlier._last_stored
     else:
@@ -306,16 +305,14 @@ class Prediction:
         if stored is not None and isinstance(said := self._label_of(stored), str):
             self._remembered(said)
 
-    def _namesakes(self) -> list["Prediction"]:
-        """The answered questions with the same words, but with another id or, if there is none, other choices."""
-        same_words = [one for one in _answered.values() if one.question == self.question]
-        return [one for one in same_words if one.id != self.id or (one.id == one.question and repr(one) != repr(self))]
-
     def _stored(self) -> StoredGuess | None:
-        """The ledger has one entry for each wording. While that is a namesake's, this question keeps its own."""
-        is_taken = any(one._last_stored == ledger.read_guess(one.id) is not None for one in self._namesakes())
-        if ledger.file() is None or is_taken:
+        if ledger.file() is None:
             return self._last_stored
+        for other in _answered.values():  # the ledger has one entry per wording, and another question may hold it
+            is_another = other.id != self.id or (self.id == self.question and repr(other) != repr(self))
+            is_namesake = is_another and other.question == self.question
+            if is_namesake and other._last_stored and other._last_stored == ledger.read_guess(other.id):
+                return self._last_stored
         return ledger.read_guess(self.id)
 
     def _label_of(self, stored: StoredGuess) -> object:

@@ -371,6 +371,35 @@ def test_the_guess_that_stood_when_the_answer_was_first_shown_is_scored(kind, id
     assert len(outcomes) == 6  # untouched, open, skipped, late, right and wrong
 
 
+NAMESAKES = {
+    "choices": [({"choices": ["ring", "tree"]}, "ring"), ({"choices": ["pipe", "shm"]}, "shm")],
+    "shared choices": [({"choices": ["ring", "tree"]}, "ring"), ({"choices": ["tree", "ring", "star"]}, "tree")],
+    "numbers": [({"number": "rounds"}, 14), ({"number": "bytes"}, 384)],
+    "ids": [({"choices": [1, 2], "id": "22-1"}, 1), ({"choices": [1, 2], "id": "22-2"}, 2)],
+    "kinds": [({"order": ["a", "b"]}, ("b", "a")), ({"number": ""}, 3)],
+}
+
+
+@pytest.mark.usefixtures("in_a_notebook")
+@pytest.mark.parametrize("pair", NAMESAKES)
+@pytest.mark.parametrize("turns", ["aabb", "abab", "abba", "baab"])
+def test_questions_with_the_same_words_keep_their_own_guesses(pair, turns):
+    questions = dict(zip("ab", NAMESAKES[pair], strict=True))
+    for _ in range(2):  # the second time, after the progress file was deleted
+        asked = {name: predict("Which is faster?", **options) for name, (options, _) in questions.items()}
+        for turn, name in enumerate(turns):
+            if name in turns[:turn]:
+                asked[name].reveal(questions[name][1])
+            else:
+                assert (asked[name].guess, asked[name].answer) == (None, None)
+                asked[name].guess = questions[name][1]
+        for name, (options, value) in questions.items():
+            again = predict("Which is faster?", **options)
+            assert (again.guess, again.guessed) == (value, asked[name].right)
+            assert predicting.LATE not in again.still()
+        ledger.file().unlink()
+
+
 @pytest.mark.usefixtures("in_a_notebook")
 def test_a_corrected_answer_rescores_the_same_guess():
     g = predict(QUESTION, CHOICES)
