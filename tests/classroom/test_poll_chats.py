@@ -21,6 +21,7 @@ FORMATS = {
     "Teams, guests": "{text:.30}... by {name}\n{name} (External)\n15:{m:02}\n\n{text}\n\n",
     "Teams, own messages": "{text:.30} by {name}\nTuesday 09:{m:02}\n{name}\n\n{text}\n\n",
     "Teams, through a document": "{text:.30} by {name}\n\n{name}\n\n7/30 5:{m:02} PM\n\n{text}\n\n",
+    "Teams, in German": "{text:.30}… von {name}\n{name}\n17.12. 15:{m:02}\nBearbeitet\n{text}\n",
     "Teams, replies": (
         "Begin Reference, 03-1C, Kim... by {name}\n{name}\n12:{m:02}\nEdited\n\nKim\n25/09/2024 11:15\n03-1C\n{text}\n"
     ),
@@ -85,6 +86,15 @@ def test_each_senders_last_vote_counts(tmp_path, form, newline):
 )
 def test_without_a_time_and_a_name_every_unquoted_code_counts(tmp_path, text, votes):
     assert counted(tmp_path, text) == {("First?", "A"): votes}
+
+
+@pytest.mark.parametrize("form", ["{name}\n10:0{m} AM\n{text}\n", "10:0{m}\n{name}\n{text}\n\n"])
+@pytest.mark.parametrize("words", ["same as", "like", "as suggested by", "wie von"])
+@pytest.mark.parametrize("start", ["", "I think\n"])
+def test_a_vote_that_ends_with_the_next_senders_name_counts(tmp_path, form, words, start):
+    posts = [("Ada", "03-1A"), ("Bob", f"{start}03-1B {words} Kim Lee"), ("Kim Lee", "03-1B")]
+    chat = "".join(form.format(name=name, m=minute, text=text) for minute, (name, text) in enumerate(posts))
+    assert counted(tmp_path, chat) == {("First?", "A"): 1, ("First?", "B"): 2}
 
 
 def test_a_chat_that_was_saved_twice_counts_once(tmp_path):

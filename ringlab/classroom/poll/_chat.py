@@ -25,9 +25,11 @@ QUOTE = re.compile(
 )
 TEAMS_TIME = r"\n+.{0,99}\d:\d\d.{0,9}$"
 TEAMS_HEADER = re.compile(
-    rf"""^(?P<reply>Begin[ ]Reference,)? .{{0,99}} [ ]\w+[ ] (?P<name>[^:\n]{{1,99}})  # a preview: 03-1A by Ada Park
+    rf"""^(?:(?P<reply>Begin[ ]Reference,).{{0,99}} | .{{0,99}}\b(?P<word>\w+)[^\w\n]{{0,20}})  # a preview: 03-1A
+    [ ](?:by|von|par|de|por|da|di|door|av|af|od|przez|от|від)[ ] (?P<name>[^:\n]{{1,99}})  # by Ada Park
     (?P<own>{TEAMS_TIME})? \n+(?P=name)(?:[ ]\(.*\))?$ (?(own)|{TEAMS_TIME})  # name and time, in either order
-    (?(reply)(?:(?:\n+.+){{0,2}}?{TEAMS_TIME}\n+.+)?)  # the name, time and text of the quoted message""",
+    (?(reply)(?:(?:\n+.+){{0,2}}?{TEAMS_TIME}\n+.+)?  # the name, time and text of the quoted message
+    |(?=(?:(?!{TEAMS_TIME})[\s\S]){{0,200}}?(?P=word)))  # or the message, which has the preview's last word""",
     re.MULTILINE | re.VERBOSE,
 )
 
