@@ -31,7 +31,7 @@ def banner(status: Status, lead: str = "") -> str:
     red, green, blue = bytes.fromhex(colour[1:])
     style = f"border-left:5px solid {colour};background-color:rgba({red},{green},{blue},0.16);padding:4px 10px"
     style += ";margin-bottom:6px;max-width:850px"
-    html = f'<div class="ringlab-status" role="status" style="{style}"><b>{words}</b></div>'
+    html = f'<div class="ringlab-status" role="status" data-status="{status}" style="{style}"><b>{words}</b></div>'
     return html + _notebook_script("verdict")
 
 

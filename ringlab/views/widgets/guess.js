@@ -56,7 +56,7 @@ function render({ model, el }) {
     });
     const said = guess >= 0 ? `You said ${labels[guess]}` : "No guess this time";
     const poll = (guess === model.get("guess") && model.get("poll")) || "";
-    if (answer) status.textContent = guess >= 0 && guess === right ? `${said}, and that is the answer.` : `${said}. The answer: ${answer}.`;
+    if (answer) status.textContent = guess >= 0 && guess === right ? `${said}, and that is the answer.${poll}` : `${said}. The answer: ${answer}.${poll}`;
     else if (guess >= 0) status.textContent = `${said}. You can change your guess until you run the answer cell.${poll}`;
     else status.textContent = model.get("urged") ? "Make a guess to see the answer." : "";
   }

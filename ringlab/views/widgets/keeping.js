@@ -11,6 +11,13 @@ function makeFocusable(event) {
   if (control && !control.hasAttribute("tabindex")) control.tabIndex = 0;
 }
 
+// Shift+Enter must not press the focused control. In VS Code, a control that keeps the focus also keeps its cell selected.
+function yieldToShiftEnter(event) {
+  if (event.key !== "Enter" || !event.shiftKey) return;
+  if (event.type === "keypress") event.preventDefault();
+  else if (document.body.matches("[class*=vscode-]")) event.composedPath()[0].blur();
+}
+
 // JupyterLab's command mode also hears keys pressed in outputs (D D deletes the cell), and a click in an output would
 // select its cell, so that Shift+Enter ran it again instead of going on. Gives a function that ends it.
 export function keepToItself(el) {
@@ -26,6 +33,7 @@ export function keepToItself(el) {
   if (el.matches(":focus-within")) watch();
   on("focusout", () => window.removeEventListener("keydown", guard, true));
   on("pointerdown", makeFocusable, true);
+  for (const name of ["keydown", "keypress"]) on(name, yieldToShiftEnter, true);
   for (const name of ["mousedown", "focusin"]) on(name, (event) => event.stopPropagation());
   for (const name of ["keydown", "keypress", "keyup"])
     on(name, (event) => isForPage(event) || event.stopPropagation());
@@ -39,6 +47,7 @@ export const isFirst = (name) => !window[`ringlab-${name}`] && (window[`ringlab-
 export function guardPlainOutputs() {
   function guard(event) {
     const { target, key } = event;
+    if (target.matches?.("summary")) yieldToShiftEnter(event);
     const outputs = ".jp-Notebook:has([class*=ringlab-]) :is(.jp-RenderedHTMLCommon,.jp-OutputArea) *";
     if (!target.matches?.(outputs)) return;
     target.toggleAttribute("data-lm-suppress-shortcuts", !isForPage(event));

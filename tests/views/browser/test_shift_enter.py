@@ -1,0 +1,101 @@
+"""Shift+Enter goes on to the next cell without pressing anything, and what stays in sight tells the outcome."""
+
+import framed
+import pytest
+from playwright.sync_api import expect
+from test_coming_back import Asked
+
+pytestmark = pytest.mark.browser
+
+WRONG = """
+def wrong(chunks, rank, send, recv):
+    send(chunks[0], 1 - rank)
+    chunks[0] += recv(1 - rank)
+    return chunks
+rl.check(wrong, ranks=2, wire="virtual")"""
+CONTROLS = {
+    "choice": ("rl.predict('Which, in HOST?', ['one', 'two'])", ".ringlab-choices button"),
+    "order": ("rl.predict('In which order?', order=['one', 'two'])", ".ringlab-choices button"),
+    "number": ("rl.predict('How many?', number='rounds')", ".ringlab-choices button"),
+    "play": ("rl.show(rl.run('ring', wire='virtual'))", "button:has-text('Play')"),
+    "hint": (WRONG, ".ringlab-hints button"),
+    "replay": (WRONG, ".ringlab-replay > summary"),
+}
+# VS Code runs a key's command when the key reaches the window, and selects a cell again at any click in its output.
+LISTEN = """() => {
+  window.heard = [];
+  addEventListener("keydown", ({ key }) => key === "Shift" || heard.push(key));
+  addEventListener("click", () => heard.push("click"), true);
+}"""
+
+
+@pytest.fixture(scope="module")
+def client(tmp_path_factory):
+    with framed.kernel(tmp_path_factory.mktemp("shift_enter")) as client:
+        yield client
+
+
+@pytest.fixture
+def editor(browser, client):
+    """editor(host): a Notebook in the replica of that host."""
+    page = browser.new_page(viewport={"width": 1000, "height": 2400})
+    page.set_default_timeout(60_000)
+
+    def notebook(host):
+        made = framed.Notebook(page, client, framed.widget_scripts(), host)
+        made.run("import ringlab as rl")
+        return made
+
+    yield notebook
+    page.close()
+
+
+@pytest.mark.parametrize(("host", "name"), [*(("vscode", name) for name in CONTROLS), ("colab", "choice")])
+def test_it_presses_no_control_and_in_vs_code_releases_the_focus(editor, host, name):
+    code, selector = CONTROLS[name]
+    frame = editor(host).run(code.replace("HOST", host))[0]  # the same question would reuse another page's widget
+    control = frame.locator(selector).first
+    control.focus()
+    control.evaluate(LISTEN)
+    control.press("Shift+Enter")
+    assert control.evaluate("heard") == ["Enter"]
+    assert control.evaluate("document.activeElement === document.body") == (host == "vscode")
+    control.press("Enter")
+    assert frame.locator("body").evaluate("heard").count("click") == 1
+
+
+@pytest.mark.parametrize(("choice", "id"), [("one", "03-8"), ("two", "03-9")])
+@pytest.mark.parametrize("skipped", [False, True])
+def test_the_buttons_say_what_becomes_of_a_guess_after_the_answer_cell(editor, choice, id, skipped):
+    notebook, id = editor("vscode"), f"{id}{int(skipped)}"
+    frame = notebook.run(f"asked = rl.predict('Question {id}?', ['one', 'two'], id={id!r})")[0]
+    for _ in range(1 + skipped):
+        notebook.run("asked.reveal('two')")
+    frame.get_by_role("button", name=choice).click()
+    code = id + {"one": "A", "two": "B"}[choice]
+    expect(frame.locator(".ringlab-status")).to_contain_text("not scored" if skipped else code)
+
+
+@pytest.mark.parametrize("host", framed.HOSTS)
+def test_only_vs_code_repeats_a_failure_below_the_table(editor, host):
+    frame = editor(host).run(WRONG)[0]
+    frame.locator("body[data-ringlab-theme]").wait_for()
+    below = frame.locator(".ringlab-feedback").evaluate("(report) => getComputedStyle(report, '::after').content")
+    assert ("Failed" in below) == (host == "vscode")
+
+
+def test_in_jupyterlab_enter_and_space_choose_and_shift_enter_goes_on(page, server):
+    ask = "import ringlab as rl\ng = rl.predict('Which key?', ['one', 'two', 'three'])"
+    asked = Asked(page, server, "keys_choose.ipynb", ask, "g.reveal('three')", "g.guess + '!'")
+    asked.run(0)
+    asked.button("three").click()
+    asked.output("You said three.")
+    for name, key in (("one", "Enter"), ("two", "Space")):
+        asked.button(name).press(key)
+        asked.output(f"You said {name}.")
+    page.keyboard.press("Tab")
+    expect(asked.button("three")).to_be_focused()
+    page.keyboard.press("Shift+Enter")
+    asked.output("You said two. The answer: three.")
+    page.keyboard.press("Shift+Enter")
+    asked.output("'two!'")
