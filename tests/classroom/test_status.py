@@ -57,6 +57,15 @@ def test_a_failed_allreduce_offers_the_player_at_the_first_wrong_round(shown, mo
     assert "<code>rl.show</code>" in shown(checked)[1] and "<script" not in shown(checked)[1]
 
 
+@pytest.mark.parametrize(
+    ("answer", "is_about_the_end"), [(wrong.starts_from_zero, True), (wrong.always_sends_its_own, False)]
+)
+def test_a_replay_that_stops_early_says_when_its_caption_holds(answer, is_about_the_end):
+    checked = rl.check(answer, ranks=4, wire="virtual")
+    assert checked.trace.rounds < 6
+    assert checked.trace.failure["text"].startswith("In the end") == is_about_the_end
+
+
 def test_a_sum_that_is_not_divided_gets_no_replay_of_its_correct_rounds(shown):
     (banner,) = shown(rl.check(lambda *args: rl.ring_allreduce(*args), what="mean", ranks=2))
     assert "Failed" in banner

@@ -146,13 +146,11 @@ def _explained(attempt: Attempt, execution: Execution, report: Report) -> Report
     step = found.source or found.focus.step
     guilty = (step.frame.file, found.guilty) if found.guilty else None
     centre = step if guilty else found.focus.step
-    table = build_table(
-        execution,
-        centre,
-        found.focus.wrong_step and bool(found.sentences),
-        guilty,
-        replace(attempt.style, unit=attempt.unit),
-    )
+    marked = found.focus.wrong_step and bool(found.sentences)
+    if not marked and not guilty:
+        messages = filter(attempt.style.in_wrong_round, rank.steps)
+        centre = next(map(symptoms.outermost, messages), centre)
+    table = build_table(execution, centre, marked, guilty, replace(attempt.style, unit=attempt.unit))
     if rank.failing or (cause and not cause.is_aside):
         report = replace(report, reminder="")
     if cause:

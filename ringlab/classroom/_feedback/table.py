@@ -74,6 +74,7 @@ class Style:
     unit: str = "pass"
     label: Callable[[list[Step]], str] | None = None
     show: Callable[[Any], str] = _narrow
+    in_wrong_round: Callable[[Step], bool] = lambda step: False  # the table is about that round if no step is marked
 
 
 def build_table(execution: Execution, wrong: Step, marked: bool, guilty: Place | None, style: Style) -> Table:

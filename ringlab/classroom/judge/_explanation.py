@@ -63,7 +63,7 @@ class FailingCase:
     def __init__(self, judged: Any, ranks: int, finding: Finding) -> None:
         self.judged, self.ranks, self.finding, self.seen = judged, ranks, finding, judged.seen.get(ranks)
         self.plain = not hasattr(judged.function, "homework")  # which has neither `chunks` nor our `send` and `recv`
-        if self.seen and self.plain and finding.step and (paired := _in_turns(self.seen)):
+        if self.seen and finding.step and (paired := _in_turns(self.seen)):
             self.seen, self.finding = paired, diagnose(paired, judged.what, judged.shift) or finding
         lengths = [ranks] if getattr(judged.function, "scalar_chunks", False) else [ELEMENTS * ranks, ranks**3]
         if finding.buffers is None:  # equal chunks read best, but can hide a mix-up
@@ -80,6 +80,7 @@ class FailingCase:
 
     def attempt(self, lines: list[str]) -> Attempt:
         judged, finding = self.judged, self.finding
+        style = Style(label=self.label, show=_brief) if self.plain else Style()
         return Attempt(
             _job,
             [(judged.function, buffers, judged.op) for buffers in self.inputs],
@@ -94,7 +95,7 @@ class FailingCase:
             confirm=self._confirm,
             example=self._example(self.inputs[0], finding, None) if finding.buffers is None else None,
             unit="round",
-            style=Style(label=self.label, show=_brief) if self.plain else Style(),
+            style=replace(style, in_wrong_round=lambda step: self.label([step]) == f"round {finding.round}"),
             legend=LEGEND * self.plain,
             lines=lines,
             lead=lead_of(self.ranks, finding),
@@ -166,7 +167,7 @@ class FailingCase:
             if type(actual[0]) is not type(expected[0]):
                 expected, actual = (list(Chunks(one, self.ranks)) for one in (right, results[rank]))
         if judged.what == "reduce_scatter":
-            expected = Words(f"one chunk of `{literal(expected)}`, a different one on each rank")
+            expected = Words(f"all the chunks; one of them, a different one on each rank, as in `{literal(expected)}`")
         what = f"result on rank {rank}" + ", by chunk" * isinstance(expected, list)
         return Example(call, expected, actual, what, 4 * float(np.finfo(buffers[0].dtype).eps))
 

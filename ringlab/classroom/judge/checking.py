@@ -20,7 +20,7 @@ from .._feedback.repeat import capturing_prints
 from ..exercises._failure import line_of
 from . import _credit, data, grades
 from .diagnosis import diagnose
-from .endings import line_in_own_file, own_frames
+from .endings import line_in_own_file, own_frames, without_result
 from .experiments import CARDS, check_experiment
 from .finding import Finding
 from .hinting import remembered
@@ -260,7 +260,10 @@ class Check:
         self.seen[ranks] = seen
         limits = self.at_most if isinstance(self.at_most, dict) else None
         told = any(found and size > 1 for size, found in self.findings.items())
-        return diagnose(seen, self.what, self.shift, limits, self.op not in data.EXTREMES, brief=told)
+        found = diagnose(seen, self.what, self.shift, limits, self.op not in data.EXTREMES, brief=told)
+        if found and found.verdict == "WRONG_RESULT" and hasattr(self.function, "homework"):
+            return without_result(seen, self.function.homework.caveat()) or found
+        return found
 
     def _pattern(self, shipped, timeout):
         """'odd numbers' or 'numbers that are not powers of two', when it is those that go wrong; else ''."""

@@ -5,6 +5,7 @@ from ...verdicts._reasons import NESTED_RANKS
 from ...verdicts.waits import Wait, deadlock
 from ...verdicts.wording import listed, plural
 from .finding import Finding
+from .seen import Seen
 
 OPEN_BLANK = ("Ellipsis", "ellipsis")
 
@@ -50,6 +51,17 @@ def returned_wrong(seen):
                 fill={"returned": what},
             )
     return None
+
+
+def without_result(seen: Seen, caveat: str) -> Finding | None:
+    """The Finding of homework that gives no array of the right length, or computes sums and gives back its inputs."""
+    inputs = [[((chunk, (rank,)),) for chunk in range(seen.ranks)] for rank in range(seen.ranks)]
+    if None not in seen.final and (seen.untouched or seen.held != inputs):
+        return None
+    rank = seen.final.index(None) if None in seen.final else 0
+    advice = "return all the chunks as one array as long as the input, or only store them, as in recv[:] = result"
+    text = f"rank {rank}'s result is missing or has the wrong length: {advice}{caveat}"
+    return Finding("WRONG_RESULT", "no_result", text, rank, where=f"Look at how the function ends on rank {rank}.")
 
 
 def unread(seen):

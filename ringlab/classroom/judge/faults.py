@@ -78,7 +78,8 @@ def ownership(seen, is_complete=None):
 
 def complete(seen, rank, chunk):
     """Whether a rank's chunk holds every gradient once, at the end, and nothing else."""
-    return all(abs(x - 1) < 1e-6 for x in seen.weights[rank][chunk]) and not foreign(seen.final[rank][chunk], chunk)
+    mine = seen.weights[rank]  # None if the rank did not return its chunks
+    return bool(mine) and all(abs(x - 1) < 1e-6 for x in mine[chunk]) and not foreign(seen.final[rank][chunk], chunk)
 
 
 def first_fault(seen, what, wrong, shift=0):

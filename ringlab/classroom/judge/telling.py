@@ -288,6 +288,8 @@ def _trace(judged, ranks, finding, account):
         trace.failure = failure
         return trace
     until = finding.round if finding.verdict == "WRONG_RESULT" else None
+    if until is not None and until < seen.rounds - 1 and f"round {until}" not in finding.text:
+        failure["text"] = f"In the end, {finding.text}."  # it describes later buffers than those that are drawn
     if finding.size:  # it broke off on real processes: of what the marks foretold, the rounds before
         until = None if finding.round is None else finding.round - 1
     return seen.trace(_about(judged), until=until, failure=failure)

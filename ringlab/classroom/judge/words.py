@@ -291,6 +291,10 @@ FAMILIES = {
         "The return value is used as the result, and the function returns {returned}.",
         "Return all the chunks, in order.",
     ),
+    "no_result": (
+        "The result is read from the array that the function is given to fill, or from one that it returns.",
+        "Join all the chunks into one array, even after a reduce-scatter, and return that.",
+    ),
     "generator": (
         "A function that contains yield, or is declared async, does not run when it is called.",
         "Write a plain function that calls send and recv.",

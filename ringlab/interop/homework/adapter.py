@@ -150,7 +150,7 @@ class Adapter:
         settings = self.input_dtype, self.divisible, self.scalar_chunks, self.op
         return confirm(self.homework, sizes, what, timeout, *settings)
 
-    def __call__(self, chunks: Chunks, rank: int, send: Callable[..., None], recv: Callable[[int], Any]) -> Chunks:
+    def __call__(self, chunks: Chunks, rank: int, send: Callable[..., None], recv: Callable[[int], Any]) -> object:
         size, mailbox = len(chunks), Mailbox(chunks, rank, send, recv)
         data = chunks.buffer
         if self.scalar_chunks and size > scalars.MAX_RANKS:
@@ -164,7 +164,10 @@ class Adapter:
         elif self.scalar_chunks and data.size != size:
             raise ValueError(f"scalar_chunks=True needs one element per rank, not {data.size} for {size} ranks")
         mailbox.find_sources = lambda: rehearsal.sources(self._play, size, data.size, data.dtype.name)[rank]
-        mailbox.finish(self._play(mailbox, data))
+        result = self._play(mailbox, data)
+        if result.size != data.size:
+            return result  # runs and checks report it, as they do any algorithm's wrong return value
+        mailbox.finish(result)
         return chunks
 
     def _play(self, mailbox: Mailbox, data: Array) -> Array:
@@ -193,12 +196,9 @@ class Adapter:
             if mailbox.size > 1 and not any(mailbox.sent + mailbox.received):
                 return data  # a stub
             if name != "min":  # the minimum of marks is zero
-                advice = self.homework.caveat() or ": store the result in it, as in recv[:] = result"
-                raise ValueError(f"the output array is still all zeros{advice}")
+                return data[:0]  # no result
         if result is None:
             return np.zeros(data.size, data.dtype)
-        if result.size != data.size:
-            raise ValueError(f"the result has {result.size} elements, but the input has {data.size}")
         return result.reshape(-1)
 
 
