@@ -8,6 +8,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from lesson_definitions import definitions
 
 ROOT = Path(__file__).parents[2]
 EXAMPLE = ROOT / "examples" / "ring_allreduce.py"
@@ -32,3 +33,13 @@ def test_it_sums_and_traces_without_ringlab_and_leaves_no_file(tmp_path, argumen
     total = int("1" * ranks)
     assert trace[-1]["chunks"] == [[total * x for x in chunk] for chunk in trace[0]["chunks"]]
     assert set(tmp_path.rglob("*")) == before
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("source", ["example", "lesson"])
+def test_it_runs_twice_in_one_ipython_session(tmp_path, source):
+    text = EXAMPLE.read_text(encoding="utf-8") if source == "example" else definitions("03b").script()
+    (tmp_path / "ring.py").write_text(text, encoding="utf-8")
+    command = [sys.executable, "-m", "IPython", f"--ipython-dir={tmp_path}", "-c", "%run ring.py 2 4\n%run ring.py 3 6"]
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True)
+    assert "P = 2, N = 4" in done.stdout and "P = 3, N = 6" in done.stdout
