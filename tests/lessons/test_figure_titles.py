@@ -42,13 +42,14 @@ def marks(lesson, words):
 
 @pytest.mark.parametrize(
     ("lesson", "words"),
-    [("00", "less than two arrays"), ("02", "star falls further behind"), ("04", "two-way ring and of the switch")],
+    [("00", "less than two arrays"), ("02", "star falls further behind"), ("04", "two-way ring and the switch")],
 )
 def test_the_runs_lie_on_the_formulas(lesson, words):
     points = curves(lesson, words, "markers")
     assert len(points) > 1
-    for name, line in curves(lesson, words).items():
-        assert points[name] == pytest.approx(line)
+    lines = curves(lesson, words)
+    for name, runs in points.items():
+        assert runs == pytest.approx(lines[name])
 
 
 def test_00_and_03_every_chunk_is_a_relay_that_starts_at_its_own_rank():
@@ -76,7 +77,8 @@ def test_04_bytes_and_messages():
     assert max(map(int, re.findall(r"sends (\d+)", text))) == 16
     assert numbers("04", "sends its buffer only once", r"busiest rank (\S+)") == [3, 3, 2]
     assert numbers("04", "sends its buffer only once", r"busiest link (\S+)") == [1.5, 0.75, 1]
-    one, two, switch = (y[-1] for _, y in curves("04", "two-way ring and of the switch", "markers").values())
+    one, two, switch = (y[-1] for _, y in curves("04", "two-way ring and the switch", "markers").values())
+    assert curves("04", "two-way ring and the switch")["ordinary ring"][1][-1] == pytest.approx(one)
     assert two == pytest.approx(one / 2) and 0.5 < switch / one < 0.6
 
 

@@ -123,6 +123,22 @@ def test_with_top_k_nesterov_momentum_after_compression_ties_with_shared_momentu
 
 
 @pytest.mark.slow
+def test_on_sorted_images_dropping_momentum_does_harm_only_with_a_single_scale(lesson):
+    def by_tensor(x):
+        return np.hstack([lesson.one_bit(tensor) for tensor in np.split(x, np.cumsum([2048, 32, 320]), axis=1)])
+
+    loss = partial(best_loss, lesson, place="shared", rates=(0.6, 1, 1.5, 2.5), by_digit=True)
+    assert loss(by_tensor, mu=0) == pytest.approx(loss(by_tensor), abs=0.04)
+    assert loss(lesson.one_bit, mu=0) > loss(lesson.one_bit) + 0.04
+
+
+@pytest.mark.slow
+def test_momentum_after_compression_reaches_the_loss_of_problem_2():
+    lesson = load(steps=1000)
+    assert round(best_loss(lesson, lesson.one_bit, "after", rates=(0.6,), seeds=(0, 1, 2)), 2) == 0.02
+
+
+@pytest.mark.slow
 @pytest.mark.night
 def test_with_two_compressions_dropping_momentum_ties_with_sharing_it_on_sorted_images():
     lesson = with_edits(

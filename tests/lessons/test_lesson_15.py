@@ -92,6 +92,13 @@ def test_the_sizes_from_which_the_ring_wins_in_problem_3(count, size, saved_ms, 
     assert min(bucket, key=bucket.get) == for_a_bucket
 
 
+@pytest.mark.parametrize(("count", "size"), [(8, 1.3e9), (128, 460e9)])
+def test_without_the_square_root_the_ring_wins_much_later(count, size):
+    latency = LESSON.model_times(0, count)
+    saved_per_byte = 2 / (8 * count) / (8 * 50e9)  # the ring sends 2S/P less than the tree, through eight NICs
+    assert float(f"{(latency['ring'] - latency['tree']) / saved_per_byte:.2g}") == size
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(("beta_in", "ratio"), [(1e-10, 1.6), (0, 8 / 9)])
 def test_on_eight_hosts_of_eight_the_phases_within_a_host_slow_the_hierarchical_allreduce(beta_in, ratio):

@@ -277,3 +277,29 @@ def test_the_book_and_the_colab_edition_lead_to_it_outside_the_course(tmp_path, 
     assert [cell["id"] for cell in page.select(".cell[id]") if len(page.find_all(id=cell["id"])) > 1] == []
     opening, _, course = (colab / "README.md").read_text(encoding="utf-8").partition("\n## ")
     assert "/tour.ipynb" in opening and "/tour.ipynb" not in course
+
+
+def test_the_real_cluster_is_that_of_lesson_15():
+    lesson = {cell.id: cell.source for cell in nbformat.read(NOTEBOOKS / "15_clusters.ipynb", 4).cells}
+    names = {"np": np}
+    exec(lesson["n17"] + "\n" + lesson["polaris-model"], names)
+    nbytes, measured = names["sizes"][-1], names["polaris"][8][-1]  # 8 hosts of 4 GPUs, each with two NICs of 25 GB/s
+    modelled = 2 * 31 / 32 * nbytes / 50e9
+    for fact in (f"{nbytes / 1e9:.2f} GB", f"{1e3 * modelled:.0f} ms", f"{measured / 1e3:.0f} ms"):
+        assert fact in CELLS["cost-end"]
+
+
+def test_rounding_the_inputs_slows_the_growth_of_the_drift():
+    data = np.random.default_rng(1).standard_normal((32, 20_000))
+    rounded = data.astype(np.float16)
+
+    def growth(inputs):
+        exact = [inputs[:ranks].sum(axis=0, dtype=float) for ranks in (8, 32)]
+        few, many = (np.std(sum(rounded[:ranks]) - total) / np.std(total) for ranks, total in zip((8, 32), exact))
+        return many / few
+
+    assert 1.7 < growth(data) < growth(rounded) - 0.1 < 1.9
+
+
+def test_the_crossover_is_not_given_in_open_text():
+    assert "24" not in re.sub(r"(?s)<details>.*?</details>|1,024", "", CELLS["cost-end"])
