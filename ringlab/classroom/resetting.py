@@ -50,7 +50,8 @@ def reset(what=None):
     else:
         _put_back(path, exercise)
         ledger.forget(path.parent, exercises=[exercise.name])
-    print(f"{what or path.name} is as it was at first. Your last saved version is in {mine.name}.\n{RELOAD}")
+    restored = path if str(what).endswith(".ipynb") else what or path.name  # the file named may be another copy
+    print(f"{restored} is as it was at first. Your last saved version is in {mine.name}.\n{RELOAD}")
 
 
 def _meant(what):
@@ -66,8 +67,10 @@ def _meant(what):
                 return Path(here), master, found
     if what is None:
         raise BadInput("it is not known which lesson this is", 'name it: rl.reset("03")')
+    master = masters / f"{Path(str(what)).name.removesuffix('.ipynb')}.ipynb"
+    is_copy = os.path.isfile(master) and not copies._is_own_notebook(str(what), master, renewing=True)
     try:
-        name = copies.find_lesson(str(what))
+        name = master.stem if is_copy else copies.find_lesson(str(what))
     except ValueError as error:
         raise BadInput(str(error), 'name a lesson, as "03", or an exercise of this notebook') from None
     path = copies.copies_folder() / f"{name}.ipynb"

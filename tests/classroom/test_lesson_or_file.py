@@ -1,5 +1,6 @@
 """A command that is given a teacher's file uses that file or refuses it. It never takes a lesson of a similar name."""
 
+import functools
 import json
 from pathlib import Path
 
@@ -8,7 +9,10 @@ import pytest
 
 import ringlab as rl
 from ringlab.__main__ import main
+from ringlab.classroom.grading import asked
+from ringlab.classroom.grading.assignment import choose_lessons
 from ringlab.classroom.lab import copies, masters
+from ringlab.commands.rehearsal.command import named
 
 RING = "03_the_ring_step_by_step"
 NAMES = ["deadlock.ipynb", "4.ipynb", "tour.ipynb", "week 1/tour.ipynb", f"masters/{RING}.ipynb", "hw.v2.ipynb"]
@@ -110,3 +114,153 @@ def test_among_a_teachers_masters_a_file_name_is_that_of_the_master():
     write("homework.ipynb")
     write("masters/homework.ipynb")
     assert copies.find_lesson("homework.ipynb", "masters") == "homework"
+
+
+# -- spellings, places, contents and commands ----------------------------------------------------------------
+
+STUB = "    return chunks\n"
+SOLUTION = "    return [send, recv]\n"
+SAME_EXERCISES = ("unedited", "worked", "check moved", "own text")
+OTHER_EXERCISES = ("added", "cut", "other test", "made required")
+
+
+@functools.cache
+def contents(kind):
+    """Lesson 03 as a learner or a teacher might leave it."""
+    notebook = nbformat.reads(copies._content(copies.masters_folder() / f"{RING}.ipynb"), as_version=4)
+    code = [cell for cell in notebook.cells if cell.cell_type == "code"]
+    (ring,) = (cell for cell in code if cell.source.startswith("def my_ring"))
+    (optional,) = (cell for cell in code if cell.source.startswith("def contributors"))
+    if kind in ("worked", "check moved"):
+        ring.source = ring.source.replace(STUB, SOLUTION)
+        notebook.cells.append(nbformat.v4.new_code_cell("print(my_ring)"))
+    if kind == "check moved":
+        ring.source, _, check = ring.source.rpartition("\n")
+        notebook.cells.append(nbformat.v4.new_code_cell(check))
+    if kind == "own text":
+        notebook.cells[0].source = "# Der Ring"
+    if kind == "added":
+        notebook.cells.append(nbformat.v4.new_code_cell("def rounds(p):\n    return None\n\nassert rounds(4) == 6"))
+    if kind == "cut":  # which leaves the exercises of an early release
+        notebook.cells.remove(optional)
+    if kind == "other test":
+        ring.source += "\nassert my_ring.__doc__"
+    if kind == "made required":
+        optional.metadata.tags = []
+    return json.dumps(notebook)
+
+
+@pytest.fixture
+def commands(monkeypatch):
+    """For each command that takes only lessons, a function that says whether a word names lesson 03."""
+    read, known = asked.lesson, {}
+
+    def read_once(path):
+        key = path.name, path.read_bytes()
+        if key not in known:
+            known[key] = read(path)
+        return known[key]
+
+    def names_it(find):
+        try:
+            return find() == [RING]
+        except rl.BadInput:
+            return False
+
+    def refreshed(word):
+        paths = []
+        monkeypatch.setattr(masters, "refresh", paths.append)
+        status = masters.main([word, "05"])
+        assert (status, len(paths)) in ((0, 2), (2, 0))  # no argument is skipped
+        return [path.stem for path in paths[:1]]
+
+    monkeypatch.setattr(asked, "lesson", read_once)
+    monkeypatch.setattr(masters, "_nbval_problems", lambda notebook: [])
+    monkeypatch.setenv("JUPYTER_PREFER_ENV_PATH", "1")
+    return [
+        lambda word: names_it(lambda: choose_lessons([word], copies.masters_folder())),
+        lambda word: names_it(lambda: [named(word).stem]),
+        lambda word: names_it(lambda: refreshed(word)),
+    ]
+
+
+@pytest.mark.parametrize("kind", SAME_EXERCISES + OTHER_EXERCISES)
+@pytest.mark.parametrize("folder", [".", "mine", "course"])
+def test_a_file_names_a_lesson_if_it_has_its_exercises(mine, commands, capsys, folder, kind):
+    path = Path(folder, f"{RING}.ipynb")
+    path.parent.mkdir(exist_ok=True)
+    fresh = copies.new_copy("03").read_text(encoding="utf-8")
+    is_renewed = kind != "added" if folder == "mine" else kind in SAME_EXERCISES
+    is_handed_out = not is_renewed or (kind == "own text" and folder != "mine")
+    for word in (str(path), f"./{path}", str(path.absolute()), str(path.absolute().with_suffix(""))):
+        path.write_text(contents(kind), encoding="utf-8")
+        assert [names_it(word) for names_it in commands] == [kind in SAME_EXERCISES] * len(commands), word
+
+        capsys.readouterr()
+        assert main(["new-copy", word]) == 0
+        printed = capsys.readouterr()
+        cells = json.loads(Path(printed.out.strip()).read_bytes())["cells"]
+        expected = json.loads(contents(kind) if is_handed_out else fresh)["cells"]
+        assert [cell["id"] for cell in cells] == [cell["id"] for cell in expected]
+        assert ("Der Ring" in json.dumps(cells)) == (is_handed_out and kind == "own text")
+        assert SOLUTION not in [line for cell in cells for line in cell["source"]]
+        assert ("original" in printed.err) != is_handed_out
+
+        if is_renewed:
+            rl.reset(word)
+            assert (mine / path.name).read_text(encoding="utf-8") == fresh
+        else:
+            with pytest.raises(rl.BadInput, match=RING):
+                rl.reset(word)
+
+
+@pytest.mark.parametrize("kind", ["worked", "added"])
+@pytest.mark.parametrize("name", ["03.ipynb", "the_ring_step.ipynb"])
+def test_a_file_with_part_of_the_name_is_judged_by_its_exercises_too(commands, name, kind):
+    Path(name).write_text(contents(kind), encoding="utf-8")
+    assert [names_it(name) for names_it in commands] == [kind == "worked"] * len(commands)
+
+
+@pytest.mark.parametrize(
+    ("word", "is_lesson"),
+    [
+        ("3.ipynb", True),
+        (f"./{RING}.ipynb", True),
+        (f"notebooks/{RING}.ipynb", True),
+        (f"my-lessons/{RING}", True),
+        (f"week1/{RING}.ipynb", False),
+        ("the_ring_step.ipynb", False),
+        ("99", False),
+    ],
+)
+def test_a_missing_file_names_a_lesson_only_by_ringlabs_own_names(commands, word, is_lesson):
+    assert [names_it(word) for names_it in commands] == [is_lesson] * len(commands)
+
+
+def test_a_number_with_a_letter_and_a_suffix_is_a_lesson():
+    assert copies.find_lesson("03b.ipynb") == "03b_from_scratch"
+
+
+def test_a_copy_with_an_earlier_releases_exercises_names_the_lesson(monkeypatch):
+    path = Path(f"{RING}.ipynb")
+    earlier = json.loads(contents("added"))
+    earlier["cells"].append(nbformat.v4.new_code_cell(SOURCE))
+    path.write_text(json.dumps(earlier), encoding="utf-8")
+    edition = asked.lesson(path)
+    monkeypatch.setattr(asked, "released", lambda: (edition,))
+    assert copies.find_lesson(path.name) == RING
+
+
+def test_a_notebook_without_exercises_is_not_taken_for_a_lesson_without_any():
+    write("start.ipynb")
+    with pytest.raises(ValueError, match=r"start\.ipynb"):
+        copies.find_lesson("start.ipynb")
+
+
+def test_an_unreadable_copy_can_be_renewed_by_its_file_name(mine):
+    path = copies.new_copy("tour")
+    fresh = path.read_bytes()
+    path.write_text("{")
+    assert main(["new-copy", str(path)]) == 0
+    rl.reset(str(path))
+    assert path.read_bytes() == (mine / "tour-2.ipynb").read_bytes() == fresh

@@ -10,7 +10,6 @@ import json
 from pathlib import Path
 
 from ...verdicts.atomic_write import atomic_write
-from ..lab import copies
 from . import statements, submission
 
 RECORD = Path(__file__).with_name("shipped.json")
@@ -44,8 +43,9 @@ def is_example(statement: statements.Statement) -> bool:
 
 
 def present() -> dict[str, str]:
-    """Return the same for the notebooks that this installation has now."""
-    return {digest(submission.read(path)[0]): path.stem for path in copies._notebooks(copies.masters_folder())}
+    """Return the same for the notebooks that this clone has now."""
+    paths = sorted(RECORD.resolve().parents[3].glob("notebooks/[!.]*.ipynb"))
+    return {digest(submission.read(path)[0]): path.stem for path in paths}
 
 
 if __name__ == "__main__":

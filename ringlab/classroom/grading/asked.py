@@ -2,6 +2,7 @@
 
 import ast
 import functools
+import json
 import re
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field
@@ -13,6 +14,7 @@ from ..lab._tour import exercise_id
 from . import _shipped, statements, submission
 from .statements import Aliases, Statement
 
+RELEASED = Path(__file__).with_name("released.json")
 ALLREDUCE_CHECK = "ringlab.check"
 EXERCISES = "ringlab.exercises."
 ADAPTERS = "ringlab.interop.from_"
@@ -84,6 +86,12 @@ class Lesson:
     shipped_as: str = ""  # the name of the shipped lesson with exactly this code; empty for a teacher's own
     order: tuple[str, ...] = field(default=(), compare=False, repr=False)  # of `fingerprints`; unknown for a release
 
+    def _has_exercises_of(self, other: "Lesson") -> bool:
+        """Whether it has all of the other's tests, and no further one. A solved exercise may show only by its tests."""
+        found = {(one.name, one.optional, step.fingerprint) for one in self.exercises for step in one.steps}
+        wanted = {(one.name, one.optional, step.fingerprint) for one in other.exercises for step in one.steps}
+        return found <= wanted and all(fingerprint in self.fingerprints for _, _, fingerprint in wanted)
+
 
 def masters(place: str | Path) -> list[Path]:
     """Return the notebooks in a folder, or the notebook `place` itself."""
@@ -111,6 +119,24 @@ def lesson(path: Path) -> Lesson:
     shipped_as = _shipped.recorded().get(_shipped.digest(notebook), "")
     order = tuple(statement.fingerprint for statement in notebook.parsed[0])
     return Lesson(path.stem, notebook.fingerprints, found, notebook.lesson_id, "", errors, unused, shipped_as, order)
+
+
+@functools.cache
+def released() -> tuple[Lesson, ...]:
+    """Return the lessons of all releases, newest first."""
+    return tuple(
+        Lesson(
+            entry["name"],
+            frozenset(entry["fingerprints"].split()),
+            tuple(
+                Exercise(name, entry["name"], tuple(answers), program, optional)
+                for name, answers, program, optional in entry["exercises"]
+            ),
+            entry["id"],
+            entry["release"],
+        )
+        for entry in json.loads(RELEASED.read_text(encoding="utf-8"))
+    )
 
 
 def checker(node: ast.AST, known: Aliases) -> str:

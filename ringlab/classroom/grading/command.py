@@ -12,7 +12,7 @@ from pathlib import Path
 from ...verdicts import BadInput, given, machine
 from ...verdicts.wording import listed, plural
 from ..lab import copies
-from . import asked, batch, checks, editions, files, gradebook, identity, lockdown, spreadsheet, tables
+from . import asked, batch, checks, files, gradebook, identity, lockdown, spreadsheet, tables
 from .assignment import SEVERAL, Assignment, choose_exercises, choose_lessons, labels
 from .decisions import Decision, Decisions, lasting_names
 from .gradebook import Grade, Lateness
@@ -105,7 +105,7 @@ class _Job:
         seed = seed if options.seed is None else given.whole("--seed", options.seed, 0)
         self.seed = secrets.randbelow(10**6) if seed is None else seed  # short, or spreadsheets write 4.2E+08
         self.decisions = Decisions(options.decisions)
-        file_names = {one.name for one in (*self.known, *editions.released())}  # a dropped lesson is not a student
+        file_names = {one.name for one in (*self.known, *asked.released())}  # a dropped lesson is not a student
         owners = identity.identify(found, sorted(file_names), self.roster, bool(options.canvas))
         self.owners = self.decisions.reassign(owners, self.roster)
         self.handed_in: dict[Student, dict[files.File, Lateness]] = {}
@@ -115,7 +115,7 @@ class _Job:
                 late = gradebook.lateness(student, owner, self.roster, due)
                 self.handed_in.setdefault(student, {})[file] = late or Lateness()
                 self.undated.update([student] if late is None else [])
-        every = [one for lesson in (*self.known, *editions.released()) for one in lesson.exercises]
+        every = [one for lesson in (*self.known, *asked.released()) for one in lesson.exercises]
         counted = [one for one in reversed(every) if self.assignment.counts(one)]
         names = {one.name: one.name for one in every} | {one.answers[0]: one.name for one in counted}
         names |= {one.name: one.name for one in counted}  # my_ring is an exercise of 03, and the function of one in 17

@@ -9,36 +9,16 @@ import dataclasses
 import functools
 import json
 from collections.abc import Collection, Sequence
-from pathlib import Path
 
 from ...verdicts import BadInput
 from ...verdicts.atomic_write import atomic_write
 from ..lab import copies
 from . import _evidence, _recognition, asked
 from ._evidence import Evidence
-from .asked import Exercise, Lesson
+from .asked import RELEASED, Exercise, Lesson, released
 from .submission import Notebook
 
-RELEASED = Path(__file__).with_name("released.json")
 MIN_MATCHES = _evidence.MIN_MATCHES
-
-
-@functools.cache
-def released() -> tuple[Lesson, ...]:
-    """Return the lessons of all releases, newest first."""
-    return tuple(
-        Lesson(
-            entry["name"],
-            frozenset(entry["fingerprints"].split()),
-            tuple(
-                Exercise(name, entry["name"], tuple(answers), program, optional)
-                for name, answers, program, optional in entry["exercises"]
-            ),
-            entry["id"],
-            entry["release"],
-        )
-        for entry in json.loads(RELEASED.read_text(encoding="utf-8"))
-    )
 
 
 def recognize(notebook: Notebook, current: Sequence[Lesson], likely: Collection[str] = ()) -> Lesson | None:

@@ -15,6 +15,7 @@ from pathlib import Path
 from ...verdicts.atomic_write import atomic_write
 from ...verdicts.wording import listed
 from .._encoded_answers import encode_answers
+from ..grading import asked
 from ..jsonfiles import change_json, read_json
 from ._kernel import LAST_RUN
 from ._links import without_dead_links
@@ -280,28 +281,35 @@ def _content(master):
     return json.dumps(bare, indent=1, ensure_ascii=False) + "\n"
 
 
-def _is_own_notebook(word: str) -> bool:
-    """Whether a word names a notebook's file, present or not, other than a lesson or the learner's copy of one."""
-    path = Path(word)
-    if path.name != word and not path.suffix:  # notebooks/tour
-        path = Path(f"{word}.ipynb")
-    if path.suffix != ".ipynb":
+def _is_own_notebook(word: str, master: Path, renewing: bool = False) -> bool:
+    """The rule for all commands: a file is the lesson if it has the exercises and tests of the closest release of it.
+
+    `new-copy` and `rl.reset` are `renewing`: they replace a learner's damaged copy, but keep a teacher's other edits.
+    """
+    path = Path(word).parent / f"{Path(word).name.removesuffix('.ipynb')}.ipynb"
+    if word.rstrip("/") == path.stem:  # a name or a number
         return False
-    master = masters_folder() / path.name
-    if not master.exists():
-        return path.exists() or not path.stem.isdigit()  # without such a file, 03.ipynb is lesson 03
-    if path.parent.resolve() == copies_folder().resolve():
-        return False
-    if path.is_file():
-        return _mark(path) != _mark(master)
-    return word != path.name
+    if not path.is_file():  # it may be a mistyped path to the teacher's own
+        is_named = path.name == master.name or re.fullmatch(r"\d+[a-z]?", path.stem) or not word.endswith(".ipynb")
+        return not is_named or path.parent.name not in ("", "notebooks", FOLDER, AT_HOME, copies_folder().name)
+    may_be_damaged = renewing and path.parent.resolve() == copies_folder().resolve()
+    try:
+        theirs = asked.lesson(path)
+    except ValueError:
+        return not may_be_damaged
+    editions = [asked.lesson(master), *(one for one in asked.released() if one.name == master.stem)]
+    ours = max(editions, key=lambda one: len(one.fingerprints & theirs.fingerprints))
+    if may_be_damaged:
+        return bool({one.name for one in theirs.exercises} - {one.name for one in ours.exercises})
+    is_unsolved = [one.stub for one in theirs.exercises] == [one.stub for one in ours.exercises]
+    if renewing and is_unsolved and (theirs.fingerprints != ours.fingerprints or _prose(path) != _prose(master)):
+        return True
+    return not theirs._has_exercises_of(ours) or not (ours.exercises or path.name == master.name)
 
 
 def find_lesson(lesson, masters=None):
     """The name of the one master called so: "03", "the_ring" or a file name. ValueError when none or several are."""
     masters = Path(masters) if masters else masters_folder()
-    if _is_own_notebook(lesson) and masters == masters_folder():
-        raise ValueError(f"the file {lesson} is not one of the course's lessons")
     names = sorted(path.stem for path in _notebooks(masters))
     word = lesson if lesson in names else Path(lesson).name.removesuffix(".ipynb")  # a name may have a dot in it
     found = [name for name in names if name == word]
@@ -314,6 +322,8 @@ def find_lesson(lesson, masters=None):
     if len(found) != 1:
         said = "more than one lesson is" if found else "no lesson is"
         raise ValueError(f"{said} called {lesson!r}: there are {', '.join(found or names)}")
+    if masters == masters_folder() and _is_own_notebook(lesson, masters / f"{found[0]}.ipynb"):
+        raise ValueError(f"the file {lesson} is missing, or does not have the exercises and tests of {found[0]}")
     return found[0]
 
 
@@ -340,14 +350,14 @@ def add_arguments(parser):
 
 def _master_of(word: str) -> Path:
     """The teacher's own notebook at that path, or else the lesson that the word names."""
-    path = Path(word)
-    if not _is_own_notebook(word):
-        master = Path(masters_folder(), f"{find_lesson(word)}.ipynb")
-        if path.suffix and path.is_file() and _mark(path) != _mark(master):
+    path = Path(word if Path(word).name == word else f"{word.removesuffix('.ipynb')}.ipynb")
+    if path.suffix != ".ipynb" or not path.is_file():
+        return Path(masters_folder(), f"{find_lesson(word)}.ipynb")
+    master = Path(masters_folder(), path.name)
+    if master.exists() and not _is_own_notebook(word, master, renewing=True):
+        if _mark(path) != _mark(master):
             print(f"Note: this copies the original lesson. To copy your {word}, rename it first.", file=sys.stderr)
         return master
-    if not path.is_file():
-        raise ValueError(f"there is no file {word}")
     try:
         _content(path)
     except (ValueError, LookupError, TypeError, AttributeError, RecursionError):

@@ -176,10 +176,9 @@ def refresh(path):
 
 def _names(word: str, path: Path) -> bool:
     """Whether `word` is this lesson's number, or part of its name. "03" names neither 03b nor a title with 03 in it."""
-    if word.endswith(".ipynb"):
-        return Path(word).name == path.name and not copies._is_own_notebook(word)
-    word = Path(word).name
-    return copies._has_number(path.stem, word) if word.isdigit() else word in path.stem
+    name = Path(word).name.removesuffix(".ipynb")
+    matches = copies._has_number(path.stem, name) if name.isdigit() else name in path.stem
+    return matches and not copies._is_own_notebook(word, path)
 
 
 def main(argv=None):
@@ -198,13 +197,10 @@ def main(argv=None):
             print(f"{path.name:<45} saved")
     if words == ["claims"]:
         return 0
-    everything = copies._notebooks(folder)
-    chosen = [path for path in everything if not words or any(_names(word, path) for word in words)]
-    if not chosen:
-        print(
-            f"ringlab: no master is called {' or '.join(words)}" if words else "ringlab: no masters",
-            file=sys.stderr,
-        )
+    chosen = [path for path in copies._notebooks(folder) if not words or any(_names(word, path) for word in words)]
+    unknown = [word for word in words if word != "claims" and not any(_names(word, path) for path in chosen)]
+    if unknown:
+        print(f"ringlab: no master is called {' or '.join(unknown)}", file=sys.stderr)
         return 2
     failed = 0
     for path in chosen:
