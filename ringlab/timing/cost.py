@@ -22,7 +22,7 @@ from ..runs._network_notes import LONGEST, warn_of_ignored
 from ..runs.arguments import algorithm_name
 from ..verdicts import BadInput, given
 from ..verdicts._renamed import renamed
-from ..verdicts._spellings import COST_NAMES, no_attribute
+from ..verdicts._spellings import COST_NAMES, EXAMPLES, no_attribute
 from ..verdicts.door import door, unknown_argument
 from ..verdicts.given import whole
 from ..wires.network import Network, need
@@ -236,6 +236,8 @@ def crossover(nbytes, alpha=None, beta=None, *, network=None):
     >>> crossover(100_000_000, Fraction(1, 10**6), Fraction(1, 50 * 10**9))     # 100 MB at 400 Gbit/s and 1 us
     Fraction(2000, 1)
     """
+    if isinstance(nbytes, str) or callable(nbytes):
+        raise BadInput(f"crossover takes a number of bytes, not {given.shown(nbytes)}", EXAMPLES["crossover"])
     alpha, beta, gamma = _link(network, alpha, beta)
     return _size(nbytes) * (beta + gamma / 2) / _positive("alpha", alpha)
 

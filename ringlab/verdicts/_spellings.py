@@ -11,6 +11,20 @@ Class = TypeVar("Class", bound=type)
 
 PARTIAL = "give an algorithm its options with functools.partial, as in partial(rl.hierarchical_allreduce, group=4)"
 
+# Calls that work, by function. An error about a call's arguments ends with them, since several may be wrong at once.
+EXAMPLES = {
+    "curves": 'time against ranks: rl.curves(network, algorithms=["ring", "tree"], nbytes=100e6)\n'
+    'time against size: rl.curves(network, algorithms=["ring", "tree"], against="bytes", ranks=16)\n'
+    'several networks: rl.curves({"ours": network, "faster": "400G"}, nbytes=100e6)',
+    "seconds": 'a time: rl.cost.seconds("ring", ranks=16, nbytes=100e6, network=network)',
+    "crossover": "the ranks at which the ring's two terms are equal: rl.cost.crossover(100e6, network=network)\n"
+    'the size above which the ring beats the tree: rl.cost.switch_point("tree", "ring", ranks=16, network=network)',
+    "drift_curves": 'error against ranks: rl.drift_curves(gradients, ranks=[2, 4, 8], dtypes=["fp16", "fp32"])',
+    "Network": 'a network: rl.Network(latency=5e-6, bandwidth="100 Gb/s")',
+}
+EXAMPLES["switch_point"] = EXAMPLES["crossover"]
+EXAMPLES["predict"] = f"rl.predict asks students a question; the cost model gives {EXAMPLES['seconds']}"
+
 # For each group of keywords, ours in order of preference. The first that the function has is suggested.
 _KEYWORDS = {
     "p np ranks world_size nprocs nproc nproc_per_node num_procs procs processes num_processes n_processes nranks "
@@ -30,6 +44,7 @@ _KEYWORDS = {
     "collective": "what algorithm",
     "latency": "alpha",
     "dtype dtypes datatype precision format formats": "dtype dtypes",
+    "bw": "bandwidth",
     "fault faults compress compression compressor hook comm_hook": "wraps",
     "step": "round frame",
     "hostfile": "hosts",
@@ -52,14 +67,18 @@ _KEYWORD_ADVICE = {
     "numel count": {"nbytes": "nbytes= is the number of elements times their size in bytes"},
     "nbytes bytes": {"size": "size= is the number of elements per rank, of 8 bytes each"},
     "bandwidth bw": {"beta": "use beta=1 / bandwidth, with the bandwidth in bytes per second"},
-    "alpha beta latency bandwidth bw": {"network": "use network=rl.Network(alpha=latency, beta=1 / bandwidth)"},
+    "alpha beta latency bandwidth bw": {"network": 'use network=rl.Network(latency=5e-6, bandwidth="100 Gb/s")'},
     "inputs data tensor tensors": {
         "program": "pass data as args=(data,), and take data[comm.rank] in the program",
         "same_bits": "rl.check makes its own inputs; rl.run(f, inputs) takes yours",
     },
     "tensor buf recvbuf": {"src": "the message is returned, as in x = recv(src)"},
     "sendtag recvtag": {"src": "tag= applies to both messages"},
-    "ranks p world_size data": {"drift": "measure first: rl.drift_curves(rl.numerics.measure_drift(ranks=[2, 4, 8]))"},
+    "data inputs gradients grads": {"drift": "pass the gradients first, without a name"},
+    "phase": {
+        "beside": "to play one phase, run it alone: rl.show(rl.run(rl.reduce_scatter, inputs))\n"
+        "to open the player at a round: rl.show(run, round=2)"
+    },
     "kwargs": {"program": "pass the arguments by position, as args=(...)"},
     "axis dim": {"inputs": "the sum is over the ranks, which are the first axis of inputs="},
     "trace verbose": {"wraps": "every run is traced: print(run.trace.table(values=True))"},
@@ -115,7 +134,7 @@ PACKAGE_NAMES = {
     "simulate": 'rl.run("ring", wire="virtual", network="400G")',
     "animate visualize": "rl.show(run)",
     "drift plot_drift": "rl.show_drift() or rl.drift_curves()",
-    "cost_curves cost_curve plot_cost": "rl.curves()",
+    "cost_curves cost_curve plot_cost show_cost": "rl.curves()",
 } | {names: f"rl.launch(program), and in it {ours}" for names, ours in COMM_NAMES.items() if names != "allreduce"}
 COST_NAMES = {
     "time predict estimate allreduce allreduce_time ring ring_time ring_allreduce tree star": (
@@ -132,6 +151,7 @@ RUN_NAMES = {
     "time elapsed duration": "run.seconds",
     "bytes nbytes bytes_sent": "run.sent",
     "world_size": "run.ranks",
+    "input inputs": "the arrays that you passed to rl.run, as in rl.show_drift(inputs)",
     "dtype": "run.accumulate for the sums, or run.wire_dtype for the messages",
     "ok correct": "run.verdict, which is None if the outputs are correct",
     "errors drift typical_error relative_error": "run.error for the rounding error, or run.verdict for a wrong result",
@@ -139,6 +159,7 @@ RUN_NAMES = {
     "show plot animate": "rl.show(run)",
     "save": 'run.trace.save("run.json"), or rl.show(run).save("run.html") for the animation',
 }
+NETWORK_NAMES = {"latency": "network.alpha", "bandwidth": "1 / network.beta, which is in bytes per second"}
 TRACE_NAMES = {
     "steps step messages": "trace.table(values=True), trace.events or trace.buffers(round)",
     "to_dataframe to_pandas to_frame to_csv": "pandas.DataFrame(trace.events)",

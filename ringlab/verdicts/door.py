@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import TypeVar
 
 from . import BadInput, NoResource
-from ._spellings import PARTIAL, keyword_advice
+from ._spellings import EXAMPLES, PARTIAL, keyword_advice
 
 Function = TypeVar("Function", bound=Callable)
 
@@ -21,7 +21,11 @@ def unknown_argument(function: str, name: str, names: Sequence[str]) -> BadInput
         advice = f"do you mean {meant[0]}=?\n{advice}"
     elif "algorithm" in names and "wraps" in names:  # it calls the algorithm with four arguments only
         advice = f"{PARTIAL}\n{advice}"
-    return BadInput(f"{function} has no argument {name!r}", advice)
+    return BadInput(f"{function} has no argument {name!r}", advice, *_examples(function))
+
+
+def _examples(function: str) -> list[str]:
+    return [EXAMPLES[function]] if function in EXAMPLES else []
 
 
 def _one_typo_apart(typed: str, known: str) -> bool:
@@ -54,7 +58,7 @@ def door(function: Function) -> Function:
             for name in options:  # `**options` took what was meant for a required argument
                 if name not in names and keyword_advice(name, names):
                     raise unknown_argument(title, name, names) from None
-            raise BadInput(str(error), f"its arguments are {', '.join(names)}") from None
+            raise BadInput(str(error), f"its arguments are {', '.join(names)}", *_examples(title)) from None
         except MemoryError as error:
             ways = "use smaller arrays, or let go of some: del x"
             raise NoResource(f"this process has no memory left ({str(error) or 'MemoryError'})", ways) from None

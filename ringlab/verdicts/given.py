@@ -132,6 +132,12 @@ def several(name, values, what="values", least=1):
     return found
 
 
+def one_or_more(name: str, values: Any) -> list[Any]:
+    """Like `several`, but a name or another single value counts as a list of one."""
+    is_single = isinstance(values, (str, type)) or not hasattr(values, "__iter__")
+    return [values] if is_single else several(name, values)
+
+
 def room(nbytes, what, advice="use smaller ones"):
     """NoResource when this machine has no memory for so many bytes, before anybody asks the system for them."""
     free = machine.free_memory() if nbytes > SMALL else None

@@ -7,11 +7,12 @@ edges, some ranks or some time. Nothing here is measured, unless `source` says s
 
 import contextlib
 import warnings
-from dataclasses import dataclass, fields, replace
-from typing import Any
+from dataclasses import KW_ONLY, InitVar, dataclass, fields, replace
+from typing import TYPE_CHECKING, Any
 
 from ..verdicts import BadInput, given
 from ..verdicts._abbreviation import abbreviated
+from ..verdicts._spellings import NETWORK_NAMES, keyword_advice, suggests
 from ..verdicts.door import door
 from ..verdicts.units import RATES, in_unit
 from .network_fields import (
@@ -27,6 +28,7 @@ from .network_fields import (
     items,
     known,
     pairs,
+    with_latency_and_bandwidth,
 )
 from .presets import LINKS, NOMINAL, bytes_per_second
 
@@ -40,6 +42,7 @@ class _Default(int):
 _DEFAULT_ALPHA = _Default(1)
 
 
+@suggests(NETWORK_NAMES)
 @dataclass(frozen=True, eq=True, repr=False)
 class Network:
     """A network model: a message of n bytes occupies its sender's and receiver's interfaces for `alpha + beta * n`.
@@ -76,6 +79,10 @@ class Network:
         Each message takes up to this fraction longer, reproducibly for a given seed.
     name, source
         A label for summaries and figures, and where the numbers come from.
+    latency
+        In place of `alpha`: seconds per message.
+    bandwidth
+        In place of `beta`: bytes per second, or text such as "100 Gb/s" (bits) or "12.5 GB/s" (bytes).
 
     Examples
     --------
@@ -99,6 +106,10 @@ class Network:
     seed: int = 0
     name: str = ""
     source: str = ""
+    if TYPE_CHECKING:  # for editors; `with_latency_and_bandwidth` adds these arguments
+        _: KW_ONLY
+        latency: InitVar[Any] = None
+        bandwidth: InitVar[Any] = None
 
     def __post_init__(self):
         set_field = object.__setattr__  # frozen: the fields are brought into one form here, and never change again
@@ -108,7 +119,7 @@ class Network:
             set_field(self, "alpha", 1)
             if 0 < self.beta < 1e-4:  # a real bandwidth, so the clock is not meant to count rounds
                 text = "Without alpha=, this Network has a latency of 1 second per message. For 1 µs, add alpha=1e-6."
-                warnings.warn(text, stacklevel=4)
+                warnings.warn(text, stacklevel=5)
         if self.eager is not None:
             set_field(self, "eager", check_whole("eager", self.eager, "a number of bytes, or None when no send waits"))
         set_field(self, "seed", check_whole("seed", self.seed, "any whole number from 0 up"))
@@ -169,7 +180,9 @@ class Network:
         """Return a copy with the given fields changed, as in `network.but(alpha=5e-6)`."""
         unknown = [field for field in changes if field not in {f.name for f in fields(self)}]
         if unknown:
-            raise BadInput(f"network.{unknown[0]} is not a field", f"fields: {', '.join(f.name for f in fields(self))}")
+            names = [field.name for field in fields(self)]
+            advice = f"{keyword_advice(unknown[0], names)}\nfields: {', '.join(names)}"
+            raise BadInput(f"network.{unknown[0]} is not a field", advice.strip())
         return replace(self, **changes)
 
     def slow_link(self, src, dst, times):
@@ -270,7 +283,7 @@ class Network:
         return (rank, peer) if self.ports == "per-neighbour" or rank in self.multiport else rank
 
 
-Network.__init__ = door(Network.__init__)  # type: ignore[method-assign]
+Network.__init__ = door(with_latency_and_bandwidth(Network.__init__))  # type: ignore[method-assign]
 
 
 def draw(seed, *numbers):
@@ -314,7 +327,8 @@ def need(network):
             return Network(1e-6, 1 / rate, name="" if network.strip().endswith(("B/s", "Bps")) else network)
     raise BadInput(
         f"network={given.shown(network)} is not a Network or the name of one",
-        f'use rl.Network(alpha, beta), a speed such as "25 GB/s", or one of the presets: {", ".join(NAMED)}',
+        'use rl.Network(latency=5e-6, bandwidth="100 Gb/s"), a speed such as "25 GB/s", or one of the presets: '
+        + ", ".join(NAMED),
     )
 
 

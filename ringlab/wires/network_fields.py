@@ -1,8 +1,36 @@
 """The fields of a Network, checked and brought into one form; BadInput names the field that cannot be."""
 
+import functools
+import inspect
+from collections.abc import Callable
 from numbers import Real
 
 from ..verdicts import BadInput, given
+from .presets import bytes_per_second
+
+
+def with_latency_and_bandwidth(init: Callable[..., None]) -> Callable[..., None]:
+    """Let `Network` take these for alpha and beta. They are not fields, so copies and comparisons see one form."""
+    signature = inspect.signature(init)
+
+    @functools.wraps(init)
+    def called(*args: object, latency: object = None, bandwidth: object = None, **fields: object) -> None:
+        taken = [*list(signature.parameters)[: len(args)], *fields]
+        for name, value, field in (("latency", latency, "alpha"), ("bandwidth", bandwidth, "beta")):
+            if value is not None and field in taken:
+                raise BadInput(f"{name}= and {field}= describe the same thing", "give only one of them")
+        if latency is not None:
+            fields["alpha"] = given.number("latency", latency, "seconds", advice="for 5 µs, use latency=5e-6")
+        if isinstance(bandwidth, str):
+            bandwidth = bytes_per_second(bandwidth) or bandwidth
+        if bandwidth is not None:
+            advice = 'use a number such as 12.5e9, or text such as "100 Gb/s" (bits) or "12.5 GB/s" (bytes)'
+            fields["beta"] = 1 / given.number("bandwidth", bandwidth, "bytes per second", least=1, advice=advice)
+        init(*args, **fields)
+
+    added = [inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY, default=None) for name in ("latency", "bandwidth")]
+    vars(called)["__signature__"] = signature.replace(parameters=[*signature.parameters.values(), *added])
+    return called
 
 
 def bad(field, value, advice):

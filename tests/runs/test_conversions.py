@@ -71,7 +71,7 @@ def test_only_a_misspelling_or_a_synonym_gets_a_suggestion(guess, meant):
 @pytest.mark.parametrize(
     ("call", "advice"),
     [
-        (lambda: rl.Network(latency=1e-6), "its arguments are alpha, beta"),
+        (lambda: rl.Network(delay=1e-6), "its arguments are alpha, beta"),
         (lambda: rl.cost.seconds("ring", nodes=8, nbytes=1, network="400G"), "are algorithm, ranks, nbytes"),
         (lambda: rl.cost.seconds("ring", 8, 1, latency=1), "seconds has no argument 'latency'"),
         (lambda: rl.cost.seconds("ring", 8, 1, 1e-6), 'network="400G"'),
