@@ -32,15 +32,16 @@ class ThreadEnded(RuntimeWarning):
 
 
 CATEGORIES = {
-    kind.__name__: kind for kind in (NumberWarning, NotFinite, Overflow, WrappedAround, LowPrecision, ThreadEnded)
+    kind.__name__: kind
+    for kind in (NumberWarning, NotFinite, Overflow, WrappedAround, LowPrecision, ThreadEnded, UserWarning)
 }
 
 
-def tell(text, category):
+def tell(text, category, door="rl.launch"):
     """Give a warning to who called: on a rank it is left in the record, and the kernel warns when the call is over."""
     block = own_block()
     if block is None:
-        warn(text, category, "rl.launch")
+        warn(text, category, door)
     else:
         block.add_remark(category.__name__, text)
 

@@ -5,9 +5,14 @@ A figure includes the text of `assumptions`. Any other call gives it as a warnin
 
 from collections.abc import Collection
 
+from ..algorithms import hierarchical_allreduce, leader_allreduce
 from ..ranks.call_sites import warn
-from ..verdicts.wording import listed
+from ..ranks.remarks import tell
+from ..trace.source import name_of
+from ..verdicts.units import RATES, in_unit
+from ..verdicts.wording import listed, plural
 from ..wires.network import ROUNDS, Network, need
+from ..wires.rounds import square
 
 LONGEST = 3600  # seconds per byte, from which a beta can only be a bandwidth
 
@@ -45,10 +50,31 @@ def assumptions(network: Network, ignored: Collection[str]) -> str:
     return f"This assumes {assumed}, and ignores {names} in your network. To simulate that, use {simulator}."
 
 
+def link_words(network: Network) -> tuple[str, str]:
+    """The latency and the bandwidth, such as "5 us" and "12.5 GB/s"."""
+    bandwidth = in_unit(1 / network.beta, RATES) if network.beta else "no limit"
+    return in_unit(network.alpha), bandwidth
+
+
 def warn_of_ignored(network: Network, ignored: Collection[str]) -> None:
     """Warn if the network sets any of these fields."""
     if text := assumptions(network, ignored):
         warn(text, UserWarning, "ringlab")
+
+
+def warn_of_unused_hosts(function: object, ranks: int, network: object) -> None:
+    """Warn, in the caller or on a rank, if the default groups of a two-level algorithm are not the network's hosts."""
+    has_groups = function is hierarchical_allreduce or function is leader_allreduce
+    if not has_groups or not isinstance(network, Network) or not network.groups:
+        return
+    name, host, group = name_of(function), network.groups[0], square(ranks)[0]
+    if host >= ranks or host == group:
+        return
+    advice = f"To use the hosts, pass functools.partial(rl.{name}, group={host}) as the algorithm"
+    if ranks % host:
+        advice += f", on a multiple of {host} ranks"
+    text = f"{name} ignores your network's hosts of {plural(host, 'rank')}, and forms groups of {group}. {advice}."
+    tell(text, UserWarning, "ringlab")
 
 
 def warn_of_bandwidth(network: Network) -> None:

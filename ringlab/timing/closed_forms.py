@@ -9,13 +9,11 @@ virtual wire to the last digit. Where the seconds are an estimate, `least` and `
 them the wire's time lies.
 """
 
-import functools
-import math
 from fractions import Fraction
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from ..wires.rounds import ring_seconds
+from ..wires.rounds import ring_seconds, square
 
 NOTHING = MappingProxyType({})
 
@@ -219,17 +217,6 @@ def two_way_ring(q):
     seconds = rounds * q.message(q.share / 2) + (q.p - 1) * q.add(q.share)
     # through one port, some additions hide behind messages
     return Cost(seconds, q.optimum, (1 if own else 2) * q.optimum, least=1 if own or not q.gamma else Fraction(1, 2))
-
-
-@functools.lru_cache(1024)
-def square(p):
-    """(longer, shorter) side of the grid of p ranks that is as square as p allows.
-
-    >>> square(64), square(12), square(7)
-    ((8, 8), (4, 3), (7, 1))
-    """
-    shorter = next(side for side in range(math.isqrt(p), 0, -1) if p % side == 0)
-    return p // shorter, shorter
 
 
 def torus(q):

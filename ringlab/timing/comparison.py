@@ -11,20 +11,22 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from ..runs._network_notes import all_but, assumptions, warn_of_bandwidth, warn_of_ignored
+from ..runs._network_notes import all_but, assumptions, warn_of_bandwidth, warn_of_ignored, warn_of_unused_hosts
 from ..runs.arguments import algorithm_name, builtin_name, check_count, check_options, resolve
+from ..runs.result import Run
 from ..runs.run import _unrecorded
 from ..runs.sandbox import run_virtual
 from ..trace import source
 from ..verdicts import BadInput, given
 from ..verdicts._renamed import renamed
-from ..verdicts._spellings import TABLE_NAMES, suggests
+from ..verdicts._spellings import EXAMPLES, TABLE_NAMES, suggests
 from ..verdicts.door import door
 from ..verdicts.units import in_bytes, in_unit
 from ..verdicts.wording import plural
 from ..views.figures.figures import bars, winners_map
 from ..wires.network import Network, need
 from . import cost
+from ._elementwise import is_array
 from ._exact_float import ordinary_numbers
 from .closed_forms import WITH_SWITCH
 
@@ -123,6 +125,12 @@ def compare(algorithms=None, nbytes: float | Fraction = 10**6, network=None, ran
         Also time real processes on this transport, taking the fastest of 3 runs. These times are measured on this
         machine and do not depend on `network`.
     """
+    first = algorithms[0] if isinstance(algorithms, (list, tuple)) and algorithms else algorithms
+    if isinstance(first, Run):
+        advice = "to play two runs side by side: rl.show(run, beside=other)"
+        raise BadInput("rl.compare takes algorithms, not runs", advice, 'for their costs: rl.compare(["ring", "tree"])')
+    if is_array(ranks) or is_array(nbytes):
+        raise BadInput("rl.compare takes one value of ranks= and one of nbytes=", EXAMPLES["curves"])
     network = Network(1e-6, 1 / 50e9) if network is None else network
     network, ranks = need(network), given.whole("ranks", ranks, 1, given.VIRTUAL_RANKS)
     if wire is not None:
@@ -143,6 +151,7 @@ def compare(algorithms=None, nbytes: float | Fraction = 10**6, network=None, ran
 def _row(name, nbytes, network, ranks, wire):
     function = resolve(name)
     label = name if isinstance(name, str) else source.name_of(function)
+    warn_of_unused_hosts(function, ranks, network)
     ranks, network = with_switch(name, ranks, network)
     size = Fraction(nbytes) if isinstance(nbytes, (int, Fraction)) else nbytes
     scale = size / (8 * ELEMENTS * ranks)  # bytes that one byte of the small buffer stands for

@@ -1,5 +1,6 @@
 """The time of an all-reduce from its rounds: the ring's formula, and estimates for networks whose links differ."""
 
+import functools
 import math
 from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple
@@ -10,6 +11,17 @@ from .network import Network
 def ring_seconds(ranks: int, nbytes: Any, alpha: Any, beta: Any, gamma: Any = 0) -> Any:
     """Return 2(P - 1)(alpha + beta S/P) + (P - 1) gamma S/P, exactly if the arguments are Fractions."""
     return 2 * (ranks - 1) * alpha + (ranks - 1) * nbytes * (2 * beta + gamma) / ranks
+
+
+@functools.lru_cache(1024)
+def square(p: int) -> tuple[int, int]:
+    """(longer, shorter) side of the grid of p ranks that is as square as p allows.
+
+    >>> square(64), square(12), square(7)
+    ((8, 8), (4, 3), (7, 1))
+    """
+    shorter = next(side for side in range(math.isqrt(p), 0, -1) if p % side == 0)
+    return p // shorter, shorter
 
 
 class Rounds(NamedTuple):
