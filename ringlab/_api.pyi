@@ -26,6 +26,7 @@ from .wires.network import Network
 
 _Algorithm: TypeAlias = str | Callable[..., Any]
 _Hosts: TypeAlias = str | PathLike[str] | Sequence[str]
+_Link: TypeAlias = Network | str
 _Traced: TypeAlias = result.Run | traces.Trace | Verdict | Returned | RinglabError
 
 class Trace(traces.Trace):
@@ -119,7 +120,7 @@ def launch(
 ) -> Returned: ...
 @overload
 def curves(
-    network: Network | str | None = None,
+    network: _Link | Sequence[_Link] | Mapping[Any, _Link] | None = None,
     against: str = "ranks",
     ranks: ArrayLike | None = None,
     nbytes: ArrayLike | None = None,
@@ -128,10 +129,12 @@ def curves(
     live: Literal[False] = False,
     *,
     view: str | None = None,
+    algorithms: _Algorithm | Iterable[_Algorithm] | None = None,
+    title: str | None = None,
 ) -> Figure: ...
 @overload
 def curves(
-    network: Network | str | None = None,
+    network: _Link | Sequence[_Link] | Mapping[Any, _Link] | None = None,
     against: str = "ranks",
     ranks: ArrayLike | None = None,
     nbytes: ArrayLike | None = None,
@@ -140,6 +143,8 @@ def curves(
     live: bool = False,
     *,
     view: str | None = None,
+    algorithms: None = None,
+    title: str | None = None,
 ) -> PlotlyBox: ...
 def compare(
     algorithms: _Algorithm | Iterable[_Algorithm] | None = None,

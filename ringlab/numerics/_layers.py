@@ -13,6 +13,7 @@ import numpy as np
 
 from ..ranks.progress import Progress
 from ..ranks.reduction import numbers
+from ..runs.result import Run
 from ..verdicts import BadInput, given
 from ..wires.tensors import is_tensor
 from ._gradients import Layer
@@ -22,11 +23,15 @@ EXPECTED = (
 )
 IF_RANKS = "if the first axis of x does count ranks, pass list(x) in its place"
 PLAUSIBLE_RANKS, MAX_ROWS = 64, 16_384  # of a single array: more rows are doubtful, and then no ranks at all
+MAX_INPUTS = 2**29  # elements over all ranks, of data that are run whole
 PARAMETER_NAME = re.compile(r"(^|[._/])(weight|bias|kernel|embedding)($|[._/:])")
 
 
-def read_layers(data: Any, most_ranks: int) -> dict[Any, Layer]:
+def read_layers(data: Any, most_ranks: int, most_inputs: float = np.inf) -> dict[Any, Layer]:
     """Return the layers by name, for up to `most_ranks` ranks. Plain arrays make one layer, under the key None."""
+    if isinstance(data, Run):
+        advice = 'pass the arrays that you gave to rl.run, as in rl.show_drift(inputs, dtype="fp16")'
+        raise BadInput("a run does not keep its inputs, so its drift cannot be drawn", advice, "its error is run.error")
     if isinstance(data, Mapping):
         if not data:
             raise BadInput("data has 0 data sets", EXPECTED)
@@ -39,7 +44,8 @@ def read_layers(data: Any, most_ranks: int) -> dict[Any, Layer]:
     layers = {}
     with Progress("Reading the gradients", len(named), "layers") as progress:
         for done, (name, rows) in enumerate(named.items(), 1):
-            if layer := _layer(name, rows):
+            if layer := _layer(name, rows, most_inputs):
+                most_inputs -= layer.size * layer.ranks
                 source = data[name] if isinstance(data, Mapping) else data
                 uncounted = np.inf if len(rows) == most_ranks else len(rows)
                 layer.given = len(source) if isinstance(source, Sized) else uncounted
@@ -131,7 +137,7 @@ def _holds_layers(parts: list[Any]) -> bool:
     return len({part.shape for part in parts}) > 1
 
 
-def _layer(name: Any, rows: list[Any]) -> Layer | None:
+def _layer(name: Any, rows: list[Any], most_inputs: float) -> Layer | None:
     """The layer, or None if no rank has a gradient. As in DDP, a rank that did not use the layer contributes zeros."""
     label = "data" if name is None else given.shown(name)
     arrays = {}
@@ -152,5 +158,7 @@ def _layer(name: Any, rows: list[Any]) -> Layer | None:
             raise BadInput(text, EXPECTED)
     if not arrays[first].size:
         return None
+    if arrays[first].size * len(rows) > most_inputs:
+        raise BadInput(f"the data have more than {MAX_INPUTS:,} elements over all ranks", "give fewer layers or ranks")
     zeros = np.broadcast_to(np.float32(0), shape)
     return Layer([arrays.get(rank, zeros) for rank in range(len(rows))], "" if name is None else label)

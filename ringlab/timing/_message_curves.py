@@ -6,6 +6,7 @@ import numpy as np
 
 from ..runs._network_notes import all_but, assumptions, warn_of_bandwidth
 from ..verdicts.units import in_bytes, in_unit
+from ..views._heading import titled
 from ..views.figures.plot import Plot, plot
 from ..wires.network import Network
 from .measured import Point
@@ -14,7 +15,7 @@ NAMES = {"message": "one message", "add": "one addition"}
 TITLE = "Time of one step of an all-reduce\nPoints are measured. Lines are the model: α + βm to send, γm to add."
 
 
-def message_curves(network: Network, points: Sequence[Point]) -> Plot:
+def message_curves(network: Network, points: Sequence[Point], headline: str) -> Plot:
     """Draw the measured times against the size, over those that `network` predicts."""
     terms = {"message": (float(network.alpha), float(network.beta)), "add": (0.0, float(network.gamma))}
     lines, dots = {}, {}
@@ -33,7 +34,7 @@ def message_curves(network: Network, points: Sequence[Point]) -> Plot:
             model = in_unit(fixed + per_byte * point.nbytes)
             rows.append(f"{name:<12} {in_bytes(point.nbytes):>10} {model:>10} {in_unit(point.seconds):>10}")
     warn_of_bandwidth(network)
-    title = TITLE
+    title = titled(headline, TITLE)
     if note := assumptions(network, all_but("gamma")):
         title += f" {note}"
         rows.append(note)

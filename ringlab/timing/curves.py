@@ -5,17 +5,20 @@ the bandwidth term (which includes additions), their total, the crossover, and m
 """
 
 import math
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from html import escape
 from typing import NamedTuple
 
 import numpy as np
 
-from ..runs._network_notes import all_but, assumptions
-from ..runs.arguments import algorithm_name
+from ..runs._network_notes import all_but, assumptions, link_words
+from ..runs.arguments import algorithm_name, builtin_name
 from ..verdicts import BadInput, given
+from ..verdicts._spellings import EXAMPLES
 from ..verdicts.door import door
-from ..verdicts.units import RATES, in_bytes, in_unit
+from ..verdicts.units import in_bytes, in_unit
 from ..verdicts.wording import plural
+from ..views._heading import headline, titled
 from ..views.figures.cost_panel import VIEWS, CostPanel, _PlainChart
 from ..views.figures.figures import INK, THIRD, layout, log
 from ..views.figures.slider import one_at_a_time, slider
@@ -23,6 +26,7 @@ from ..views.palette import PHASES
 from ..wires.network import need
 from . import cost
 from ._message_curves import message_curves
+from ._several_curves import several_curves
 from .closed_forms import WITH_SWITCH
 from .measured import Measured, Point
 from .nccl import Log
@@ -46,7 +50,17 @@ class Rows(NamedTuple):
 
 @door
 def curves(
-    network=None, against="ranks", ranks=None, nbytes=None, points=None, algorithm="ring", live=False, *, view=None
+    network=None,
+    against="ranks",
+    ranks=None,
+    nbytes=None,
+    points=None,
+    algorithm="ring",
+    live=False,
+    *,
+    view=None,
+    algorithms=None,
+    title=None,
 ):
     """Draw the cost model of an all-reduce: its latency term, its bandwidth term and their total.
 
@@ -54,11 +68,15 @@ def curves(
     terms (one rank, an empty buffer, alpha or beta of 0, or an algorithm other than the ring with gamma > 0), only a
     plain chart is drawn.
 
+    Several algorithms or networks give one chart instead, with a line for the total time of each, and at most 12
+    lines. It takes one value of the quantity that is not on the axis: by default, 100 MB or 64 ranks.
+
     Parameters
     ----------
     network
         A `Network` or its name. Its alpha, beta, gamma and ports are used; if it has more, such as a slow link, the
-        figure says that this is ignored. The default is "400G".
+        figure says that this is ignored. The default is "400G". To compare networks, give a list, or a dict from
+        labels to networks.
     against
         "ranks" or "bytes": the x axis of the chart and of the text table.
     ranks
@@ -77,6 +95,10 @@ def curves(
         "rounds" runs rings of up to six sizes, from `ranks`, on one clock. "curves" is the formula above a chart, with
         a point to drag and three sliders. "compare" adds the tree and the star, and a menu of real links; it needs
         gamma = 0. By default, all that apply are offered as tabs, starting with "curves".
+    algorithms
+        The algorithms to compare, in place of `algorithm`.
+    title
+        Replaces the headline.
 
     Returns
     -------
@@ -90,18 +112,30 @@ def curves(
     >>> figure.text.splitlines()[0]
     'ring, 100 MB each, 1 us per message, 50 GB/s: P* = 2,000'
     """
+    first = network[0] if isinstance(network, (list, tuple)) and network else network
+    if builtin_name(first) or isinstance(algorithm, (list, tuple)):
+        raise BadInput("rl.curves takes a network first, and a list of algorithms as algorithms=", EXAMPLES["curves"])
+    given.choice("against", against, ("ranks", "bytes"), f"use ranks or bytes\n{EXAMPLES['curves']}")
+    algorithm = algorithm_name(algorithm, cost.ALLREDUCES)
+    if algorithms is not None or isinstance(network, (Mapping, list, tuple)):
+        if points is not None or view is not None or given.truth("live", live):
+            raise BadInput("points=, view= and live= are for one algorithm on one network", "leave them out")
+        if algorithms is not None and algorithm != "ring":
+            raise BadInput("algorithm= and algorithms= are both given", f"add {algorithm!r} to algorithms= instead")
+        names = given.one_or_more("algorithms", algorithm if algorithms is None else algorithms)
+        counts, sizes = _states("ranks", ranks, ()), _states("nbytes", nbytes, ())
+        return several_curves("400G" if network is None else network, names, against, counts, sizes, title)
     if isinstance(points, Measured):
         network, points = network or points, points.points
     network = need("400G" if network is None else network)
-    given.choice("against", against, ("ranks", "bytes"))
-    algorithm = algorithm_name(algorithm, cost.ALLREDUCES)
+    title = headline(title)
     if view is not None:
         given.choice("view", view, tuple(VIEWS))
     if isinstance(points, (list, tuple)) and points and all(isinstance(point, Point) for point in points):
         if live or view not in (None, "curves") or algorithm != "ring":
             cause = "the points of rl.measure time single messages and additions, not all-reduces"
             raise BadInput(cause, "leave out view=, live= and algorithm=, or leave out points=")
-        return message_curves(network, points)
+        return message_curves(network, points, title)
     points, own_ranks = _points(points, algorithm), ranks is not None
     on_axis = ranks if against == "ranks" else nbytes
     ranks = _states("ranks", ranks, [point[0] for point in points] or RANKS)
@@ -124,9 +158,9 @@ def curves(
         from ..views.widgets.sliders import with_sliders
 
         return with_sliders(
-            network, against, states, lambda *state: figure_of([state], against, points, algorithm, rows)
+            network, against, states, lambda *state: figure_of([state], against, points, algorithm, rows, title)
         )
-    figure = figure_of([(network, state) for state in states], against, points, algorithm, rows)
+    figure = figure_of([(network, state) for state in states], against, points, algorithm, rows, title)
     linear = algorithm == "ring" or not network.gamma  # other algorithms overlap additions with messages
     values = (network.alpha, network.beta, *nbytes, *(value for point in points for value in point[1:3]))
     if not (linear and min(ranks) > 1 and all(1 / EXTREME <= value <= EXTREME for value in values)):
@@ -143,14 +177,14 @@ def curves(
             "use 2 ranks or more, a positive alpha, beta and nbytes, and gamma = 0 for algorithms other than the ring",
         )
     model = panel_model(network, against, ranks, nbytes, points, algorithm)
-    return CostPanel(figure, model, view, ranks if own_ranks else (), _note(network))
+    return CostPanel(figure, model, view, ranks if own_ranks else (), _note(network), title)
 
 
 def _note(network):
     return assumptions(network, all_but("gamma", "ports"))
 
 
-def figure_of(states, against, points, algorithm, rows=None):
+def figure_of(states, against, points, algorithm, rows=None, title=""):
     """The Figure of `states`, pairs of a network and a number: of bytes when `against` is "ranks", else of ranks."""
     groups, tables, names = [], [], []
     for network, state in states:
@@ -163,6 +197,7 @@ def figure_of(states, against, points, algorithm, rows=None):
     look = _layout(against, algorithm, bool(points) and any(t.get("yaxis") == "y2" for t in traces))
     if not any(y for trace in traces for y in trace["y"]):
         look["title"]["text"] = "Nothing to draw: this all-reduce takes no time"
+    look["title"]["text"] = titled(escape(title), look["title"]["text"])
     if note := _note(states[0][0]):
         look["title"]["text"] += f"\n{note}"
         tables.insert(0, note)
@@ -264,8 +299,7 @@ class Panel:
 
     def table(self, rows):
         """Text: the numbers of the curve at some x, and of every measured point."""
-        alpha, beta = in_unit(self.network.alpha), self.network.beta
-        speed = in_unit(1 / beta, RATES) if beta else "no limit"
+        alpha, speed = link_words(self.network)
         what = f"{in_bytes(self.state)} each" if self.against == "ranks" else plural(self.state, "rank")
         head = f"{self.algorithm}, {what}, {alpha} per message, {speed}"
         if self.cross:

@@ -34,6 +34,11 @@ def titled(title: object, default: str) -> str:
     return title if "\n" in title else title + "\n" + default.rpartition("\n")[2]
 
 
+def headline(title: object) -> str:
+    """Return the caller's title on one line, or "" if there is none. An animation keeps its own subtitle."""
+    return " ".join(titled(title, "").split())
+
+
 def title_html(title: str) -> str:
     """Return a title as HTML, to stand above a diagram."""
     head, _, subtitle = micro_sign(title).strip().partition("\n")

@@ -10,7 +10,7 @@ from .figures import INK, Figure, layout, log, painted, title
 from .plot import Spec
 
 
-def curves_chart(chart: Chart, note: str) -> Figure:
+def curves_chart(chart: Chart, finding: str, note: str) -> Figure:
     """One algorithm's two terms and their total, or the totals of the algorithms that are compared."""
     model = chart.model
     if chart.compare:
@@ -39,7 +39,7 @@ def curves_chart(chart: Chart, note: str) -> Figure:
         x, y = zip(*chart.points)
         look = {"mode": "markers", "marker": {"color": INK, "size": 8}}
         data.append({"type": "scatter", "name": "measured", "x": x, "y": y, **look})
-    heading = f"{chart.title}\n{subject}; {_link(model)}. {note}"
+    heading = f"{finding}\n{subject}; {_link(model)}. {note}"
     return Figure(heading, data, layout(heading, xaxis, log("time", "s")))
 
 

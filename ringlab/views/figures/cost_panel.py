@@ -33,9 +33,15 @@ class CostPanel(Animation, Figure):
     _CLASS, _MOUNT = "ringlab-cost", "curves.mountCurves"
 
     def __init__(
-        self, figure: Figure, model: CostModel, view: str | None = None, ranks: Sequence[int] = (), note: str = ""
+        self,
+        figure: Figure,
+        model: CostModel,
+        view: str | None = None,
+        ranks: Sequence[int] = (),
+        note: str = "",
+        title: str = "",
     ) -> None:
-        self._note = note
+        self._note, self._title = note, title
         self.text, self.data, self.layout, self.model = figure.text, figure.data, figure.layout, model
         offered = {"rounds": model.schedules[0].name == "ring", "curves": True, "compare": len(model.schedules) > 1}
         if view == "rounds" and not offered[view]:
@@ -48,6 +54,7 @@ class CostPanel(Animation, Figure):
         self._rings = _rings(ranks, strict=view == "rounds")
         self._chart = None if view == "rounds" else Chart(model, view == "compare")
         self._scene = self._chart.scene(self._chart.opens) if self._chart else rounds_scene(model, self._rings)
+        self._scene = self._scene.with_title(title)
         if view in ("rounds", "compare"):
             self.text = f"{self._scene.description} {note}".strip().replace("µ", "u")
             plain = self._plain_chart()
@@ -55,7 +62,7 @@ class CostPanel(Animation, Figure):
 
     def _plain_chart(self) -> Figure:
         if self._chart:
-            return curves_chart(self._chart, self._note)
+            return curves_chart(self._chart, self._scene.title, self._note)
         return rounds_chart(self.model, self._rings, self._scene.title, self._note)
 
     def to_plotly(self) -> go.Figure:
@@ -69,7 +76,7 @@ class CostPanel(Animation, Figure):
 
     def _figure(self, view: str) -> Data:
         if view == "rounds":
-            return scene_figure(VIEWS[view], lambda: rounds_scene(self.model, self._rings))
+            return scene_figure(VIEWS[view], lambda: rounds_scene(self.model, self._rings), title=self._title)
         chart = Chart(self.model, view == "compare")
         return {
             **asdict(self.model),
@@ -79,6 +86,7 @@ class CostPanel(Animation, Figure):
             "schedules": [asdict(one) for one in chart.schedules],
             "colours": COLOURS,
             "sweep": SWEEP,
+            **({"title": self._title} if self._title else {}),
         }
 
     def script_data(self) -> Data:
@@ -91,7 +99,7 @@ class CostPanel(Animation, Figure):
         return super().still() + table
 
     def _svg_at(self, seconds: float) -> str:
-        scene = self._chart.scene(self._chart.stop_at(seconds)) if self._chart else self._scene
+        scene = self._chart.scene(self._chart.stop_at(seconds)).with_title(self._title) if self._chart else self._scene
         if self._note:
             on_slide = self._note.partition(". ")[0]  # a slide has room for one line
             scene = replace(scene, subtitle=_with_note(scene.subtitle, self._note), key=on_slide)

@@ -14,8 +14,10 @@ from ...trace.trace import run_of
 from ...verdicts import BadInput, given
 from ...verdicts.door import door
 from ...wires.dtypes import SHORT_NAMES, dtype_of, format_of, is_float, short_name
+from .._heading import headline
 from ..palette import FAILED, colour_of
 from ..scenes.units import noun
+from ._error_curves import error_curves
 from ._titles import titled
 from .figures import INK, Figure, layout, log, title
 from .slider import one_at_a_time, slider
@@ -30,31 +32,49 @@ LETTERS, RANK = 88, 7  # of the texts side by side below a tree, and of "rank 10
 
 
 @door
-def drift_curves(drift=None, algorithms=MEASURED, dtypes=MEASURED, limits=False):
-    """Plot backward error against the number of ranks on log-log axes: a colour per dtype, a dash per algorithm.
+def drift_curves(drift=None, algorithms=MEASURED, dtypes=MEASURED, limits=False, *, ranks=None, title=None):
+    """Plot the rounding error of an all-reduce against the number of ranks, on log-log axes.
 
-    An element's backward error is its error over the sum of its inputs' magnitudes. The text version is a table.
+    Given gradients or `ranks`, this plots the typical error, as the lessons do. Each point is the `error` of a
+    simulated `rl.run` on the first P inputs. Otherwise it plots the backward error of a `Drift`: an element's error
+    over the sum of its inputs' magnitudes. The text version is a table.
 
     Parameters
     ----------
     drift
-        The result of `numerics.measure_drift`. The default is a stored simulation of 2 to 1,024 ranks.
+        Your gradients, in any form that `rl.show_drift` takes; their layers are taken together. With only `ranks`,
+        each rank has 512 normal random numbers, as in the tour.
+        For the backward error, the result of `numerics.measure_drift`; without `ranks`, the default is a stored one.
     algorithms, dtypes
-        The curves to draw. By default, all that were measured; of the stored simulation, the ring and the tree in
-        fp16 and fp32.
+        The curves to draw. For the typical error, at most 12, by default the ring in fp16 and fp32. For the backward
+        error, by default all that were measured; of the stored simulation, the ring and the tree in fp16 and fp32.
     limits
-        Also draw the theoretical errors as thin lines, in terms of the unit roundoff u.
+        Also draw the bounds on the backward error as thin lines, in terms of the unit roundoff u.
+    ranks
+        Up to 64 numbers of ranks, from 2 to 1,024. By default, powers of two up to the ranks of your gradients.
+    title
+        Replaces the headline.
     """
     limits = given.truth("limits", limits)
-    drift = saved_drift() if drift is None else drift
+    if drift is None and ranks is None:
+        drift = saved_drift()
     if not isinstance(drift, Drift):
-        raise BadInput(f"drift={given.shown(drift)} is not a Drift", "give what rl.numerics.measure_drift returned")
+        if limits:
+            raise BadInput("limits=True draws bounds on the backward error, not the typical error", "leave it out")
+        return error_curves(drift, ranks, _or_else(algorithms, "ring"), _or_else(dtypes, ("fp16", "fp32")), title)
+    if ranks is not None:
+        raise BadInput("this Drift has its ranks already", "select some with rl.drift_curves(drift.only(ranks=[2, 4]))")
     stored = drift == saved_drift()
-    if isinstance(algorithms, str) and algorithms == MEASURED:
-        algorithms = ("ring", "tree") if stored else None
-    if isinstance(dtypes, str) and dtypes == MEASURED:
-        dtypes = ("float16", "float32") if stored else None
-    drift = drift.only(algorithms, dtypes)
+    algorithms = _or_else(algorithms, ("ring", "tree") if stored else None)
+    dtypes = _or_else(dtypes, ("float16", "float32") if stored else None)
+    return _backward_error(drift.only(algorithms, dtypes), limits, headline(title))
+
+
+def _or_else(value: object, default: object) -> object:
+    return default if isinstance(value, str) and value == MEASURED else value
+
+
+def _backward_error(drift: Drift, limits: bool, own_title: str) -> Figure:
     algorithms, dtypes = (list(dict.fromkeys(row[i] for row in drift.rows)) for i in (0, 1))
     data, names, ranks = [], [dtype_of(dtype).name for dtype in dtypes], sorted({row.p for row in drift.rows})
     for name in names if limits else ():
@@ -81,7 +101,10 @@ def drift_curves(drift=None, algorithms=MEASURED, dtypes=MEASURED, limits=False)
     kind = drift.data.partition("\n")[0]
     if kind == "your":
         origin += f" on {drift.n:,} of their elements"
-    heading = titled(_finding(drift, kind), f"Backward error of a sum of {kind} inputs ({origin})")
+    subject = f"Backward error of a sum of {kind} inputs ({origin})"
+    heading = titled(own_title or _finding(drift, kind), subject)
+    heading += ". " if "\n" in heading else "\n"
+    heading += "The lessons use the typical error, which grows differently."
     look = layout(heading, x, y, height=480 if limits else 420)
     text = f"sums of P terms, for {drift.n:,} elements\n{drift}"
     return Figure(text, data, look)

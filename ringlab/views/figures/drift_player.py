@@ -20,19 +20,21 @@ from ...verdicts import BadInput, given
 from ...verdicts._spellings import CHART_NAMES, suggests
 from ...verdicts.door import door
 from ...wires.dtypes import short_name
+from .._heading import headline
 from ..scenes.animation import Animation, Data, Menu, scene_figure
 from ..scenes.drift_orders import orders_scene
 from ..scenes.drift_spread import PAIRS, spread_scenes
 from ..scenes.drift_sums import FORMATS, Sums, Traced, in_format, traced
 from ..scenes.drift_ticks import ticks_scene
 from ..scenes.scene import Scene
+from .series import distinct_labels
 
 if TYPE_CHECKING:
     import plotly.graph_objects as go
 
 VIEWS = {"rounding": "Why it drifts", "spread": "How far", "order": "Order of additions"}
 RANKS, ALGORITHMS = (4, 8, 16, 32, 64), ("tree", "hierarchical", "star")  # what the menus offer
-MAX_DATA_SETS, MAX_LABEL = 6, 120
+MAX_DATA_SETS = 6
 MAX_DRAWN, MAX_DRAWN_INPUTS = 2048, 32_768  # elements, and inputs over all ranks; drawing takes 1 kB for each input
 LARGE = 16_384  # elements; larger data are taken for real gradients, and open with all their ranks
 DTYPES = (*FORMATS, "fp8", "e5m2")
@@ -40,7 +42,13 @@ DTYPES = (*FORMATS, "fp8", "e5m2")
 
 @door
 def show_drift(
-    data: Any = None, ranks: int | None = None, algorithm: Any = "tree", *, view: str | None = None, dtype: Any = "fp16"
+    data: Any = None,
+    ranks: int | None = None,
+    algorithm: Any = "tree",
+    *,
+    view: str | None = None,
+    dtype: Any = "fp16",
+    title: str | None = None,
 ) -> DriftPlayer:
     """Animate how rounding makes the sum of an all-reduce drift.
 
@@ -66,6 +74,8 @@ def show_drift(
         are offered as tabs, starting with the first or, for an algorithm other than the tree, with the last.
     dtype
         The format of the sums: "fp16", "bf16", "fp8" (E4M3) or "e5m2"; or "fp32", which is shown beside fp16.
+    title
+        Replaces the headline of every view.
 
     Returns
     -------
@@ -86,6 +96,7 @@ def show_drift(
     """
     function, form = resolve(algorithm), given.choice("dtype", short_name(dtype), DTYPES)
     views = list(VIEWS) if view is None else [given.choice("view", view, tuple(VIEWS))]
+    title = headline(title)
     wholes = {}
     if data is not None:
         wholes = _data_sets(read_layers(data, MAX_RANKS), isinstance(data, Mapping), form)
@@ -99,7 +110,7 @@ def show_drift(
     counts = [ranks or min(16, most), *(p for p in RANKS if p <= most)]
     sets = {name: whole.sample(min(MAX_DRAWN, MAX_DRAWN_INPUTS // most)) for name, whole in wholes.items()}
     algorithms = [function, *map(resolve, ALGORITHMS)]
-    return DriftPlayer(sets, counts, algorithms, True, views, ranks or min(32, most), form, wholes)
+    return DriftPlayer(sets, counts, algorithms, True, views, ranks or min(32, most), form, wholes, title)
 
 
 def default_data() -> dict[str, Array]:
@@ -123,22 +134,9 @@ def _data_sets(layers: dict[Any, Layer], separate: bool, form: str) -> dict[str,
         names.remove(largest)
         names.sort(key=lambda name: layers[name].underflows(form, MAX_RANKS), reverse=True)
         names = [largest, *names[: MAX_DATA_SETS - 2]]
-    for label, name in zip(_labels(names, taken=list(sets)), names, strict=True):
+    for label, name in zip(distinct_labels(names, taken=list(sets)), names, strict=True):
         sets[label] = Gradients([layers[name]], label)
     return sets
-
-
-def _labels(names: list[Any], taken: list[str]) -> list[str]:
-    """The names in full, on one line each. They are numbered if that leaves two alike."""
-    labels = []
-    for name in names:
-        label = " ".join(str(name).encode(errors="replace").decode().split())
-        if len(label) > MAX_LABEL:
-            label = f"{label[: MAX_LABEL // 2]}…{label[-MAX_LABEL // 2 :]}"
-        labels.append(label)
-    if len({*labels, *taken}) < len(labels) + len(taken):
-        return [f"{i}: {label}" for i, label in enumerate(labels, 1)]
-    return labels
 
 
 def _is_zero_sum(values: Array) -> bool:
@@ -165,7 +163,9 @@ class DriftPlayer(Animation):
         order_ranks: int | None = None,
         form: str = "fp16",
         wholes: Mapping[str, Gradients] | None = None,
+        title: str = "",
     ) -> None:
+        self._title = title
         self._form, self._wholes = form, wholes or {}
         self._forms = list(dict.fromkeys([*FORMATS, form]))
         beside = {form: "fp16" if form == "fp32" else "fp32"} | dict(PAIRS)
@@ -182,7 +182,7 @@ class DriftPlayer(Animation):
         self._own = list(self._data) if data else ["positive"]  # the first and last view have no menu by default
         self._first = len(views) - 1 if self._others[0] is not resolve("tree") else 0
         self._figures = [self._figure(view) for view in views]
-        self._scene = self._opening(self._views[self._first])
+        self._scene = self._opening(self._views[self._first]).with_title(title)
 
     def _summations(self) -> list[Summation]:
         """All that the figures and the table show, so that one pass over the data measures them."""
@@ -249,10 +249,11 @@ class DriftPlayer(Animation):
 
     def _figure(self, view: str) -> Data:
         if view == "rounding":
-            return scene_figure(VIEWS[view], self._rounding, Menu("data", self._own))
+            return scene_figure(VIEWS[view], self._rounding, Menu("data", self._own), title=self._title)
         if view == "order":
             names = [self._traced(function, self._order_ranks).name for function in self._others]
-            return scene_figure(VIEWS[view], self._order, Menu("data", self._own), Menu("beside", names))
+            menus = Menu("data", self._own), Menu("beside", names)
+            return scene_figure(VIEWS[view], self._order, *menus, title=self._title)
         spreads = [[self._spreads(name, pair) for pair in self._pairs] for name in self._data]
         return scene_figure(
             VIEWS[view],
@@ -260,6 +261,7 @@ class DriftPlayer(Animation):
             Menu("ranks", list(map(str, self._counts)), self._counts.index(self._ranks)),
             Menu("data", list(self._data)),
             Menu("format", [pair[0] for pair in self._pairs]),
+            title=self._title,
         )
 
     def to_plotly(self) -> go.Figure:

@@ -1,4 +1,4 @@
-"""Colours for the named series of a figure: the course's own where a name has one, and unused ones for the rest."""
+"""Labels and colours for the series of a figure: the course's colour where a name has one, else an unused one."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from .. import palette
 from ..palette import BLUE, BROWN, CYAN, GREEN, OLIVE, ORANGE, PURPLE, ROSE
 
 PALETTE = (BLUE, ORANGE, GREEN, ROSE, PURPLE, BROWN, CYAN, OLIVE)
+MAX_LABEL = 120
 
 
 class Look(NamedTuple):
@@ -50,3 +51,16 @@ def looks(names: Sequence[str], dashed: Collection[str] = ()) -> list[Look]:
     for i, (name, colour) in enumerate(zip(names, known)):
         drawn.append((colour or spare[known[:i].count(None) % len(spare)], name in dashed))
     return [Look(one[0], drawn[:i].count(one)) for i, one in enumerate(drawn)]
+
+
+def distinct_labels(names: Sequence[object], taken: Collection[str] = ()) -> list[str]:
+    """The names in full, on one line each. They are numbered if that leaves two alike."""
+    labels = []
+    for name in names:
+        label = " ".join(str(name).encode(errors="replace").decode().split())
+        if len(label) > MAX_LABEL:
+            label = f"{label[: MAX_LABEL // 2]}…{label[-MAX_LABEL // 2 :]}"
+        labels.append(label)
+    if len({*labels, *taken}) < len(labels) + len(taken):
+        return [f"{i}: {label}" for i, label in enumerate(labels, 1)]
+    return labels

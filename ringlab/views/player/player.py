@@ -28,6 +28,7 @@ from ...verdicts.wording import plural
 from .._heading import title_html, titled
 from ..built import script
 from ..saving import Saveable
+from ._pair_labels import pair_labels
 from .encoding import encode
 from .geometry import with_plans
 from .scene import Replay
@@ -100,7 +101,7 @@ def show(run_or_trace, ask=None, times=False, beside=None, source=None, *, round
         Include the start and end time of every message, for the *as it happened* clock.
     beside
         A second run, played beside the first: round by round or, with `times`, on one clock. Both are then drawn with
-        plain messages, sized by their bytes.
+        plain messages, sized by their bytes. The labels of two runs of one algorithm say what differs.
     source
         Whether to show the lines of code that send and receive. By default they are shown for your own functions,
         except with `ask`, where they would give away the answer.
@@ -149,6 +150,7 @@ class Player(Saveable):
             raise BadInput("rl.show takes one run", "to compare two runs, use rl.show(a, beside=b)")
         self.trace = trace_of(run_or_trace)
         self.beside = None if beside is None else trace_of(beside)
+        self._labels = [] if beside is None else pair_labels((run_or_trace, beside), (self.trace, self.beside))
         right = isinstance(run_or_trace, Run) and run_or_trace.verdict is None
         self._size = math.prod(run_or_trace.outputs[0].shape) if right else None
         if ask is not None:
@@ -181,7 +183,10 @@ class Player(Saveable):
             (runs[0]["failure"] or {}).pop("code", None)
         if self.beside is not None:
             runs.append({**encode(self.beside, self.times), "source": None})
-        return with_plans(*runs, slide=self._slide)
+        runs = with_plans(*runs, slide=self._slide)
+        for run, label in zip(runs, self._labels):  # after the plans, whose colours go by the algorithm's name
+            run["name"] = label
+        return runs
 
     def to_plotly(self) -> "go.Figure":
         """Return the run as an ordinary Plotly figure: an animated grid of ranks by chunks.

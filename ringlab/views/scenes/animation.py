@@ -26,9 +26,10 @@ class Menu:
     first: int = 0
 
 
-def scene_figure(name: str, scene_of: Callable[..., Scene], *menus: Menu) -> Data:
+def scene_figure(name: str, scene_of: Callable[..., Scene], *menus: Menu, title: str = "") -> Data:
     """A figure for `scene.js`. `scene_of` takes an index for each menu. A menu without alternatives is not shown."""
-    scenes = itertools.starmap(scene_of, itertools.product(*(range(len(menu.choices)) for menu in menus)))
+    choices = itertools.product(*(range(len(menu.choices)) for menu in menus))
+    scenes = [scene_of(*choice).with_title(title) for choice in choices]
     return {
         "kind": "scenes",
         "name": name,

@@ -13,7 +13,7 @@ Every mark takes these attributes:
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 import numpy as np
@@ -70,6 +70,13 @@ class Scene:
     def step_at(self, time: float) -> Step:
         """The step that is under way, or the last one that has finished."""
         return next((step for step in reversed(self.steps) if step.begin < time), self.steps[0])
+
+    def with_title(self, title: str) -> Scene:
+        """The same scene under a user's title at every step. An empty title changes nothing."""
+        if not title:
+            return self
+        steps = [replace(step, title=None) for step in self.steps]
+        return replace(self, title=title, steps=steps, description=f"{title}. {self.description}")
 
 
 def _plain(value: Any) -> Any:

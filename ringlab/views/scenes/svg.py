@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import itertools
 import re
+import textwrap
 from collections.abc import Callable
 from typing import Any
 
@@ -19,6 +20,7 @@ from .scene import SPAN, Mark, Scene, Words, at_time, text
 WIDTH, PADDING = 880, 16
 SLIDE, SLIDE_TEXT = (825, 375), 15  # the picture for a slide, and its smallest font
 LINE, LETTERS = 20, 110  # of running text: its height, and what fits across the picture in a wide font
+TITLE_LETTERS = 90
 Part = tuple[str, str | None]
 
 
@@ -138,12 +140,14 @@ def svg_of(scene: Scene, time: float, slide: bool = False) -> str:
         rows = enumerate(_wrapped(words))
         return "".join(_text({"words": row, "y": y + LINE * i, "anchor": "start", **look}, PADDING) for i, row in rows)
 
-    top = 42 + LINE * len(_wrapped(scene.subtitle))
+    headlines = textwrap.wrap(step.title or scene.title, TITLE_LETTERS)
+    below = 32 + LINE * len(headlines)
+    top = below - 10 + LINE * len(_wrapped(scene.subtitle))
     bottom = top + scene.height
     height = bottom + 14 + LINE * max(2, *(len(_wrapped(one.caption)) for one in scene.steps))
     content = (
-        paragraph(step.title or scene.title, 30, size=18, bold=True, colour="ink"),
-        paragraph(scene.subtitle, 52, size=14, colour="soft"),
+        *(paragraph(line, 30 + LINE * i, size=18, bold=True, colour="ink") for i, line in enumerate(headlines)),
+        paragraph(scene.subtitle, below, size=14, colour="soft"),
         _picture(scene.marks, time, PADDING + left, WIDTH - PADDING - right, top),
         paragraph(step.caption, bottom + LINE, size=14, colour="ink"),
     )

@@ -1,0 +1,66 @@
+"""What `rl.curves` draws for several algorithms or networks: one chart, with a line for the total time of each."""
+
+from collections.abc import Mapping
+
+from ..runs._network_notes import all_but, assumptions, link_words
+from ..runs.arguments import algorithm_name
+from ..verdicts import BadInput, given
+from ..verdicts._spellings import EXAMPLES
+from ..verdicts.units import in_bytes
+from ..views._heading import micro_sign, titled
+from ..views.figures._line_chart import check_size, line_chart
+from ..views.figures.plot import Plot
+from ..views.figures.series import distinct_labels
+from ..wires.network import Network, need
+from . import cost
+
+TABLE_ROWS = {"ranks": [2 * 4**k for k in range(8)], "bytes": [10**k for k in range(3, 11)]}
+STOPS = {"ranks": [2**k for k in range(21)], "bytes": [round(10 ** (k / 6)) for k in range(91)]}  # of a line
+
+
+def several_curves(
+    networks: object, algorithms: list[object], against: str, ranks: list[object], sizes: list[object], title: object
+) -> Plot:
+    """Draw `cost.seconds` for every algorithm on every network. An empty list of ranks or sizes means the default."""
+    names = list(dict.fromkeys(algorithm_name(one, cost.ALLREDUCES) for one in algorithms))
+    links = _labelled(networks)
+    check_size(len(names) * len(links), max(len(ranks), len(sizes)))
+    counts = sorted({given.whole("ranks", one, 2, given.MOST_RANKS) for one in ranks})
+    nbytes = sorted({given.number("nbytes", one, least=1, advice="give bytes, such as 100e6") for one in sizes})
+    rows, fixed = (counts, nbytes or [10**8]) if against == "ranks" else (nbytes, counts or [64])
+    if len(fixed) > 1:
+        raise BadInput(f"against {against}, only the {against} can take several values", EXAMPLES["curves"])
+    if len(rows) < 2:
+        rows = sorted({*rows, *TABLE_ROWS[against]})
+    x = sorted({*rows, *(stop for stop in STOPS[against] if rows[0] < stop < rows[-1])})
+    grid = (x, fixed) if against == "ranks" else (fixed, x)
+
+    lines, dashed = {}, []
+    for name in names:
+        for position, (label, link) in enumerate(links.items()):
+            if len(links) == 1:
+                label = name
+            elif len(names) > 1:
+                label = f"{name}, {label}"
+            if position % 2 and len(names) > 1:  # an algorithm has one colour on all networks
+                dashed.append(label)
+            plain = Network(link.alpha, link.beta, link.gamma, ports=link.ports)
+            lines[label] = cost.seconds(name, *grid, network=plain)
+
+    conditions = [f"{in_bytes(fixed[0])} on each rank" if against == "ranks" else f"{fixed[0]:,} ranks"]
+    conditions += [shared[0] for shared in (names, list(links)) if len(shared) == 1]
+    heading = titled(title, f"Time of one all-reduce\nBy the cost model: {'; '.join(conditions)}.")
+    notes = dict.fromkeys(assumptions(link, all_but("gamma", "ports")) for link in links.values())
+    return line_chart(" ".join([heading, *notes]).strip(), against, x, rows, "time", lines, dashed)
+
+
+def _labelled(networks: object) -> dict[str, Network]:
+    """Return the networks by their labels: the keys of a dict, or else their names or numbers."""
+    if isinstance(networks, Mapping):
+        labels, links = list(networks), [need(one) for one in networks.values()]
+    else:
+        links = [need(one) for one in given.one_or_more("network", networks)]
+        labels = [link.name or micro_sign(", ".join(link_words(link))) for link in links]
+    if not links:
+        raise BadInput("network is empty", EXAMPLES["curves"])
+    return dict(zip(distinct_labels(labels), links))
