@@ -1,11 +1,13 @@
 """Lesson 10: buckets and overlap. Its numbers, its figures, and its exercises with solutions and wrong answers."""
 
 import math
+import re
 from fractions import Fraction
 
+import nbformat
 import numpy as np
 import pytest
-from lesson_definitions import definitions
+from lesson_definitions import NOTEBOOKS, definitions
 from plotly.graph_objects import Figure
 
 import ringlab as rl
@@ -379,3 +381,10 @@ def test_the_tree_is_the_best_pipeline_and_wins_only_for_small_buffers():
     assert lesson.ring_or_tree(25 * MIB, *links) == pytest.approx(best, rel=1e-3)
     assert lesson.ring_or_tree(168 * MIB, *links) == lesson.ring(168 * MIB, *links)
     assert lesson.ring_or_tree(475 * MIB, *links) == lesson.ring(475 * MIB, *links)
+
+
+def test_the_exposed_time_that_answers_the_second_question_is_folded():
+    cells = nbformat.read(NOTEBOOKS / "10_buckets_and_overlap.ipynb", 4).cells
+    (text,) = [cell.source for cell in cells if cell.id == "l10-17"]
+    formula = r"T_\text{exposed}"
+    assert formula in text and formula not in re.sub(r"(?s)<details>.*?</details>", "", text)
