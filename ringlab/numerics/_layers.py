@@ -5,12 +5,12 @@ from __future__ import annotations
 import contextlib
 import itertools
 import re
-import warnings
 from collections.abc import Iterable, Mapping, Sized
 from typing import Any
 
 import numpy as np
 
+from ..ranks.call_sites import warn
 from ..ranks.progress import Progress
 from ..ranks.reduction import numbers
 from ..runs.result import Run
@@ -60,10 +60,11 @@ def read_layers(data: Any, most_ranks: int, most_inputs: float = np.inf) -> dict
 def _warn_of_shared_memory(layers: Iterable[Layer]) -> None:
     for layer in layers:
         if ranks := layer.sharing_ranks():
-            warnings.warn(
+            warn(
                 f"ranks {min(ranks)} and {max(ranks)} share the memory of {layer.name or 'their data'}, so they are "
                 "not independent gradients. Give each rank its own copy, for example p.grad.clone().",
-                stacklevel=5,
+                UserWarning,
+                "ringlab",
             )
             return
 
@@ -90,7 +91,7 @@ def _check_first_axes(named: Mapping[Any, Any]) -> None:
         raise BadInput(f"data looks like the gradients of a single rank: {found}", EXPECTED, IF_RANKS)
     if doubtful:
         advice = "Pass a list with one entry per rank to make the ranks explicit."
-        warnings.warn(f"{found}, which is read as (ranks, elements), with {rows:,} ranks. {advice}", stacklevel=5)
+        warn(f"{found}, which is read as (ranks, elements), with {rows:,} ranks. {advice}", UserWarning, "ringlab")
 
 
 def _is_array(value: object) -> bool:

@@ -119,7 +119,7 @@ def curves(
     algorithm = algorithm_name(algorithm, cost.ALLREDUCES)
     if algorithms is not None or isinstance(network, (Mapping, list, tuple)):
         if points is not None or view is not None or given.truth("live", live):
-            raise BadInput("points=, view= and live= are for one algorithm on one network", "leave them out")
+            raise BadInput("points=, view= and live= do not go with algorithms= or several networks", "leave them out")
         if algorithms is not None and algorithm != "ring":
             raise BadInput("algorithm= and algorithms= are both given", f"add {algorithm!r} to algorithms= instead")
         names = given.one_or_more("algorithms", algorithm if algorithms is None else algorithms)

@@ -15,7 +15,8 @@ PARTIAL = "give an algorithm its options with functools.partial, as in partial(r
 EXAMPLES = {
     "curves": 'time against ranks: rl.curves(network, algorithms=["ring", "tree"], nbytes=100e6)\n'
     'time against size: rl.curves(network, algorithms=["ring", "tree"], against="bytes", ranks=16)\n'
-    'several networks: rl.curves({"ours": network, "faster": "400G"}, nbytes=100e6)',
+    'several networks: rl.curves({"ours": network, "faster": "400G"}, nbytes=100e6)\n'
+    'any other curve: rl.plot([2, 8], {"ring": rl.cost.seconds("ring", [2, 8], 100e6, network=network)}, logy=True)',
     "seconds": 'a time: rl.cost.seconds("ring", ranks=16, nbytes=100e6, network=network)',
     "crossover": "the ranks at which the ring's two terms are equal: rl.cost.crossover(100e6, network=network)\n"
     'the size above which the ring beats the tree: rl.cost.switch_point("tree", "ring", ranks=16, network=network)',
@@ -140,6 +141,7 @@ COST_NAMES = {
     "time predict estimate allreduce allreduce_time ring ring_time ring_allreduce tree star": (
         "rl.cost.seconds(algorithm, ranks, nbytes, alpha, beta)"
     ),
+    "terms parts breakdown": 'rl.compare("ring", nbytes, network, ranks)["ring"], which has .latency and .transfer',
     "steps latency": "rl.cost.rounds(algorithm, ranks)",
     "bytes nbytes bytes_sent sent traffic volume": "rl.cost.bytes_per_rank(algorithm, ranks, nbytes)",
     "bandwidth bus_bandwidth": "rl.cost.algbw or rl.cost.busbw",

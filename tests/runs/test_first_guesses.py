@@ -22,6 +22,7 @@ GUESSES = {  # and what the error must suggest
     'rl.curves("ring", network=network, size=1e8, ranks=[2, 4])': "nbytes=",
     'rl.curves("ring", network=network, x="size", ranks=16)': 'against="bytes"',
     'rl.curves(network, against="size")': 'against="bytes"',
+    'rl.curves(network, against="latency")': "rl.plot(",
     'rl.curves(["ring", "tree"], nbytes=1e8)': "algorithms=",
     'rl.curves(["ring", "tree"], network=network, title="Ours")': "algorithms=",
     'rl.curves(network, ["ring", "tree"])': "algorithms=",

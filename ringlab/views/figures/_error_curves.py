@@ -1,5 +1,6 @@
 """What `rl.drift_curves` draws for gradients: the typical error against the number of ranks."""
 
+import functools
 import itertools
 import math
 from collections.abc import Sequence
@@ -12,7 +13,7 @@ from ...numerics.additions import Array
 from ...ranks.progress import with_progress
 from ...ranks.reduction import choose_dtypes, result_of
 from ...runs._assess import all_equal
-from ...runs._error import EXACT, typical_error
+from ...runs._error import EXACT, blocks, reduced, typical_error
 from ...runs.arguments import algorithm_name
 from ...runs.sandbox import run_virtual
 from ...runs.spec import COPIES
@@ -41,9 +42,11 @@ def error_curves(data: object, ranks: object, algorithms: object, dtypes: object
         raise BadInput(f"ranks= goes up to {counts[-1]}, but the data have {len(inputs)} ranks", "leave out ranks=")
 
     lines: dict[str, list[float]] = {}
-    runs = list(itertools.product(names, formats, counts))
-    for name, form, count in with_progress(runs, "Measuring the errors", "runs"):
-        lines.setdefault(f"{name}, {form}", []).append(_run_error(name, inputs[:count], form))
+    runs = list(itertools.product(counts, names, formats))
+    exact_sum = functools.lru_cache(1)(lambda count: _exact_sum(inputs[:count]))
+    for count, name, form in with_progress(runs, "Measuring the errors", "runs"):
+        error = typical_error([exact_sum(count)], _outputs(name, inputs[:count], form))
+        lines.setdefault(f"{name}, {form}", []).append(error)
     notes = [heading, source]
     for value, kind in NOT_DRAWN.items():
         if labels := [label for label, errors in lines.items() if value in errors]:
@@ -73,13 +76,16 @@ def _inputs(data: object, ranks: int) -> tuple[list[Array], str]:
     return inputs, source
 
 
-def _run_error(algorithm: str, inputs: list[Array], dtype: str) -> float:
-    """Return `rl.run(algorithm, inputs, dtype=dtype).error`, without the time that the run's verdict takes."""
+def _exact_sum(inputs: list[Array]) -> Array:
+    return np.concatenate([reduced([one[block] for one in inputs], "sum", EXACT) for block in blocks(inputs[0].size)])
+
+
+def _outputs(algorithm: str, inputs: list[Array], dtype: str) -> list[Array]:
+    """Return the outputs of `rl.run`, or one if all are equal. This saves the time that a run's verdict takes."""
     inputs, dtypes, _ = choose_dtypes(inputs, "sum", dtype, None, None)
     with np.errstate(all="ignore"):
         buffers = [np.asarray(array, dtypes.sum) for array in inputs]
     sums: Sequence[Array] = run_virtual(ALGORITHMS[algorithm], buffers, ROUNDS).check().returned
     if all_equal([one.view(np.uint8) for one in sums]):
         sums = sums[:1]
-    outputs = [result_of(one, one.shape, dtypes.result, "sum", len(inputs)) for one in sums]
-    return typical_error(inputs, outputs, passes=EXACT)
+    return [result_of(one, one.shape, dtypes.result, "sum", len(inputs)) for one in sums]
