@@ -24,7 +24,7 @@ def with_latency_and_bandwidth(init: Callable[..., None]) -> Callable[..., None]
         if isinstance(bandwidth, str):
             bandwidth = bytes_per_second(bandwidth) or bandwidth
         if bandwidth is not None:
-            advice = 'use a number such as 12.5e9, or text such as "100 Gb/s" (bits) or "12.5 GB/s" (bytes)'
+            advice = 'use one number, such as 12.5e9, or text such as "100 Gb/s" or "12.5 GB/s"; beta=0 means no limit'
             fields["beta"] = 1 / given.number("bandwidth", bandwidth, "bytes per second", least=1, advice=advice)
         init(*args, **fields)
 

@@ -72,6 +72,15 @@ def test_the_pages_that_the_source_and_the_lessons_name_exist():
     assert [page for page in named if not (ROOT / page).exists()] == []
 
 
+@pytest.mark.slow
+def test_the_calls_in_the_readmes_table_run(tmp_path):
+    readme = read(ROOT / "README.md")
+    example = re.findall(r"```python\n(.*?)```", readme, re.S)
+    calls = re.findall(r"`((?:rl\.|print)[^`]+)`", readme.partition("| For | Write |")[2].partition("\n\n")[0])
+    assert len(calls) > 5
+    python("-c", "\n".join([*example, "x = y = z = [1, 2]", *calls]), cwd=tmp_path)
+
+
 def test_every_exception_and_warning_is_explained():
     errors = read(DOCS / "errors.md")
     warnings = ["LowPrecision", "NotFinite", "Overflow", "ThreadEnded", "WrappedAround"]

@@ -74,6 +74,14 @@ def test_layers_are_taken_together_in_every_layout():
         assert drawn(figure) == {"ring, fp16": expected("ring", rows, [2, 4, 6], "fp16")}
 
 
+def test_many_rows_are_doubted_at_the_callers_line_unless_ranks_confirms_them():
+    with warnings.catch_warnings(action="error"):
+        rl.drift_curves(NORMAL.reshape(128, 64), ranks=[2, 128])
+    with pytest.warns(UserWarning, match="128 ranks") as caught:
+        rl.drift_curves(NORMAL.reshape(128, 64), ranks=[2])
+    assert caught[0].filename == __file__
+
+
 def subtitle(figure):
     return " ".join(figure.layout["title"]["subtitle"]["text"].replace("<br>", " ").split())
 

@@ -62,6 +62,8 @@ def _inputs(data: object, ranks: int) -> tuple[list[Array], str]:
     """Return a flat array for each of at most so many ranks, and what the figure says about them."""
     if data is None:
         return list(np.random.default_rng(0).standard_normal((ranks, 512))), "Each rank has 512 normal random numbers."
+    if isinstance(data, np.ndarray) and data.shape[:1] == (ranks,):  # so there is no doubt that its rows are ranks
+        data = list(data)
     layers = [layer._arrays for layer in read_layers(data, ranks, MAX_INPUTS).values()]
     formats = {array.dtype for arrays in layers for array in arrays}
     dtype = formats.pop() if len(formats) == 1 else np.dtype(np.float64)
