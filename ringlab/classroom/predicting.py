@@ -11,9 +11,12 @@ the question's `StoredGuess` in the ledger, which only `Prediction._keep` change
 """
 
 import ast
+from collections.abc import Iterable
 from itertools import permutations
 
+from ..runs.arguments import builtin_name
 from ..verdicts import BadInput, given
+from ..verdicts._spellings import EXAMPLES
 from ..verdicts.door import door
 from ..views.widgets import stills
 from ..views.widgets.frontend import Output, in_jupyter, library_call, show_html, takes_input, variable_of
@@ -63,6 +66,8 @@ def predict(question, choices=None, *, number=None, order=None, id=None):
     >>> g.reveal(384)
     Answer: 384
     """
+    if builtin_name(question) and not isinstance(choices, Iterable) and number is None and order is None:
+        raise BadInput(f"{given.shown(question)} is an algorithm, not a question with choices", EXAMPLES["predict"])
     kinds = {Prediction: choices, Number: number, Order: order}
     chosen = [kind for kind, what in kinds.items() if what is not None]
     if len(chosen) > 1:

@@ -13,6 +13,7 @@ from ..views.figures.plot import Plot
 from ..views.figures.series import distinct_labels
 from ..wires.network import Network, need
 from . import cost
+from .closed_forms import WITH_SWITCH
 
 TABLE_ROWS = {"ranks": [2 * 4**k for k in range(8)], "bytes": [10**k for k in range(3, 11)]}
 STOPS = {"ranks": [2**k for k in range(21)], "bytes": [round(10 ** (k / 6)) for k in range(91)]}  # of a line
@@ -23,8 +24,9 @@ def several_curves(
 ) -> Plot:
     """Draw `cost.seconds` for every algorithm on every network. An empty list of ranks or sizes means the default."""
     names = list(dict.fromkeys(algorithm_name(one, cost.ALLREDUCES) for one in algorithms))
-    links = _labelled(networks)
-    check_size(len(names) * len(links), max(len(ranks), len(sizes)))
+    listed = list(networks.values()) if isinstance(networks, Mapping) else given.one_or_more("network", networks)
+    check_size(len(names) * len(listed), max(len(ranks), len(sizes)))
+    links = _labelled(listed, keys=list(networks) if isinstance(networks, Mapping) else [])
     counts = sorted({given.whole("ranks", one, 2, given.MOST_RANKS) for one in ranks})
     nbytes = sorted({given.number("nbytes", one, least=1, advice="give bytes, such as 100e6") for one in sizes})
     rows, fixed = (counts, nbytes or [10**8]) if against == "ranks" else (nbytes, counts or [64])
@@ -49,18 +51,17 @@ def several_curves(
 
     conditions = [f"{in_bytes(fixed[0])} on each rank" if against == "ranks" else f"{fixed[0]:,} ranks"]
     conditions += [shared[0] for shared in (names, list(links)) if len(shared) == 1]
+    if against == "ranks" and set(x) <= set(STOPS["ranks"]):  # some algorithms are slower in between
+        conditions.append("ranks in powers of two")
+    if set(names) & set(WITH_SWITCH):
+        conditions.append("a switch counts as a rank")
     heading = titled(title, f"Time of one all-reduce\nBy the cost model: {'; '.join(conditions)}.")
     notes = dict.fromkeys(assumptions(link, all_but("gamma", "ports")) for link in links.values())
     return line_chart(" ".join([heading, *notes]).strip(), against, x, rows, "time", lines, dashed)
 
 
-def _labelled(networks: object) -> dict[str, Network]:
+def _labelled(networks: list[Network | str], keys: list[object]) -> dict[str, Network]:
     """Return the networks by their labels: the keys of a dict, or else their names or numbers."""
-    if isinstance(networks, Mapping):
-        labels, links = list(networks), [need(one) for one in networks.values()]
-    else:
-        links = [need(one) for one in given.one_or_more("network", networks)]
-        labels = [link.name or micro_sign(", ".join(link_words(link))) for link in links]
-    if not links:
-        raise BadInput("network is empty", EXAMPLES["curves"])
-    return dict(zip(distinct_labels(labels), links))
+    links = [need(one) for one in given.several("network", networks, "networks")]
+    names = [link.name or micro_sign(", ".join(link_words(link))) for link in links]
+    return dict(zip(distinct_labels(keys or names), links))

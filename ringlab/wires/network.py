@@ -119,7 +119,7 @@ class Network:
             set_field(self, "alpha", 1)
             if 0 < self.beta < 1e-4:  # a real bandwidth, so the clock is not meant to count rounds
                 text = "Without alpha=, this Network has a latency of 1 second per message. For 1 µs, add alpha=1e-6."
-                warnings.warn(text, stacklevel=5)
+                warnings.warn(text, stacklevel=6)
         if self.eager is not None:
             set_field(self, "eager", check_whole("eager", self.eager, "a number of bytes, or None when no send waits"))
         set_field(self, "seed", check_whole("seed", self.seed, "any whole number from 0 up"))
@@ -283,7 +283,8 @@ class Network:
         return (rank, peer) if self.ports == "per-neighbour" or rank in self.multiport else rank
 
 
-Network.__init__ = door(with_latency_and_bandwidth(Network.__init__))  # type: ignore[method-assign]
+# The outer `door` knows all the keywords, and the inner one explains a field that is given twice.
+Network.__init__ = door(with_latency_and_bandwidth(door(Network.__init__)))  # type: ignore[method-assign]
 
 
 def draw(seed, *numbers):

@@ -29,6 +29,8 @@ GUESSES = {  # and what the error must suggest
     'rl.curves(network, algorithm=["ring", "tree"])': "algorithms=",
     'rl.curves("ring", network=[network, network])': '{"ours": network',
     'rl.predict("ring", network=network, ranks=16, size=1e8)': "rl.cost.seconds",
+    'rl.predict("ring", network)': "rl.cost.seconds",
+    'rl.predict("ring")': "rl.cost.seconds",
     'rl.predict("ring", network, 16, 1e8)': "rl.cost.seconds",
     'rl.cost.seconds("ring", network, size=1e8)': "nbytes=",
     'rl.cost.seconds("ring", 8, 1e8, latency=5e-6, bandwidth=1e9)': "network=network",

@@ -63,6 +63,12 @@ def test_what_the_formulas_ignore_is_said(title):
     assert "groups=" in str(figure) and "groups=" in figure.layout["title"]["subtitle"]["text"]
 
 
+def test_the_subtitle_says_what_the_ranks_are():
+    figure = rl.curves(NETWORK, algorithms=["halving", "switch"])
+    assert "powers of two" in str(figure) and "switch counts as a rank" in str(figure)
+    assert "powers of two" not in str(rl.curves(NETWORK, algorithms=["halving"], ranks=range(2, 20)))
+
+
 @pytest.mark.parametrize(
     ("options", "cause"),
     [

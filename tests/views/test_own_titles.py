@@ -71,7 +71,7 @@ ONES = np.ones((4, 4), np.float32)
         ({}, {"op": "max"}, ["sum", "max"]),
         ({}, {"network": "400G"}, ["no network", "400G"]),
         ({"network": NETWORK}, {"network": NETWORK.but(alpha=1e-3)}, ["5 µs", "1 ms"]),
-        ({"network": NETWORK}, {"network": NETWORK.slow_rank(1, 10)}, ["slow={}", "slow={1: 10}"]),
+        ({"network": NETWORK}, {"network": NETWORK.slow_rank(1, 10)}, ["no slow ranks", "with slow="]),
         ({}, {"inputs": 2 * ONES}, ["run 1", "run 2"]),
     ],
 )

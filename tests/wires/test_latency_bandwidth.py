@@ -34,6 +34,7 @@ def test_the_forms_mix_and_fractions_stay_exact():
     ("args", "options", "named"),
     [
         ((), {"alpha": 1, "latency": 1}, "latency= and alpha="),
+        ((1,), {"alpha": 1}, "multiple values for argument 'alpha'"),
         ((1,), {"latency": 0}, "latency= and alpha="),
         ((), {"beta": 0, "bandwidth": 1e9}, "bandwidth= and beta="),
         ((1, 0), {"bandwidth": "100G"}, "bandwidth= and beta="),

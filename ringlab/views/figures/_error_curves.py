@@ -72,7 +72,7 @@ def _inputs(data: object, ranks: int) -> tuple[list[Array], str]:
     for arrays in zip(*layers):
         parts = [np.asarray(array, dtype).reshape(-1) for array in arrays]
         inputs.append(parts[0] if len(parts) == 1 else np.concatenate(parts))
-    source = "P ranks sum the first P of your inputs."
+    source = "P ranks sum the first P of your inputs" + (f", with all {len(layers)} layers." if layers[1:] else ".")
     if is_short(dtype):
         source += f" Each result is rounded to their format, {short_name(dtype)}."
     return inputs, source

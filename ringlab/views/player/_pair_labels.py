@@ -6,6 +6,7 @@ from ...trace.trace import Trace
 from ...verdicts.units import in_bytes
 from ...verdicts.wording import plural
 from ...wires.dtypes import short_name
+from ...wires.network import ROUNDS
 from .._heading import micro_sign
 
 
@@ -37,8 +38,8 @@ def _settings(source: object, trace: Trace) -> dict[str, str]:
         if network := source.network:
             settings["network"] = network.name or "own network"
             settings["latency"], settings["bandwidth"] = map(micro_sign, link_words(network))
-            for field in ASSUMED:
-                settings[field] = f"{field}={getattr(network, field)}"
+            for field, plain in ASSUMED.items():
+                settings[field] = plain if getattr(network, field) == getattr(ROUNDS, field) else f"with {field}="
     elif trace._recorded is not None:
         settings["format"] = short_name(trace._recorded.numbers.ranks[0].start[0].dtype)
     settings["traffic"] = f"{in_bytes(trace._totals.nbytes)} sent"

@@ -20,7 +20,7 @@ from .scene import SPAN, Mark, Scene, Words, at_time, text
 WIDTH, PADDING = 880, 16
 SLIDE, SLIDE_TEXT = (825, 375), 15  # the picture for a slide, and its smallest font
 LINE, LETTERS = 20, 110  # of running text: its height, and what fits across the picture in a wide font
-TITLE_LETTERS = 90
+TITLE_LETTERS = 76
 Part = tuple[str, str | None]
 
 
