@@ -19,7 +19,8 @@ EXAMPLES = {
     'any other curve: rl.plot([2, 8], {"ring": rl.cost.seconds("ring", [2, 8], 100e6, network=network)}, logy=True)',
     "seconds": 'a time: rl.cost.seconds("ring", ranks=16, nbytes=100e6, network=network)',
     "crossover": "the ranks at which the ring's two terms are equal: rl.cost.crossover(100e6, network=network)\n"
-    'the size above which the ring beats the tree: rl.cost.switch_point("tree", "ring", ranks=16, network=network)',
+    'the size above which the ring beats the tree: rl.cost.switch_point("tree", "ring", ranks=16, network=network)\n'
+    'the winner by ranks: rl.cost.fastest([8, 64, 512], 1e6, algorithms=["ring", "tree"], network=network)',
     "drift_curves": 'error against ranks: rl.drift_curves(gradients, ranks=[2, 4, 8], dtypes=["fp16", "fp32"])',
     "Network": 'a network: rl.Network(latency=5e-6, bandwidth="100 Gb/s")',
 }
@@ -76,6 +77,7 @@ _KEYWORD_ADVICE = {
     "tensor buf recvbuf": {"src": "the message is returned, as in x = recv(src)"},
     "sendtag recvtag": {"src": "tag= applies to both messages"},
     "data inputs gradients grads": {"drift": "pass the gradients first, without a name"},
+    "speed fps duration interval seconds_per_frame": {"beside": "choose the speed in the player, under More"},
     "phase": {
         "beside": "to play one phase, run it alone: rl.show(rl.run(rl.reduce_scatter, inputs))\n"
         "to open the player at a round: rl.show(run, round=2)"
@@ -142,6 +144,7 @@ COST_NAMES = {
         "rl.cost.seconds(algorithm, ranks, nbytes, alpha, beta)"
     ),
     "terms parts breakdown": 'rl.compare("ring", nbytes, network, ranks)["ring"], which has .latency and .transfer',
+    "fit": "rl.measure() for this machine, or np.polyfit(sizes, seconds, 1) for beta and alpha of your own messages",
     "steps latency": "rl.cost.rounds(algorithm, ranks)",
     "bytes nbytes bytes_sent sent traffic volume": "rl.cost.bytes_per_rank(algorithm, ranks, nbytes)",
     "bandwidth bus_bandwidth": "rl.cost.algbw or rl.cost.busbw",

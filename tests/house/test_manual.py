@@ -76,7 +76,7 @@ def test_the_pages_that_the_source_and_the_lessons_name_exist():
 def test_the_calls_in_the_readmes_table_run(tmp_path):
     readme = read(ROOT / "README.md")
     example = re.findall(r"```python\n(.*?)```", readme, re.S)
-    calls = re.findall(r"`((?:rl\.|print)[^`]+)`", readme.partition("| For | Write |")[2].partition("\n\n")[0])
+    calls = re.findall(r"`((?:rl\.|run\.|print)[^`]+)`", readme.partition("| For | Write |")[2].partition("\n\n")[0])
     assert len(calls) > 5
     python("-c", "\n".join([*example, "x = y = z = [1, 2]", *calls]), cwd=tmp_path)
 

@@ -46,6 +46,7 @@ def test_the_number_of_ranks(function, keyword, ours):
         (lambda: rl.cost.seconds("ring", 8, size=1), "mean nbytes="),
         (lambda: rl.cost.seconds("ring", 8, 1, 1e-6, bandwidth=1e9), "beta=1 / bandwidth"),
         (lambda: rl.cost.cost("ring", np.arange(2, 5), 1, 1, 1), "rl.cost.seconds takes arrays"),
+        (lambda: rl.show(run(), speed=2), "under More"),
         (lambda: rl.curves(alpha=1e-6), "network=rl.Network("),
         (lambda: rl.curves(points=[run()]), "run.seconds"),
     ],

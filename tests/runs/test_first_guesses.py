@@ -38,6 +38,7 @@ GUESSES = {  # and what the error must suggest
     'rl.cost.crossover("ring", "tree", network=network)': "switch_point",
     'rl.cost.crossover("ring", "tree", network=network, ranks=16)': "switch_point",
     'rl.cost.switch_point("tree", "ring", network=network)': "ranks=16",
+    'rl.cost.switch_point("tree", "ring", nbytes=1e6, network=network)': "rl.cost.fastest",
     'rl.drift_curves(ranks=[2, 4], dtype="fp16")': "dtypes=",
     "rl.drift_curves(data=gradients)": "rl.drift_curves(gradients",
     "rl.drift_curves(run)": "rl.show_drift(inputs",
