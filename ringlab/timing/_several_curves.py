@@ -31,7 +31,8 @@ def several_curves(
     nbytes = sorted({given.number("nbytes", one, least=1, advice="give bytes, such as 100e6") for one in sizes})
     rows, fixed = (counts, nbytes or [10**8]) if against == "ranks" else (nbytes, counts or [64])
     if len(fixed) > 1:
-        raise BadInput(f"against {against}, only the {against} can take several values", EXAMPLES["curves"])
+        other = "nbytes" if against == "ranks" else "ranks"
+        raise BadInput(f"a chart of several lines against {against} takes one value of {other}=", EXAMPLES["curves"])
     if len(rows) < 2:
         rows = sorted({*rows, *TABLE_ROWS[against]})
     x = sorted({*rows, *(stop for stop in STOPS[against] if rows[0] < stop < rows[-1])})

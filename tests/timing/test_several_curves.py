@@ -83,7 +83,7 @@ def test_the_subtitle_says_what_the_ranks_are():
         ({"ranks": 2**21}, "out of range"),
         ({"nbytes": [1e3, 1e6]}, 'against="bytes"'),
         ({"nbytes": "100 MB"}, "100e6"),
-        ({"against": "bytes", "ranks": [2, 4]}, "only the bytes"),
+        ({"against": "bytes", "ranks": [2, 4]}, "one value of ranks="),
         ({"title": 7}, "title"),
         *(({key: value}, f"{key}=") for key, value in (("view", "compare"), ("live", True), ("points", [(2, 8, 1)]))),
     ],
