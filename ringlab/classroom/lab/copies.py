@@ -352,7 +352,12 @@ def _master_of(word: str) -> Path:
     """The teacher's own notebook at that path, or else the lesson that the word names."""
     path = Path(word if Path(word).name == word else f"{word.removesuffix('.ipynb')}.ipynb")
     if path.suffix != ".ipynb" or not path.is_file():
-        return Path(masters_folder(), f"{find_lesson(word)}.ipynb")
+        try:
+            return Path(masters_folder(), f"{find_lesson(word)}.ipynb")
+        except ValueError:
+            if path.suffix == ".ipynb":
+                raise ValueError(f"there is no file {word}") from None
+            raise
     master = Path(masters_folder(), path.name)
     if master.exists() and not _is_own_notebook(word, master, renewing=True):
         if _mark(path) != _mark(master):
