@@ -1,6 +1,7 @@
 """Who can talk with whom, and which algorithms can run at all on such a network. A run tells, not a table."""
 
 import functools
+import warnings
 from typing import NamedTuple
 
 from .. import algorithms
@@ -117,9 +118,11 @@ def who_can_run(network, ranks, algorithms=None, size=None):
         if name is sites_allreduce and network.groups:  # its sites are those of the network
             name = functools.partial(name, group=min(ranks, network.groups[0]))
         try:
-            seconds = run(
-                name, ranks=ranks, size=ranks if size is None else size, wire="virtual", network=network
-            ).seconds
+            with warnings.catch_warnings():
+                warnings.filterwarnings("ignore", ".* ignores your network's hosts")  # no time is shown
+                seconds = run(
+                    name, ranks=ranks, size=ranks if size is None else size, wire="virtual", network=network
+                ).seconds
             trials.append(Trial(text, seconds, ""))
         except Deadlock as error:
             why = error.shut[1] if error.shut else error.lines[0]  # the way that is shut, not who waits in the end

@@ -37,11 +37,11 @@ CATEGORIES = {
 }
 
 
-def tell(text, category, door="rl.launch"):
+def tell(text, category):
     """Give a warning to who called: on a rank it is left in the record, and the kernel warns when the call is over."""
     block = own_block()
     if block is None:
-        warn(text, category, door)
+        warn(text, category, "rl.launch")
     else:
         block.add_remark(category.__name__, text)
 

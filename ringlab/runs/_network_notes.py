@@ -3,11 +3,10 @@
 A figure includes the text of `assumptions`. Any other call gives it as a warning.
 """
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 
 from ..algorithms import hierarchical_allreduce, leader_allreduce
 from ..ranks.call_sites import warn
-from ..ranks.remarks import tell
 from ..trace.source import name_of
 from ..verdicts.units import RATES, in_unit
 from ..verdicts.wording import listed, plural
@@ -62,8 +61,10 @@ def warn_of_ignored(network: Network, ignored: Collection[str]) -> None:
         warn(text, UserWarning, "ringlab")
 
 
-def warn_of_unused_hosts(function: object, ranks: int, network: object) -> None:
-    """Warn, in the caller or on a rank, if the default groups of a two-level algorithm are not the network's hosts."""
+def warn_of_unused_hosts(
+    function: object, ranks: int, network: object, say: Callable[[str, type[Warning]], None] = warn
+) -> None:
+    """Warn if the default groups of a two-level algorithm are not the network's hosts. A rank passes `say=tell`."""
     has_groups = function is hierarchical_allreduce or function is leader_allreduce
     if not has_groups or not isinstance(network, Network) or not network.groups:
         return
@@ -74,7 +75,7 @@ def warn_of_unused_hosts(function: object, ranks: int, network: object) -> None:
     if ranks % host:
         advice += f", on a multiple of {host} ranks"
     text = f"{name} ignores your network's hosts of {plural(host, 'rank')}, and forms groups of {group}. {advice}."
-    tell(text, UserWarning, "ringlab")
+    say(text, UserWarning)
 
 
 def warn_of_bandwidth(network: Network) -> None:

@@ -115,7 +115,7 @@ def curves(
     first = network[0] if isinstance(network, (list, tuple)) and network else network
     if builtin_name(first) or isinstance(algorithm, (list, tuple)):
         raise BadInput("rl.curves takes a network first, and a list of algorithms as algorithms=", EXAMPLES["curves"])
-    given.choice("against", against, ("ranks", "bytes"), f"use ranks or bytes\n{EXAMPLES['curves']}")
+    given.choice("against", against, ("ranks", "bytes"), EXAMPLES["curves"])
     algorithm = algorithm_name(algorithm, cost.ALLREDUCES)
     if algorithms is not None or isinstance(network, (Mapping, list, tuple)):
         if points is not None or view is not None or given.truth("live", live):

@@ -10,21 +10,20 @@ from typing import TypeVar
 Class = TypeVar("Class", bound=type)
 
 PARTIAL = "give an algorithm its options with functools.partial, as in partial(rl.hierarchical_allreduce, group=4)"
+_SIZE = 'the size above which the ring beats the tree: rl.cost.switch_point("tree", "ring", ranks=16, network=network)'
 
 # Calls that work, by function. An error about a call's arguments ends with them, since several may be wrong at once.
 EXAMPLES = {
     "curves": 'time against ranks: rl.curves(network, algorithms=["ring", "tree"], nbytes=100e6)\n'
-    'time against size: rl.curves(network, algorithms=["ring", "tree"], against="bytes", ranks=16)\n'
-    'several networks: rl.curves({"ours": network, "faster": "400G"}, nbytes=100e6)\n'
+    'time against size, on two networks: rl.curves({"ours": network, "faster": "400G"}, against="bytes", ranks=16)\n'
     'any other curve: rl.plot([2, 8], {"ring": rl.cost.seconds("ring", [2, 8], 100e6, network=network)}, logy=True)',
     "seconds": 'a time: rl.cost.seconds("ring", ranks=16, nbytes=100e6, network=network)',
-    "crossover": "the ranks at which the ring's two terms are equal: rl.cost.crossover(100e6, network=network)\n"
-    'the size above which the ring beats the tree: rl.cost.switch_point("tree", "ring", ranks=16, network=network)\n'
+    "crossover": f"the ranks at which a ring's terms are equal: rl.cost.crossover(100e6, network=network)\n{_SIZE}",
+    "switch_point": f"{_SIZE}\n"
     'the winner by ranks: rl.cost.fastest([8, 64, 512], 1e6, algorithms=["ring", "tree"], network=network)',
     "drift_curves": 'error against ranks: rl.drift_curves(gradients, ranks=[2, 4, 8], dtypes=["fp16", "fp32"])',
     "Network": 'a network: rl.Network(latency=5e-6, bandwidth="100 Gb/s")',
 }
-EXAMPLES["switch_point"] = EXAMPLES["crossover"]
 EXAMPLES["predict"] = f"rl.predict asks students a question; the cost model gives {EXAMPLES['seconds']}"
 
 # For each group of keywords, ours in order of preference. The first that the function has is suggested.

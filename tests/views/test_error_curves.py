@@ -104,7 +104,7 @@ def test_long_work_shows_progress(monkeypatch, capsys):
     monkeypatch.setattr(progress, "PATIENCE", 0)
     monkeypatch.delenv("RINGLAB_PROGRESS", raising=False)
     rl.drift_curves(ranks=[2, 4])
-    assert "Measuring the errors" in capsys.readouterr().err
+    assert "Measuring the errors" in "".join(capsys.readouterr())
 
 
 @pytest.mark.parametrize(

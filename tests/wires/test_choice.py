@@ -76,6 +76,7 @@ UNEQUAL = [
 
 
 @pytest.mark.slow
+@pytest.mark.filterwarnings("ignore:hierarchical_allreduce ignores your network's hosts")
 @pytest.mark.parametrize("size", [48, 65_520])
 @pytest.mark.parametrize(("ranks", "network"), UNEQUAL)
 def test_on_unequal_links_it_is_near_the_fastest_and_reports_a_time_near_the_runs(ranks, network, size):

@@ -8,6 +8,7 @@ import numpy as np
 
 from ... import algorithms
 from ...ranks.reduction import Dtypes
+from ...ranks.remarks import tell
 from ...runs._network_notes import warn_of_unused_hosts
 from ...trace import source
 from ...verdicts import BadInput, given
@@ -92,7 +93,7 @@ class Plan(NamedTuple):
             names = ", ".join(algorithms.ALGORITHMS)
             raise BadInput(f"algorithm {given.shown(algorithm)} is not known", f"use a function, or one of {names}")
         if not context:
-            warn_of_unused_hosts(function, ranks, endpoint.costs)
+            warn_of_unused_hosts(function, ranks, endpoint.costs, say=tell)
         ours = source.is_builtin(function)
         allowed = COPY if casting else allowed_by(function)
         if allowed and endpoint.can_lend and not context and function in algorithms.ALGORITHMS.values():
