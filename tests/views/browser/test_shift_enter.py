@@ -14,7 +14,7 @@ def wrong(chunks, rank, send, recv):
     return chunks
 rl.check(wrong, ranks=2, wire="virtual")"""
 CONTROLS = {
-    "choice": ("rl.predict('Which, in HOST?', ['one', 'two'])", ".ringlab-choices button"),
+    "choice": ("rl.predict('Which, in?', ['one', 'two'])", ".ringlab-choices button"),
     "order": ("rl.predict('In which order?', order=['one', 'two'])", ".ringlab-choices button"),
     "number": ("rl.predict('How many?', number='rounds')", ".ringlab-choices button"),
     "play": ("rl.show(rl.run('ring', wire='virtual'))", "button:has-text('Play')"),
@@ -29,9 +29,10 @@ LISTEN = """() => {
 }"""
 
 
-@pytest.fixture(scope="module")
-def client(tmp_path_factory):
-    with framed.kernel(tmp_path_factory.mktemp("shift_enter")) as client:
+@pytest.fixture
+def client(tmp_path):
+    """A kernel for one page. Two pages would take each other's messages from its queue."""
+    with framed.kernel(tmp_path) as client:
         yield client
 
 
@@ -53,7 +54,7 @@ def editor(browser, client):
 @pytest.mark.parametrize(("host", "name"), [*(("vscode", name) for name in CONTROLS), ("colab", "choice")])
 def test_it_presses_no_control_and_in_vs_code_releases_the_focus(editor, host, name):
     code, selector = CONTROLS[name]
-    frame = editor(host).run(code.replace("HOST", host))[0]  # the same question would reuse another page's widget
+    frame = editor(host).run(code)[0]
     control = frame.locator(selector).first
     control.focus()
     control.evaluate(LISTEN)
