@@ -14,7 +14,7 @@ def wrong(chunks, rank, send, recv):
     return chunks
 rl.check(wrong, ranks=2, wire="virtual")"""
 CONTROLS = {
-    "choice": ("rl.predict('Which, in?', ['one', 'two'])", ".ringlab-choices button"),
+    "choice": ("rl.predict('Which?', ['one', 'two'])", ".ringlab-choices button"),
     "order": ("rl.predict('In which order?', order=['one', 'two'])", ".ringlab-choices button"),
     "number": ("rl.predict('How many?', number='rounds')", ".ringlab-choices button"),
     "play": ("rl.show(rl.run('ring', wire='virtual'))", "button:has-text('Play')"),
@@ -31,7 +31,7 @@ LISTEN = """() => {
 
 @pytest.fixture
 def client(tmp_path):
-    """A kernel for one page. Two pages would take each other's messages from its queue."""
+    """A kernel for one page. A late update of an earlier page's widget would stop the next page."""
     with framed.kernel(tmp_path) as client:
         yield client
 
