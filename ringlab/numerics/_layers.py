@@ -161,5 +161,5 @@ def _layer(name: Any, rows: list[Any], most_inputs: float) -> Layer | None:
         return None
     if arrays[first].size * len(rows) > most_inputs:
         raise BadInput(f"the data have more than {MAX_INPUTS:,} elements over all ranks", "give fewer layers or ranks")
-    zeros = np.broadcast_to(np.float32(0), shape)
+    zeros = np.broadcast_to(np.zeros((), arrays[first].dtype), shape)
     return Layer([arrays.get(rank, zeros) for rank in range(len(rows))], "" if name is None else label)
