@@ -40,5 +40,13 @@ export function keepInView(start, urgent = false) {
   for (const type of INPUTS) addEventListener(type, () => observer.disconnect(), { capture: true, once: true });
 }
 
+// Shows the replay of a check when it is unfolded. Its player finds its height only afterwards.
+export function showOpenedReplay({ target }) {
+  if (!target.matches(".ringlab-replay[open]")) return;
+  const observer = new ResizeObserver(() => target.scrollIntoView({ block: "nearest" }));
+  observer.observe(target);
+  for (const type of INPUTS) addEventListener(type, () => observer.disconnect(), { capture: true, once: true });
+}
+
 // For a figure with its title. One inside a widget is mounted again at every change, and must not move the page.
 export const keepFigureInView = (host) => host.closest(".jupyter-widgets") || keepInView(host.closest(".jp-RenderedHTML"));

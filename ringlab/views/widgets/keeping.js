@@ -2,8 +2,11 @@
 
 // Shortcuts of the page and of the browser, function keys, and Shift+Enter, which goes on to the next cell.
 // Ctrl+Backspace and Ctrl+Shift+M would merge cells.
-export const isForPage = ({ key, ctrlKey, metaKey, altKey, shiftKey }) =>
-  ctrlKey || metaKey || altKey ? !/^(Backspace|M)$/.test(key) : /^F\d/.test(key) || (key === "Enter" && shiftKey);
+// A number field gives up only those that run or save. JupyterLab would take its focus as soon as Ctrl goes down.
+export function isForPage({ key, ctrlKey, metaKey, altKey, shiftKey, target }) {
+  if (target?.matches?.(".ringlab-number") && !/^(Enter|s|F\d+)$/.test(key)) return false;
+  return ctrlKey || metaKey || altKey ? !/^(Backspace|M)$/.test(key) : /^F\d/.test(key) || (key === "Enter" && shiftKey);
+}
 
 // Safari focuses a clicked control only if it has a tabindex, and would otherwise focus the cell around it.
 function makeFocusable(event) {

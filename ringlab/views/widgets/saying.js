@@ -51,7 +51,7 @@ function number(row, model, say) {
   button.type = "button";
   const send = () => field.value.trim() && say(field.value);
   button.addEventListener("click", send);
-  field.addEventListener("keydown", (event) => event.key === "Enter" && !event.shiftKey && send());
+  field.addEventListener("keydown", (event) => event.key === "Enter" && send());
   row.append(field, made("span", "", model.get("unit")), button);
   return () => {
     if (document.activeElement !== field) field.value = model.get("guess");

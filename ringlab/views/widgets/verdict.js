@@ -1,7 +1,7 @@
 // Runs after the banner of a check. If the student has just run the cell, it shows and announces the verdict.
 
-import { currentCell, keepInView } from "./in_view.js";
-import { guardPlainOutputs } from "./keeping.js";
+import { currentCell, keepInView, showOpenedReplay } from "./in_view.js";
+import { guardPlainOutputs, isFirst } from "./keeping.js";
 import { adaptPage } from "./adapting.js";
 
 // Screen readers announce a change in a live region, but often not a region that arrives with its text.
@@ -16,6 +16,7 @@ function announce(banner) {
 
 adaptPage();
 guardPlainOutputs();
+if (isFirst("replays")) addEventListener("toggle", showOpenedReplay, true);
 const banner = document.currentScript?.previousElementSibling;
 if (currentCell(banner)) {
   announce(banner);

@@ -89,6 +89,18 @@ class TestAFailedCheck:
         for part in (cell.get_by_role("status").filter(has_text="Failed"), sentence, cell.locator("thead").first):
             expect(part).to_be_in_viewport(ratio=0.9)
 
+    @pytest.mark.parametrize(("width", "height"), [(1280, 600), (1366, 768)])
+    def test_shows_its_replay_when_that_is_opened(self, laptop, width, height):
+        laptop.set_viewport_size({"width": width, "height": height})
+        laptop.evaluate("jupyterapp.commands.execute('notebook:clear-all-cell-outputs')")
+        cell = run(laptop, 0)
+        fold = cell.locator(".ringlab-replay > summary")
+        cell.locator(".ringlab-hints button").wait_for()
+        fold.evaluate("node => node.scrollIntoView({block: 'end'})")
+        fold.click()
+        expect(cell.locator(".ringlab-player")).to_be_in_viewport(ratio=0.9)
+        expect(cell.locator(".ringlab-player .play")).to_be_in_viewport()
+
     def test_keeps_its_keys_at_200_percent_zoom(self, laptop):
         laptop.set_viewport_size({"width": 683, "height": 384})
         laptop.evaluate("jupyterapp.commands.execute('notebook:clear-all-cell-outputs')")

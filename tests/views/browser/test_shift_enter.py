@@ -100,3 +100,24 @@ def test_in_jupyterlab_enter_and_space_choose_and_shift_enter_goes_on(page, serv
     asked.output("You said two. The answer: three.")
     page.keyboard.press("Shift+Enter")
     asked.output("'two!'")
+
+
+def test_in_jupyterlab_shortcuts_edit_a_number_and_shift_enter_submits_it(page, server):
+    ask = "import ringlab as rl\ng = rl.predict('How many keys?', number='keys')"
+    asked = Asked(page, server, "keys_edit.ipynb", ask, "f'got {g.guess}'", "pass")
+    asked.run(0)
+    field = page.locator(".ringlab-number")
+    field.click()
+    page.keyboard.type("7")
+    page.keyboard.press("Enter")
+    expect(page.locator(".ringlab-guess .ringlab-status")).to_contain_text("7")
+    page.keyboard.press("Control+Backspace")
+    expect(field).to_have_value("")
+    page.keyboard.type("16")
+    for key in "axvv":
+        page.keyboard.press(f"Control+{key}")
+    expect(field).to_have_value("1616")
+    expect(page.locator(".jp-Notebook .jp-Cell")).to_have_count(3)
+    expect(page.locator(".jp-mod-multiSelected")).to_have_count(0)
+    page.keyboard.press("Shift+Enter")
+    expect(page.locator(".jp-OutputArea").nth(1)).to_contain_text("got 1616")
