@@ -1,6 +1,6 @@
 """Recorded arrays as ASCII text. Each number has enough digits to be read back exactly in its dtype."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 import numpy as np
 
@@ -10,9 +10,9 @@ MAX_WHOLE = 8  # elements of an array that is written in full
 MAX_LEADING = 4  # elements of any other
 
 
-def array_texts(samples: Sequence[Sample], width: int) -> list[str]:
+def array_texts(samples: Sequence[Sample], width: int, write: Callable[[np.floating], str] | None = None) -> list[str]:
     """Write equally many elements of each array, in about `width` characters altogether. An unknown array is "?"."""
-    numbers = [_numbers(sample.head[:MAX_WHOLE]) for sample in samples]
+    numbers = [_numbers(sample.head[:MAX_WHOLE], write or _float) for sample in samples]
     counts = list(range(MAX_LEADING, 0, -1))
     if all(sample.size <= MAX_WHOLE for sample in samples):
         counts.insert(0, MAX_WHOLE)
@@ -31,10 +31,10 @@ def _bracketed(numbers: list[str], size: int) -> str:
     return f"[{', '.join(numbers)}]"
 
 
-def _numbers(values: Array) -> list[str]:
+def _numbers(values: Array, write: Callable[[np.floating], str]) -> list[str]:
     if values.dtype.kind in "iucO":
         return [str(value).strip("()") for value in values]
-    return list(map(_float, values))
+    return list(map(write, values))
 
 
 def _float(value: np.floating) -> str:

@@ -35,8 +35,8 @@ class MessageIndex(NamedTuple):
     in_round: Callable[[int], list[Message]]
 
 
-def index_messages(programs: Sequence[Program]) -> MessageIndex:
-    """Pair each receive with its send. Messages between two ranks stay in order."""
+def index_messages(programs: Sequence[Program], chunk: int | None = None) -> MessageIndex:
+    """Pair each receive with its send, for one chunk or for all. Messages between two ranks stay in order."""
     sends: dict[tuple[int, int, int | None, int], deque[int]] = defaultdict(deque)
     for rank, program in enumerate(programs):
         for place, (event, _) in enumerate(program):
@@ -48,9 +48,11 @@ def index_messages(programs: Sequence[Program]) -> MessageIndex:
             if event.kind == "recv":
                 waiting = sends[event.peer, rank, event.call, event.tag]
                 sent = waiting.popleft() if waiting else None
-                messages[event.round].append(Message(event.peer, rank, sent, place))
+                if chunk is None or chunk in event.chunks:
+                    messages[event.round].append(Message(event.peer, rank, sent, place))
     for (source, target, _, _), places in sends.items():
         for place in places:
             event, _ = programs[source][place]
-            messages[event.round].append(Message(source, target, place, None))
+            if chunk is None or chunk in event.chunks:
+                messages[event.round].append(Message(source, target, place, None))
     return MessageIndex(sum(map(len, messages.values())), sorted(messages), messages.__getitem__)

@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 import functools
-from collections.abc import Iterable, Sequence
+import re
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any, Protocol
 
 from ._assessment import Assessment
 from ._memory import TABLE_BYTES, need_memory
-from ._messages import MessageIndex, Program, Row, Totals
+from ._messages import MessageIndex, Program, Row, Totals, index_messages
 from .events import Event, slots
 
 Terms = tuple[int, ...] | None
+UNBROKEN = re.compile(r"(?<=  )\(.*\)|\S+e-\d\S*")  # a line wraps before a remark, and never inside an exponent
+DIVIDED = "The outputs are the final sums divided by {}."
 SAMPLED = "Only a sample of the values was recorded, so a rounding or an overflow elsewhere is not marked."
 
 
@@ -45,15 +48,20 @@ class Trace(Protocol):
 
 
 class Table(str):
-    """Text that a notebook displays as `print` would. In HTML, a wide table scrolls instead of wrapping."""
+    """Text that a notebook displays as `print` would. In HTML, a wide grid scrolls, and a list of values wraps."""
 
     _key: str  # shown only in HTML
+    _shortened: Callable[[], str] | None = None  # writes the text for HTML, if that differs
 
-    def __new__(cls, text: str, key: str = "") -> Table:
+    def __new__(cls, text: str, key: str = "", shortened: Callable[[], str] | None = None) -> Table:
         _register_with_yaml()
         table = super().__new__(cls, text)
         table._key = key
+        table._shortened = shortened
         return table
+
+    def __getstate__(self) -> dict[str, str]:
+        return {"_key": self._key}  # a pickle leaves the trace behind
 
     def _repr_pretty_(self, printer: Any, cycle: bool) -> None:
         printer.text(str(self))
@@ -61,37 +69,57 @@ class Table(str):
     def _repr_html_(self) -> str:
         import html
 
+        if self._shortened:
+            text = html.escape(self._shortened())
+            text = UNBROKEN.sub(r'<span style="display:inline-block">\g<0></span>', text)
+            style = "white-space:pre-wrap;word-break:normal;margin:0;font-size:var(--jp-code-font-size,13px)"
+            return f'<pre style="{style}">{text}</pre>'
         text = f'<pre tabindex="0" style="white-space:pre;overflow-x:auto;margin:0">{html.escape(self)}</pre>'
         if self._key:
             text += f"<p>{html.escape(self._key)} For the numbers, use <code>trace.table(values=True)</code>.</p>"
         return text
 
 
-def terms_table(trace: Trace, round: int | None) -> Table:
+def terms_table(trace: Trace, round: int | None, chunk: int | None) -> Table:
     """Whose inputs each rank sends, gets and then holds, in one round or in each."""
     if round is not None:
-        return Table(_round_of_terms(trace, round), terms_key(trace))
+        return Table(_round_of_terms(trace, round, chunk), terms_key(trace))
     need_memory(trace._totals.events, TABLE_BYTES, "a table of all rounds")
     rounds = trace._with_progress(range(trace.rounds), "writing the table", "rounds")
-    paragraphs = [_round_of_terms(trace, one) for one in rounds] or [f"{trace!r}: nothing moved"]
+    if chunk is not None:
+        rounds = index_messages(trace._programs, chunk).rounds
+    paragraphs = [_round_of_terms(trace, one, chunk) for one in rounds] or [f"{trace!r}: nothing moved"]
     if trace.missing:
         paragraphs.append(f"This is {trace.lacks}.")
     return Table("\n\n".join(paragraphs), terms_key(trace))
 
 
-def values_table(trace: Trace, round: int | None) -> Table:
+def values_table(trace: Trace, round: int | None, chunk: int | None) -> Table:
     """A line with the recorded numbers for each message of one round or of all, followed by notes."""
+    write = functools.partial(_values_text, trace, round, chunk)
+    return Table(write(in_notebook=False), shortened=functools.partial(write, in_notebook=True))
+
+
+def _values_text(trace: Trace, round: int | None, chunk: int | None, in_notebook: bool) -> str:
+    from ._notebook_table import NotebookTable
     from ._value_table import ValueTable
 
     numbers = trace._recorded and trace._recorded.numbers
     pieces = trace.nchunks // max(1, trace.ranks)
-    table = ValueTable(trace._programs, numbers, trace.op, pieces, functools.partial(_phase_name, trace))
-    paragraphs = table.paragraphs(trace._messages(), round) or [f"{trace!r}: nothing moved"]
+    writer = NotebookTable if in_notebook else ValueTable
+    table = writer(trace._programs, numbers, trace.op, pieces, functools.partial(_phase_name, trace))
+    messages = trace._messages() if chunk is None else index_messages(trace._programs, chunk)
+    paragraphs = table.paragraphs(messages, round) or [f"{trace!r}: nothing moved"]
     if numbers and numbers.sampled and trace._totals.events:
         paragraphs.append(SAMPLED)
     if round is None:
         paragraphs += _closing_notes(trace)
-    return Table("\n\n".join(paragraphs))
+    elif in_notebook and trace.op == "mean" and not trace.failure:
+        paragraphs.append(DIVIDED.format(trace.ranks))
+    text = "\n\n".join(paragraphs)
+    if in_notebook and chunk is not None:  # so that all rounds of eight ranks fit on one screen
+        return text.replace("\n\nround", "\nround")
+    return text
 
 
 def state_table(trace: Trace, round: int) -> Table:
@@ -124,15 +152,17 @@ def _closing_notes(trace: Trace) -> list[str]:
     if trace.failure:
         return [*notes, f"The run failed. {trace.failure['text']}"]
     if trace.op == "mean":
-        notes.append(f"The outputs are the final sums divided by {trace.ranks}.")
+        notes.append(DIVIDED.format(trace.ranks))
     if note := trace._assessment.note(trace.op):
         notes.append(note)
     return notes
 
 
-def _round_of_terms(trace: Trace, round: int) -> str:
+def _round_of_terms(trace: Trace, round: int, only: int | None) -> str:
     sends, gets, holds = ([""] * trace.ranks for _ in range(3))
     for event, changes in trace._rows_in(round):
+        if only is not None and only not in event.chunks:
+            continue
         row = gets
         if event.kind == "send":
             row = sends

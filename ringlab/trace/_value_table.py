@@ -7,7 +7,7 @@ from ..verdicts.wording import plural
 from ._array_text import array_texts
 from ._arrivals import Arrival, arrival_of, carried, change_in_transit
 from ._messages import Message, MessageIndex, Program
-from ._numbers import Numbers, Step
+from ._numbers import Numbers, Sample, Step
 from .events import Event, chunk_name
 
 MAX_LINES = 500  # a ring of 16 ranks is listed in full
@@ -24,6 +24,7 @@ KEY = {
     "into": '"into": the receiver put the data in a different chunk from the one it came from.',
     "rounded": '"rounded": in at least one element, the number format cannot hold the exact sum.',
     "digits": "Decimals are shortened for printing, so a rounding may not show, or the last digits may not add up.",
+    "shortened": "Decimals are shortened, so the last digits may not add up.",
     "unknown": '"?": not recorded.',
     "masked": '"?": not recorded, or kept outside `chunks` and not confirmed. rl.check can still test the code.',
 }
@@ -102,6 +103,7 @@ class ValueTable:
                 label = f"a mix of {label}"
         if arrival.chunks != event.chunks:
             label += f" into {self._chunks(arrival.chunks)}"
+        arrival = arrival._replace(loss=self._loss(arrival))
         notes = [arrival.loss, self._overtaken(event, message.received)]
         if sent and received:
             notes.append(change_in_transit(sent, received))
@@ -109,6 +111,12 @@ class ValueTable:
         if any(notes):
             text += f"  ({'; '.join(filter(None, notes))})"
         return _Line(route, label, text, in_place=not misplaced)
+
+    def _texts(self, samples: Sequence[Sample]) -> list[str]:
+        return array_texts(samples, WIDTH)
+
+    def _loss(self, arrival: Arrival) -> str:
+        return arrival.loss
 
     def _step(self, rank: int, place: int | None) -> Step | None:
         if self._numbers is None or place is None or rank >= len(self._numbers.ranks):
@@ -136,7 +144,7 @@ class ValueTable:
         if self._numbers and step:
             samples = carried(self._numbers, event, step)
         samples = [sample for sample in samples if sample.size] or samples[:1]  # an empty array only carries a shape
-        texts = array_texts(samples[:MAX_NAMED], WIDTH) or ["?"]
+        texts = self._texts(samples[:MAX_NAMED]) or ["?"]
         if "?" in texts:
             self._used.add("unknown")
         if len(samples) > MAX_NAMED:
@@ -144,14 +152,14 @@ class ValueTable:
         return f"carries {', '.join(texts)}"
 
     def _arithmetic(self, arrival: Arrival) -> str:
-        old, came, new = array_texts([arrival.before, arrival.message, arrival.after], WIDTH)
+        old, came, new = self._texts([arrival.before, arrival.message, arrival.after])
         if arrival.action == "reduce" and self._op in ("max", "min"):
             return f"{self._op}({old}, {came}) = {new}"
         self._used |= {arrival.action, arrival.loss}
         if arrival.action == "copy":
             return f"{came} replaces {old}"
         if arrival.action == "reduce":
-            if "." in f"{old}{came}{new}".replace("...", ""):
+            if "." in f"{old}{came}{new}".replace("...", "") and "shortened" not in self._used:
                 self._used.add("digits")
             return f"{old} + {came} = {new}"
         if "?" in (old, came, new):

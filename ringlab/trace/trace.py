@@ -312,7 +312,7 @@ class Trace:
         return phase_names(self)
 
     @door
-    def table(self, round=None, values=False):
+    def table(self, round=None, values=False, *, chunk=None):
         """Return the messages of the run as text, round by round.
 
         Parameters
@@ -323,19 +323,29 @@ class Trace:
             If true, each message gets a line with its recorded numbers. In
             `rank 0 -> rank 1  chunk 0  [4] + [1] = [5]`, rank 1 had [4], received [1] and now has [5]. A sum that was
             rounded is marked, and `?` is a value that the trace cannot confirm. Long chunks are abbreviated, and so
-            are tables of over 500 messages; `buffers` gives the arrays.
+            are tables of over 500 messages; `buffers` gives the arrays. A notebook displays fewer digits than `print`,
+            and above 16 bits marks only the roundings that show.
 
             Otherwise each rank gets a column, which shows whose inputs it sends, gets and then holds. `c3 0··3` is
             chunk 3 with the inputs of ranks 0 and 3, and a dot for each missing rank. `*` marks a complete chunk,
             `r1x2` means that rank 1 is counted twice, and `?` is unknown. Above 8 ranks, `2 of 9` counts the inputs.
+        chunk
+            Keep only the messages that carry this chunk; one that also carries others is shown from its first element.
+            Half chunks are numbered as for `owner`: 0 is `c0a`, 1 is `c0b`.
         """
         if round is not None:
             round = self._check("round", round, max(1, self.rounds), first=-1)
+        if chunk is not None:
+            self.need_provenance()
+            chunk = self._check_chunk(chunk)
+            if not any(chunk in event.chunks and round in (None, event.round) for event in self.events):
+                where = "this trace" if round is None else f"round {round}"
+                return _tables.Table(f"{where}: no messages with chunk {self.name_of(chunk).removeprefix('c')}")
         if round == -1:
             return _tables.Table("before round 0: no messages")
         if values:
-            return _tables.values_table(self, round)
-        return _tables.terms_table(self, round)
+            return _tables.values_table(self, round, chunk)
+        return _tables.terms_table(self, round, chunk)
 
     def state(self, round):
         """Return a text table of whose data each chunk holds on each rank, in the notation of `table`.
