@@ -28,6 +28,8 @@ def summarize(spec: RunSpec, probe: Provenance | None, outcome: Outcome, outputs
         summary = summarize_collective(spec, probe, outcome, outputs, changed_integers=bool(remarks))
     remarks += number_warnings.on_floats(*numbers, summary.assessment.failed, spec.default_inputs)
     remarks += never_struck(spec.wraps, probe, outcome.programs, backend_of(spec.wire).simulated)
+    if spec.op == "mean" and promise_of(spec.function) == "all_gather":
+        remarks.append(f'op="mean" divided the outputs by {spec.ranks}')
     remarks += describe_formats(spec, outcome)
     if advice := _advice(summary.assessment, spec, outcome):
         remarks.append(advice)

@@ -8,6 +8,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import ArrayLike, DTypeLike
 
+from ..algorithms import all_gather, reduce_scatter
 from ..ranks import number_warnings
 from ..ranks.backend import Backend, backend_of
 from ..ranks.pool import Pool
@@ -30,6 +31,7 @@ from .tracer import Function
 from .warm import shared_world
 from .wraps import check_compressed, check_wraps
 
+PHASES = {"reduce_scatter": reduce_scatter, "all_gather": all_gather}  # not all-reduces, so not in `ALGORITHMS`
 DEFAULT_SIZE = 8
 COPIES = 4  # of the inputs that a run holds at least, in buffers, ranks, messages and results; 6 were measured
 
@@ -169,6 +171,8 @@ def specify(
 
 
 def _check_algorithm(algorithm: str | Function) -> Function:
+    if isinstance(algorithm, str):
+        algorithm = PHASES.get(algorithm, algorithm)
     function: Function = resolve(algorithm)
     if not source.is_builtin(function) and (advice := adapter_advice(function)):
         raise BadInput(advice)

@@ -84,6 +84,8 @@ _KEYWORD_ADVICE = {
     "kwargs": {"program": "pass the arguments by position, as args=(...)"},
     "axis dim": {"inputs": "the sum is over the ranks, which are the first axis of inputs="},
     "trace verbose": {"wraps": "every run is traced: print(run.trace.table(values=True))"},
+    "delay slow straggler": {"wraps": "to delay a rank, use wraps=[rl.faults.delay(rank=1, round=0, seconds=0.1)]"},
+    "kill crash": {"wraps": "to kill a rank, use wraps=[rl.faults.crash(rank=1, round=0)]"},
     "servers columns": {"wraps": PARTIAL},
 }
 COMM_KEYWORDS = {
