@@ -148,7 +148,7 @@ def curves(
 ) -> PlotlyBox: ...
 def compare(
     algorithms: _Algorithm | Iterable[_Algorithm] | None = None,
-    nbytes: float | Fraction = 1000000,
+    nbytes: float | Fraction | str = 1000000,
     network: Network | str | None = None,
     ranks: SupportsIndex = 8,
     wire: str | None = None,

@@ -20,6 +20,7 @@ import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
 from ..verdicts import BadInput, given
+from ..verdicts._quantities import read_size
 
 Array = NDArray[np.float64]
 
@@ -123,9 +124,13 @@ def fastest(times: dict[str, Array], only: str | None = None) -> Array:
 
 def _sizes(nbytes: ArrayLike) -> Array:
     try:
+        if np.asarray(nbytes).dtype.kind in "UO":
+            nbytes = np.frompyfunc(read_size, 1, 1)(np.asarray(nbytes, dtype=object))
         size = np.asarray(nbytes, dtype=float)
         if np.all((size >= 0) & (size <= given.LARGEST)):
             return size
+    except BadInput:
+        raise
     except (TypeError, ValueError, OverflowError):
         pass
     raise BadInput(f"nbytes={given.shown(nbytes)} is not a message size", "give bytes, as a number or an array")

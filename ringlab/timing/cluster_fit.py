@@ -15,7 +15,7 @@ from ..verdicts.units import BUFFERS, RATES, in_unit, time_text
 from ..verdicts.wording import plural
 from ..wires.network import PRESETS
 from .calibration import LARGE, Sweep, calibrate, late_switches, restricted
-from .cluster import NETWORK_LATENCY, NVLINK_LATENCY, PROTOCOLS, Array, Cluster, Link, fastest
+from .cluster import NETWORK_LATENCY, NVLINK_LATENCY, PROTOCOLS, Array, Cluster, Link, _sizes, fastest
 from .logs import repeats
 from .logs._overlap import INTERLEAVED
 from .nccl import SAME_RANKS, Log, read_runs
@@ -94,7 +94,7 @@ class ClusterFit:
         """Seconds for each algorithm and protocol; infinite where a measured run of this shape had not switched."""
         per_host = self.cluster.per_host if per_host is None else given.whole("per_host", per_host)
         times = replace(self.cluster, per_host=per_host).candidates(ranks, nbytes)
-        return restricted(times, nbytes, self.switches.get((ranks, min(ranks, per_host)), ()))
+        return restricted(times, _sizes(nbytes), self.switches.get((ranks, min(ranks, per_host)), ()))
 
     def seconds(self, ranks: int, nbytes: ArrayLike, per_host: int | None = None) -> Array:
         """Predict the time of an all-reduce.
@@ -104,7 +104,7 @@ class ClusterFit:
         ranks
             The number of GPUs.
         nbytes
-            Bytes per rank: one size or an array of sizes.
+            Bytes per rank: one size, such as 25e6 or "25 MB", or an array of sizes.
         per_host
             GPUs per host. The default is that of the logs.
         """

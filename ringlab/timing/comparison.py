@@ -18,6 +18,7 @@ from ..runs.run import _unrecorded
 from ..runs.sandbox import run_virtual
 from ..trace import source
 from ..verdicts import BadInput, given
+from ..verdicts._quantities import read_size
 from ..verdicts._renamed import renamed
 from ..verdicts._spellings import EXAMPLES, TABLE_NAMES, suggests
 from ..verdicts.door import door
@@ -107,7 +108,7 @@ class Comparison:
 
 @renamed("algorithms")
 @door
-def compare(algorithms=None, nbytes: float | Fraction = 10**6, network=None, ranks=8, wire=None):
+def compare(algorithms=None, nbytes: float | Fraction | str = 10**6, network=None, ranks=8, wire=None):
     """Simulate several all-reduces on one network, and return their costs as a `Comparison`.
 
     Parameters
@@ -116,7 +117,7 @@ def compare(algorithms=None, nbytes: float | Fraction = 10**6, network=None, ran
         Names from `rl.ALGORITHMS`, or functions `f(chunks, rank, send, recv)`. By default, all built-in algorithms.
         They run with their default options, so "parameter_server" has two servers; "star" is the case of one.
     nbytes
-        The buffer size per rank.
+        The buffer size per rank, in bytes or as text such as "25 MiB".
     network
         A `Network` or its name. The default has a latency of 1 µs, 50 GB/s and one interface per rank.
     ranks
@@ -131,6 +132,7 @@ def compare(algorithms=None, nbytes: float | Fraction = 10**6, network=None, ran
         raise BadInput("rl.compare takes algorithms, not runs", advice, 'for their costs: rl.compare(["ring", "tree"])')
     if is_array(ranks) or is_array(nbytes):
         raise BadInput("rl.compare takes one value of ranks= and one of nbytes=", EXAMPLES["curves"])
+    nbytes = read_size(nbytes)
     network = Network(1e-6, 1 / 50e9) if network is None else network
     network, ranks = need(network), given.whole("ranks", ranks, 1, given.VIRTUAL_RANKS)
     if wire is not None:

@@ -4,9 +4,9 @@
     rl.cost.seconds(rl.ring_allreduce, 8, 25e6, network="400G")     # 0.000889
 
 alpha: seconds per message.  beta: seconds per byte (1 / bandwidth, one direction).  gamma: seconds per byte added.
-nbytes: S, the size of one rank's buffer. With whole numbers and Fractions all results are exact. The formulas stand in
-`closed_forms.py`, the names are those of `rl.ALGORITHMS` and of a few collectives that are no all-reduce. Nonsense
-raises BadInput, which names the argument.
+nbytes: S, the size of one rank's buffer, such as 25e6 or "25 MB". With whole numbers and Fractions all results are
+exact. The formulas stand in `closed_forms.py`, the names are those of `rl.ALGORITHMS` and of a few collectives that are
+no all-reduce. Nonsense raises BadInput, which names the argument.
 
 A formula that returns one value also takes arrays of ranks, nbytes, alpha, beta and gamma. It broadcasts them, and
 returns a NumPy array.
@@ -21,6 +21,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from ..runs._network_notes import LONGEST, warn_of_ignored
 from ..runs.arguments import algorithm_name
 from ..verdicts import BadInput, given
+from ..verdicts._quantities import read_size
 from ..verdicts._renamed import renamed
 from ..verdicts._spellings import COST_NAMES, EXAMPLES, no_attribute
 from ..verdicts.door import door, unknown_argument
@@ -82,7 +83,7 @@ def cost(
     ranks
         The number of ranks, p. For "switch" and "nvls", the last one is the switch.
     nbytes
-        The buffer size per rank.
+        The buffer size per rank, in bytes or as text such as "25 MiB".
     alpha, beta, gamma
         Seconds per message, per byte sent and per byte added.
     ports
@@ -236,7 +237,7 @@ def crossover(nbytes, alpha=None, beta=None, *, network=None):
     >>> crossover(100_000_000, Fraction(1, 10**6), Fraction(1, 50 * 10**9))     # 100 MB at 400 Gbit/s and 1 us
     Fraction(2000, 1)
     """
-    if isinstance(nbytes, str) or callable(nbytes):
+    if callable(nbytes) or (isinstance(nbytes, str) and nbytes[:1].isalpha()):  # an algorithm
         raise BadInput(f"crossover takes a number of bytes, not {given.shown(nbytes)}", EXAMPLES["crossover"])
     alpha, beta, gamma = _link(network, alpha, beta)
     return _size(nbytes) * (beta + gamma / 2) / _positive("alpha", alpha)
@@ -414,7 +415,7 @@ def _number(name, value, unit):
 
 
 def _size(nbytes):
-    return _number("nbytes", nbytes, "bytes")
+    return _number("nbytes", read_size(nbytes), "bytes")
 
 
 def _time(name, value):

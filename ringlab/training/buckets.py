@@ -11,6 +11,7 @@ from typing import NamedTuple
 from ..runs._network_notes import warn_of_rate
 from ..verdicts import BadInput, given
 from ..verdicts._abbreviation import abbreviated
+from ..verdicts._quantities import read_size
 from ..verdicts.units import MIB, in_mib, in_unit
 from ..verdicts.wording import plural
 from ..wires import rounds
@@ -122,7 +123,7 @@ def plan(shapes, cap=None, first=None, itemsize=None, small="first"):
 
 def ring_seconds(nbytes, ranks, alpha, beta):
     """The time of a ring all-reduce: 2(P-1) messages of nbytes/P, at `alpha` seconds each and `beta` per byte."""
-    ranks, nbytes = given.whole("ranks", ranks), given.number("nbytes", nbytes, "bytes")
+    ranks, nbytes = given.whole("ranks", ranks), given.number("nbytes", read_size(nbytes), "bytes")
     alpha, beta = given.number("alpha", alpha, "seconds"), given.number("beta", beta, "seconds")
     warn_of_rate("beta", beta)
     return rounds.ring_seconds(ranks, nbytes, alpha, beta)
@@ -217,7 +218,7 @@ def exposed(count, nbytes, backward, ranks, alpha, beta):
     >>> round(1e3 * exposed(10, 1e9, 0.1, 8, 1e-6, 1 / 50e9), 3)     # milliseconds
     3.514
     """
-    count, nbytes = given.whole("count", count), given.number("nbytes", nbytes, "bytes")
+    count, nbytes = given.whole("count", count), given.number("nbytes", read_size(nbytes), "bytes")
     backward = given.number("backward", backward, "seconds")
     return sticks_out(count, ring_seconds(nbytes / count, ranks, alpha, beta), backward)
 

@@ -20,6 +20,7 @@ from ..runs.run import run
 from ..timing._exact_float import ordinary_numbers
 from ..timing.comparison import with_switch
 from ..verdicts import BadInput, given
+from ..verdicts._quantities import read_size
 from ..verdicts.units import in_unit
 from ..verdicts.wording import listed
 from ..wires.network import Network, need
@@ -153,7 +154,7 @@ def sweep(
     compute
         The seconds of computation in a step on a single rank. Strong scaling divides it by the number of ranks.
     nbytes
-        The size of the gradient.
+        The size of the gradient, in bytes or as text such as "25 MiB".
     network
         A `Network`, of which alpha and beta are used.
     buckets
@@ -172,7 +173,7 @@ def sweep(
     network = alike("network", network, used=("ports", "multiport"))
     compute, nbytes = (
         given.number("compute", compute, "seconds", above=0),
-        given.number("nbytes", nbytes, "bytes", above=0),
+        given.number("nbytes", read_size(nbytes), "bytes", above=0),
     )
     buckets = None if buckets is None else given.whole("buckets", buckets)
     algorithm = algorithm_name(algorithm)
@@ -263,7 +264,7 @@ def last_that_fits(compute, nbytes, network, most=100_000):
     P), which grows. The result is at least 1, since one rank has nothing to reduce.
     """
     compute, most = given.number("compute", compute, "seconds"), given.whole("most", most)
-    nbytes, network = given.number("nbytes", nbytes, "bytes"), alike("network", network)
+    nbytes, network = given.number("nbytes", read_size(nbytes), "bytes"), alike("network", network)
     p = 1
     while p < most and ring_seconds(nbytes, p + 1, network.alpha, network.beta) <= BACKWARD * compute / (p + 1):
         p += 1

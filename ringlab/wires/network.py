@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..verdicts import BadInput, given
 from ..verdicts._abbreviation import abbreviated
+from ..verdicts._quantities import read_size
 from ..verdicts._spellings import NETWORK_NAMES, keyword_advice, suggests
 from ..verdicts.door import door
 from ..verdicts.units import RATES, in_unit
@@ -80,7 +81,7 @@ class Network:
     name, source
         A label for summaries and figures, and where the numbers come from.
     latency
-        In place of `alpha`: seconds per message.
+        In place of `alpha`: seconds per message, or text such as "0.2 ms" (in s, ms, us, µs or ns).
     bandwidth
         In place of `beta`: bytes per second, or text such as "100 Gb/s" (bits) or "12.5 GB/s" (bytes).
 
@@ -118,7 +119,7 @@ class Network:
         if self.alpha is _DEFAULT_ALPHA:
             set_field(self, "alpha", 1)
             if 0 < self.beta < 1e-4:  # a real bandwidth, so the clock is not meant to count rounds
-                text = "Without alpha=, this Network has a latency of 1 second per message. For 1 µs, add alpha=1e-6."
+                text = "This Network has the default latency of 1 second per message. For 1 µs, add latency=1e-6."
                 warnings.warn(text, stacklevel=6)
         if self.eager is not None:
             set_field(self, "eager", check_whole("eager", self.eager, "a number of bytes, or None when no send waits"))
@@ -256,7 +257,7 @@ class Network:
     def seconds(self, src, dst, nbytes, nth=0):
         """Return how long message number `nth` from `src` to `dst`, of `nbytes`, occupies both interfaces."""
         alpha, beta = self._costs(src, dst)
-        seconds = alpha + beta * nbytes
+        seconds = alpha + beta * read_size(nbytes)
         for rank in (src, dst):
             if rank in self.slow:
                 seconds = seconds * self.slow[rank]

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from numbers import Real
 
 from ..verdicts import BadInput, given
+from ..verdicts._quantities import read_time
 from .presets import bytes_per_second
 
 
@@ -20,7 +21,8 @@ def with_latency_and_bandwidth(init: Callable[..., None]) -> Callable[..., None]
             if value is not None and field in taken:
                 raise BadInput(f"{name}= and {field}= describe the same thing", "give only one of them")
         if latency is not None:
-            fields["alpha"] = given.number("latency", latency, "seconds", advice="for 5 µs, use latency=5e-6")
+            advice = 'for 5 µs, use latency=5e-6 or latency="5 us"; the units are s, ms, us and ns'
+            fields["alpha"] = given.number("latency", read_time(latency), "seconds", advice=advice)
         if isinstance(bandwidth, str):
             bandwidth = bytes_per_second(bandwidth) or bandwidth
         if bandwidth is not None:

@@ -456,7 +456,7 @@ def test_many_small_pieces_bring_the_gain_in_time():
         (lambda: cost.seconds("ring", True, 8, 1, 1), "ranks=True"),
         (lambda: cost.seconds("ring", 8, -1, 1, 1), "nbytes=-1"),
         (lambda: cost.seconds("ring", 8, float("nan"), 1, 1), "nbytes=nan"),
-        (lambda: cost.seconds("ring", 8, "1 MB", 1, 1), "nbytes='1 MB'"),
+        (lambda: cost.seconds("ring", 8, "1 Mb", 1, 1), "nbytes='1 Mb'"),
         (lambda: cost.seconds("ring", 8, 8, -1e-6, 1), "alpha=-1e-06"),
         (lambda: cost.seconds("ring", 8, 8, 3600, 1), "alpha=3600"),
         (lambda: cost.seconds("ring", 8, 8, 1, float("inf")), "beta=inf"),

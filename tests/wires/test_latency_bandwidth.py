@@ -38,7 +38,7 @@ def test_the_forms_mix_and_fractions_stay_exact():
         ((1,), {"latency": 0}, "latency= and alpha="),
         ((), {"beta": 0, "bandwidth": 1e9}, "bandwidth= and beta="),
         ((1, 0), {"bandwidth": "100G"}, "bandwidth= and beta="),
-        *(((), {"latency": value}, "latency=5e-6") for value in ("5 us", -1, np.nan, True)),
+        *(((), {"latency": value}, "latency=5e-6") for value in ("5", "5 MB", "-5 us", "5 Ms", "", -1, np.nan, True)),
         *(((1,), {"bandwidth": value}, "100 Gb/s") for value in (0, -1, 8e-11, np.inf, "0 Gb/s", "25GB", "fast", [1])),
     ],
 )

@@ -12,6 +12,7 @@ import numpy as np
 from ...runs._network_notes import warn_of_bandwidth
 from ...runs.run import run
 from ...verdicts import BadInput, given
+from ...verdicts._quantities import read_size
 from ...wires.dtypes import dtype_of, short_name
 from ...wires.network import of
 from ._controls import FORMATS
@@ -74,7 +75,7 @@ def setting_of(
     if nbytes is not None:
         if size is not None:
             raise BadInput("size= and nbytes= both give the size of the buffer", "use only one of them")
-        size = given.whole("nbytes", nbytes, 0, MAX_SIZE) // dtype_of(dtype).itemsize
+        size = given.whole("nbytes", read_size(nbytes), 0, MAX_SIZE) // dtype_of(dtype).itemsize
     size = given.whole("size", GPT2 if size is None else size, 0, MAX_SIZE)
     if slow is not None and network is None:
         raise BadInput("a slow link needs a network", "choose one, for example network='400G'")

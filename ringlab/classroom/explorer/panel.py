@@ -48,7 +48,7 @@ FIGURES = {"Time": time_figure, "Drift": drift_figure}
 @door
 def explore(
     ranks: int = 4,
-    nbytes: float | None = None,
+    nbytes: float | str | None = None,
     algorithm: Any = "ring",
     wire: str = "virtual",
     network: Any = "400G",
@@ -66,7 +66,7 @@ def explore(
     ranks
         The number of ranks, up to 1,024.
     nbytes
-        The buffer size per rank in bytes, instead of `size`.
+        The buffer size per rank, in bytes or as text such as "25 MiB", instead of `size`.
     algorithm
         A name from `rl.ALGORITHMS`, or your own `f(chunks, rank, send, recv)`. If it fails, the panel explains why.
     wire

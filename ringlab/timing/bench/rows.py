@@ -18,6 +18,7 @@ from ...backends.mpi import mpi_group, mpiexec
 from ...runs.arguments import resolve
 from ...trace.source import name_of
 from ...verdicts import BadInput, NoResource, given, machine
+from ...verdicts._quantities import read_size
 from ...verdicts.units import size_text, time_text
 from ...wires.choice import AUTO
 from ..cost import algbw, busbw
@@ -31,7 +32,6 @@ WIRES = ("shm", "pipe")  # what is measured when nobody says
 ALL_WIRES = (*WIRES, "mpi")
 OWN_RING = "own_ring"
 BUFFERS = ("resident", "private")
-SUFFIXES = {"": 1, "B": 1, "KB": 10**3, "MB": 10**6, "GB": 10**9, "KIB": 2**10, "MIB": 2**20, "GIB": 2**30}
 # up to so many bytes: all-reduces in a row in one measurement, at least; turns
 EFFORTS = ((2**16, 20, 15), (2**20, 10, 11), (2**24, 3, 7), (2**63, 2, 5))
 
@@ -105,7 +105,7 @@ class Table(list):
     def row(self, who, ranks, nbytes, buffers=None, algorithm=None):
         """Return the first matching row, or None."""
         for row in self:
-            if (row.who, row.ranks, row.nbytes) == (who, ranks, nbytes):
+            if (row.who, row.ranks, row.nbytes) == (who, ranks, read_size(nbytes)):
                 if buffers in (None, row.buffers) and algorithm in (None, row.algorithm):
                     return row
         return None
@@ -118,14 +118,11 @@ def parse_size(text):
     (64000, 65536, 1000)
     """
     word = str(given.as_count(text) or text).strip().upper()
-    digits = word.rstrip("KMGIB ")
-    suffix = word[len(digits) :].strip()
-    if not digits.isdecimal() or suffix not in SUFFIXES:
-        raise BadInput(
-            f"size {given.shown(text)} is not a valid number of bytes",
-            "write 4096, 64KiB (65,536 bytes) or 64KB (64,000)",
-        )
-    return int(digits) * SUFFIXES[suffix] // 4 * 4
+    if word.rstrip("KMGIB ").isdecimal():
+        with contextlib.suppress(BadInput):
+            return read_size(word) // 4 * 4
+    advice = "write 4096, 64KiB (65,536 bytes) or 64KB (64,000)"
+    raise BadInput(f"size {given.shown(text)} is not a valid number of bytes", advice)
 
 
 def compare(
