@@ -401,6 +401,18 @@ def test_questions_with_the_same_words_keep_their_own_guesses(pair, turns):
 
 
 @pytest.mark.usefixtures("in_a_notebook")
+@pytest.mark.parametrize("pair", NAMESAKES)
+def test_a_reset_reaches_a_question_whose_namesake_is_answered_first(pair):
+    for _ in range(2):  # the second time, after the progress file was deleted
+        for options, value in NAMESAKES[pair]:
+            asked = predict("Which is faster?", **options)
+            assert (asked.guess, asked.answer) == (None, None)
+            asked.guess = value
+            asked.reveal(value)
+        ledger.file().unlink()
+
+
+@pytest.mark.usefixtures("in_a_notebook")
 def test_a_corrected_answer_rescores_the_same_guess():
     g = predict(QUESTION, CHOICES)
     g.guess = 384
