@@ -19,6 +19,7 @@ CASES = {
 }
 CALLS = {name: (f"rl.run('ring', {arguments})", calls) for name, (arguments, calls) in CASES.items()} | {
     "with rl.show": ("rl.show(rl.run('ring'))._repr_html_()", 100),
+    "with rl.show, 4 x 1,000 random": ("rl.show(rl.run('ring', small))._repr_html_()", 100),
     "show_drift, 8 x 10 million": ("rl.show_drift(list(normal('float32', 8)))._repr_html_()", 5),
 }
 WARM_UP = 2
@@ -28,6 +29,7 @@ import numpy as np
 import ringlab as rl
 halves = functools.cache(lambda: [np.random.default_rng(r).normal(size=2**23).astype("float16") for r in range(4)])
 normal = functools.cache(lambda dtype, ranks=4: np.random.default_rng(0).standard_normal((ranks, 10**7), dtype))
+small = np.random.default_rng(0).standard_normal((4, 1000))
 for _ in sys.stdin:
     start, cpu = time.perf_counter(), time.process_time()
     {}

@@ -101,7 +101,8 @@ def check(name, ranks, form, kind, op="sum", where="accumulate", seed=0):
         assert error == 0, case
     if ranks <= 8:
         caption = last_caption(run.trace)
-        assert (f"holds the {op}." in caption) == (claims and "round" not in said and name != "always adds"), (
+        unqualified = "gives the mean" if op == "mean" else f"holds the {op}."
+        assert (unqualified in caption) == (claims and "round" not in said and name != "always adds"), (
             case,
             caption,
         )

@@ -34,7 +34,8 @@ def test_each_hop_of_a_ring_is_drawn_as_numpy_computes_it(ranks):
     for frame, own in enumerate(others, 1):
         assert numbers(drawn(player, frame, "tag|label", flying=True)) == [partial]
         exact, partial = float(partial) + float(own), partial + own
-        assert numbers(drawn(player, frame, "phase")) == ([] if exact == float(partial) else [exact, partial])
+        running = [partial] if ranks > 8 else []
+        assert numbers(drawn(player, frame, "phase")) == (running if exact == float(partial) else [exact, partial])
     assert numbers(drawn(player, -1, "phase|detail")) == [partial, inputs[:, 1].sum(dtype=float)]
 
 
@@ -49,7 +50,9 @@ def test_a_cast_does_not_hide_the_addition_of_the_same_round():
 def test_every_algorithm_ends_with_the_exact_result(name):
     inputs, op = quarters(4, 16), ("sum", "mean", "max")[len(name) % 3]
     run = rl.run(name, inputs, accumulate="fp16", wire="virtual", op=op)
-    result, exact, element, *rank = numbers(drawn(rl.show(run, follow=2), -1, "phase|detail"))
+    heading, detail = drawn(rl.show(run, follow=2), -1, "phase|detail")
+    result = numbers([heading])[-1]
+    exact, element, *rank = numbers([detail]) if "exact" in detail else [result, *numbers([detail])]
     assert element // (16 // run.trace.nchunks) == 2
     assert result == float(run.outputs[int(sum(rank))][int(element)])
     assert exact == getattr(inputs[:, int(element)].astype(float), op)()

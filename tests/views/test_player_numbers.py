@@ -45,11 +45,11 @@ def test_only_rounds_with_a_visible_addition_are_called_reduce_scatter(mistake):
     assert re.findall(r"Round (\d), reduce-scatter", said(player(algorithm=ring))) == ["0", "1", "2"]
 
 
-def test_small_arrays_are_drawn_whole_and_large_ones_by_a_named_element():
+def test_small_arrays_are_drawn_whole_and_large_ones_by_their_first_element():
     assert rows(player([np.arange(10)] * 4), 0)[:4] == ["0, 1, 2", "3, 4, 5", "6, 7", "8, 9"]
     large = player([np.arange(8000)] * 4)
-    assert rows(large, 8)[:4] == [f"[{index}] {4 * index}" for index in range(0, 8000, 2000)]
-    assert "sample" in said(large)
+    assert rows(large, 8)[:4] == [str(4 * index) for index in range(0, 8000, 2000)]
+    assert "first element" in said(large)
 
 
 @pytest.mark.parametrize(
@@ -62,7 +62,12 @@ def test_small_arrays_are_drawn_whole_and_large_ones_by_a_named_element():
         ((257, 0), "f4", {"wire_dtype": "bf16"}, "message, element 0: 257 is rounded to 256 in bfloat16"),
         ((6e4, 6e4), "f2", {"accumulate": "fp16"}, "= 120000, which overflows to ∞ in float16"),
         ((100, 100), "i1", {}, "= 200, which wraps around to -56 in int8"),
-        ((0.1, 0.2), "f8", {}, "0.3000000000000000166…, which is rounded to 0.3000000000000000444… in float64"),
+        ((0.1, 0.2), "f8", {}, "0.2 + 0.1 = 0.3, complete"),
+        ((1000, 1e-3), "f8", {}, "0.001 + 1000 = 1000.001, complete"),
+        ((0.1 + 0.2, -0.3), "f8", {}, "-0.3 + 0.3 ≈ 5.551e-17, complete"),
+        ((1e8, 1), "f4", {}, "= 100000001, which is rounded to 100000000 in float32"),
+        ((2**24, 3), "f4", {}, "= 16777219, which is rounded to 16777220 in float32"),
+        ((1e-60, 1), "f8", {"accumulate": "fp32"}, "1e-60 is rounded to 0 in float32"),
     ],
 )
 def test_a_caption_has_the_exact_and_the_stored_value(pair, dtype, options, words):

@@ -1,12 +1,14 @@
 """What the picture says about the numbers of the chunk that it follows. types.d.ts describes it as `Followed`."""
 
 from collections import defaultdict
-from collections.abc import Sequence
 
 import numpy as np
 
 from ...trace._numbers import Array, Numbers
-from ._rounding import Loss, compare, number_text
+from ...trace.trace import Trace
+from ._mean import complete_on, division
+from ._notation import LISTED, Notation
+from ._rounding import Loss, compare
 
 LONGEST_MESSAGE = 16  # letters; a longer one shows only its first element
 LONGEST_OPERANDS = 14
@@ -17,20 +19,32 @@ Note = tuple[str, str]  # a heading, and the line below it
 class Followed:
     """Collects one chunk's messages and roundings."""
 
-    def __init__(self, numbers: Numbers, chunk: int) -> None:
+    def __init__(self, numbers: Numbers, chunk: int, notation: Notation) -> None:
+        self.notation = notation
         self.numbers, self.chunk, self.size = numbers, chunk, numbers.sizes[chunk]
         self.carried: dict[str, str] = {}
         self._sums: dict[int, list[Note]] = defaultdict(list)
         self._casts: dict[int, list[Note]] = defaultdict(list)
+        self._running: dict[int, list[Note]] = defaultdict(list)
+        self._lost: set[int] = set()  # the elements of the notes
 
     def add_message(self, rank: int, place: int, values: Array) -> None:
         """Record what a rank received at this place in its program."""
         if not len(values):
             return
-        text = ", ".join(map(number_text, values[: LONGEST_MESSAGE // 2]))
+        text = ", ".join(map(self.notation.text, values[: LONGEST_MESSAGE // 2]))
         if len(values) < self.size or len(text) > LONGEST_MESSAGE:
-            text = f"{number_text(values[0])}, …"
+            text = self.notation.text(values[0])
+            if self.size <= LISTED:  # the cards may show further elements
+                text += ", …"
         self.carried[f"{rank} {place}"] = text
+
+    def add_running_sum(self, round: int, rank: int, values: Array) -> None:
+        """Record the result of an addition, for a picture that has no other place for it."""
+        where = f"on rank {rank}"
+        if self.size > 1:
+            where = f"{self._element(0)}, {where}"
+        self._running[round].append((f"running sum: {self.notation.text(values[0])}", where))
 
     def add_sum(self, round: int, rank: int, loss: Loss) -> None:
         """Record an addition that was not exact."""
@@ -41,19 +55,26 @@ class Followed:
         self._casts[round].append(self._note(loss, f"in rank {sender}'s message"))
 
     def notes(self) -> dict[str, Note]:
-        """Return one note for each round that lost something. An addition takes precedence over a cast."""
+        """Return at most one note for each round: an inexact addition, or else a cast, or else the running sum."""
         notes = {}
-        for round, ((heading, detail), *others) in (self._casts | self._sums).items():
+        for round, ((heading, detail), *others) in (self._running | self._casts | self._sums).items():
             if others:
                 detail += f" (1 of {1 + len(others)} in this round)"
             notes[str(round)] = heading, detail
         return notes
 
-    def result(self, op: str, ranks: Sequence[int]) -> tuple[Note, str] | None:
-        """Return a note and a sentence on the first inexact output of these ranks, or else on their first output."""
+    def result(self, trace: Trace) -> tuple[Note, str] | None:
+        """Return a note and a sentence on the chunk's first inexact output, or else on its first output."""
+        op = trace._assessment.goal(trace.op)
+        ranks = complete_on(trace, self.chunk) or range(trace.ranks)
+        serious = set(self._lost)
+        if trace._assessment.error:
+            serious.add(0)
+        if trace._wrong or trace._assessment.overflowed:
+            serious.update(range(len(self.numbers.ranks[0].input[self.chunk])))
         inputs = [recorded.input[self.chunk] for recorded in self.numbers.ranks]
         outputs = [recorded.output[self.chunk] for recorded in self.numbers.ranks]
-        found = compare(inputs, {rank: outputs[rank] for rank in ranks}, op)
+        found = compare(self.notation, inputs, {rank: outputs[rank] for rank in ranks}, op, serious)
         if found is None:
             return None
         where = ""
@@ -61,10 +82,20 @@ class Followed:
             where += f" in {self._element(found.element)}"
         if not all(np.array_equal(outputs[0], other, equal_nan=True) for other in outputs):
             where += f" on rank {found.rank}"
-        note = f"result: {found.stored}", f"exact {op}: {found.exact}{where}"
-        return note, f"The result{where} is {found.stored}, {found.difference} the exact {op}."
+        heading, detail = f"result: {found.stored}", f"the {op} of {trace.ranks} inputs{where}"
+        sentence = f"The result{where} is {found.stored}."
+        if found.difference:
+            detail = f"exact {op}: {found.exact}{where}"
+            sentence = f"The result{where} is {found.stored}, {found.difference} the exact {op}."
+        if trace.op == "mean":
+            divided = division(trace, self.chunk, found.element, found.rank)
+            if found.exact != found.stored or not divided.equation:
+                return (divided.equation or heading, detail), f"{divided.sentence} {sentence}"
+            return (divided.equation, f"the mean{where}"), divided.sentence
+        return (heading, detail), sentence
 
     def _note(self, loss: Loss, where: str) -> Note:
+        self._lost.add(loss.element)
         detail = f"{loss.fate} {where}"
         if self.size > 1:
             detail = f"{self._element(loss.element)}, {detail}"

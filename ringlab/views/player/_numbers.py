@@ -1,6 +1,7 @@
 """The recorded numbers of a trace as the texts that the player shows. types.d.ts describes them as `Numbers`."""
 
 import functools
+import math
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import Any
@@ -10,11 +11,11 @@ import numpy as np
 from ...algorithms.chunks import REDUCE
 from ...trace._numbers import UNKNOWN, Array, Numbers, Step, same_bits
 from ._followed import Followed
-from ._rounding import Loss, inexact_casts, inexact_sums, number_text, operand
+from ._notation import LISTED, Notation
+from ._rounding import Loss, inexact_casts, inexact_sums
 
 FEW = 8  # ranks whose buffers are drawn in full: each has a colour
-NARRATED = 16  # ranks up to which captions report rounding
-LISTED = 8  # elements of a chunk
+NARRATED = 16  # ranks up to which captions have numbers
 LONGEST = 44  # letters of the arithmetic in a caption
 MASKED = "The trace cannot see all of this code's sums, so it leaves those out. rl.check can still test the code."
 UNTRACED = "The trace shows this code's values, but cannot tell whose inputs they contain. rl.check can test it."
@@ -51,7 +52,8 @@ class _Encoder:
         self.adds = trace.op not in ("max", "min")
         self.landings: dict[str, list[str]] = {}
         self.roundings: list[tuple[int, int, int, str]] = []
-        self.followed = [Followed(numbers, chunk) for chunk in range(len(self.sizes))]
+        self.notation = Notation.of(numbers)
+        self.followed = [Followed(numbers, chunk, self.notation) for chunk in range(len(self.sizes))]
         self._sent: dict[tuple[int, int], list[tuple[Step, list[Array]]]] = defaultdict(list)
 
     def fields(self) -> dict[str, Any]:
@@ -67,27 +69,25 @@ class _Encoder:
                 texts["followed"] = self._followed()
             if self.trace.ranks <= FEW:
                 texts["cells"] = [cell for rank in ranks for cell in self._cells(rank)]
-                texts["sampled"] = self.numbers.sampled
         fields: dict[str, Any] = {"values": values}
         if texts := {name: text for name, text in texts.items() if text}:
             fields["numbers"] = texts
-        if any(listed == "?" for cell in texts.get("cells", ()) for _, listed, _ in cell):
+        if any(listed == "?" for cell in texts.get("cells", ()) for _, listed, *_ in cell):
             fields["masked"] = MASKED
         elif "cells" in texts and self.trace._has_unknown:
             fields["masked"] = UNTRACED
         return fields
 
     def _followed(self) -> list[dict[str, Any]]:
-        ranks, holds = list(range(self.trace.ranks)), self.trace.holds(self.trace.rounds - 1)
         found = self.trace._assessment
         scaling, warning = self._scaling(), found.note(self.trace.op)
         encoded = []
         for chunk, followed in enumerate(self.followed):
             notes, end = followed.notes(), ""
-            complete = [rank for rank in ranks if sorted(holds[rank][chunk] or ()) == ranks]
-            if not found.copies and (result := followed.result(found.goal(self.trace.op), complete or ranks)):
+            if not found.copies and (result := followed.result(self.trace)):
                 notes["done"], sentence = result
-                end = " ".join(filter(None, [self._end(chunk) or scaling, sentence, warning]))
+                cast = self._end(chunk) if self.trace.op != "mean" else ""  # a division shows its own rounding
+                end = " ".join(filter(None, [cast or scaling, sentence, warning]))
             encoded.append({"carried": followed.carried, "notes": notes, "end": end})
         return encoded
 
@@ -121,7 +121,7 @@ class _Encoder:
         return True
 
     def _cells(self, rank: int) -> list[list[list[Any]]]:
-        """For each chunk, a list of [rounds done, its elements, its first element]."""
+        """For each chunk, a list of [rounds done, its elements, its first element, the same shortened]."""
         states = [{0: values} for values in self.numbers.ranks[rank].start]
         done = 0
         for event, _, step, _ in self._steps(rank):
@@ -129,20 +129,22 @@ class _Encoder:
             for chunk, values in step.changes.items():
                 states[chunk][done] = values
         return [
-            [[done, self._listed(values, chunk), self._first(values, chunk)] for done, values in history.items()]
+            [[done, self._listed(values, chunk), *self._first(values, chunk)] for done, values in history.items()]
             for chunk, history in enumerate(states)
         ]
 
     def _listed(self, values: Array, chunk: int) -> str:
-        texts = list(map(number_text, values[:LISTED]))
+        texts = list(map(self.notation.text, values[:LISTED]))
         if len(texts) < self.sizes[chunk]:
             texts.append("…" if texts else "?")
         return ", ".join(texts)
 
-    def _first(self, values: Array, chunk: int) -> str:
-        if not self.sizes[chunk]:
-            return ""
-        return f"[{self.numbers.edges[chunk]}] {number_text(values[0]) if len(values) else '?'}"
+    def _first(self, values: Array, chunk: int) -> tuple[str, str]:
+        if not len(values):
+            return self._listed(values, chunk), self._listed(values, chunk)
+        text = self.notation.text(values[0])
+        short = Notation(in_full=False).text(values[0], digits=3)
+        return text, min(text, short, key=len)
 
     def _describe_messages(self) -> None:
         for rank in range(self.trace.ranks):
@@ -169,33 +171,41 @@ class _Encoder:
                     self.followed[chunk].add_cast(landed, event.peer, loss)
                     lost.append(self._loss(f"In rank {event.peer}'s message", chunk, [loss]))
                 arithmetic = ""
-                if chunk in changes and self.trace.ranks <= FEW:
-                    arithmetic = self._arithmetic(chunk, old, came, now, copied)
+                if chunk in changes:
+                    arithmetic = self._arithmetic(chunk, old, came, now, copied, alone=len(changes) == 1)
                 added = self.adds and chunk in changes and not copied
-                if added and (loss := next(inexact_sums(old, came, now), None)):
-                    self.followed[chunk].add_sum(landed, rank, loss)
+                if added and arithmetic and self.trace.ranks > FEW:
+                    self.followed[chunk].add_running_sum(landed, rank, now)
+                if added and (loss := next(inexact_sums(self.notation, old, came, now), None)):
+                    if loss.element == 0 or self.sizes[chunk] <= LISTED or loss.fate != "rounded":  # show this one
+                        self.followed[chunk].add_sum(landed, rank, loss)
+                        loss = loss._replace(exact=f"{loss.operands} = {loss.exact}, which")
+                        arithmetic = ""
                     lost.append(self._loss(f"On rank {rank}", chunk, [loss]))
-                    arithmetic = ""
                 if lost:
                     self.roundings.append((landed, rank, chunk, " ".join(lost)))
-                if self.trace.ranks <= FEW:
-                    self.landings[f"{rank} {place} {chunk}"] = [self._listed(came, chunk), arithmetic]
+                listed = self._listed(came, chunk) if self.trace.ranks <= FEW else ""
+                self.landings[f"{rank} {place} {chunk}"] = [listed, arithmetic]
 
-    def _arithmetic(self, chunk: int, old: Array, came: Array, now: Array, copied: bool) -> str:
-        """Such as "[1, 2] + [10, 20] = [11, 22]", if that is what the rank did."""
+    def _arithmetic(self, chunk: int, old: Array, came: Array, now: Array, copied: bool, alone: bool) -> str:
+        """Such as "[1, 2] + [10, 20] = [11, 22]", if that is what the rank did. `alone`: no other chunk changed."""
         if not 0 < len(old) == len(came) == len(now):
             return ""
         operands = old.astype(now.dtype), came.astype(now.dtype)
         expected = operands[1] if copied else REDUCE.get(self.trace.op, np.add)(*operands)
         if not np.array_equal(expected, now, equal_nan=True):
             return ""
-        first = self._equation([number_text(values[0]) for values in (old, came, now)], copied)
-        if self.sizes[chunk] == 1:
+        if self.adds and not copied:
+            first = self.notation.addition(old[0], came[0], now[0])
+        else:
+            first = self._equation([self.notation.text(values[0]) for values in (old, came, now)], copied)
+        if alone and self.sizes[chunk] == 1:
             return first
-        whole = self._equation([f"[{self._listed(values, chunk)}]" for values in (old, came, now)], copied)
-        if len(whole) <= LONGEST:
-            return whole
-        return first and f"{first} in element {self.numbers.edges[chunk]}"
+        if alone and self.sizes[chunk] <= LISTED:
+            whole = self._equation([f"[{self._listed(values, chunk)}]" for values in (old, came, now)], copied)
+            if 0 < len(whole) <= LONGEST:
+                return whole
+        return first and f"{first} (element {self.numbers.edges[chunk]})"
 
     def _equation(self, texts: list[str], copied: bool) -> str:
         old, came, now = texts
@@ -203,9 +213,9 @@ class _Encoder:
             return f"{came} replaces {old}" if came != old else ""
         if not self.adds:
             return f"{self.trace.op}({old}, {came}) = {now}"
-        if now in (old, came) and "0" not in texts:  # too few digits are shown to see the change
+        if now in (old, came):  # too few digits are shown to see the change
             return ""
-        return f"{old} + {operand(came)} = {now}"
+        return f"{old} + {came} = {now}"
 
     def _casts(self, chunk: int, came: Array, sent: Step, held: list[Array]) -> Iterator[Loss]:
         offered = sent.parts.get(chunk, UNKNOWN)
@@ -216,21 +226,23 @@ class _Encoder:
                 if np.array_equal(on_wire.astype(came.dtype), came, equal_nan=True):
                     casts.append((offered, on_wire))
         for cast in casts:
-            yield from inexact_casts(*cast)
-        pairs = () if same_bits(offered, came) else zip(map(number_text, offered), map(number_text, came))
-        for index, (a, b) in enumerate(pairs):
-            if a != b:
-                yield Loss(index, a, b, "changed", f"{a} arrives as {b}")  # by a compressor, say
+            yield from inexact_casts(self.notation, *cast)
+        for index, (a, b) in enumerate(() if same_bits(offered, came) else zip(offered, came)):
+            if math.isclose(a, b, rel_tol=1e-6):  # such as a cast to float32
+                continue
+            before, after = self.notation.text(a), self.notation.text(b)
+            if before != after:
+                yield Loss(index, before, after, "changed", f"arrives as {after}")  # by a compressor, say
 
     def _loss(self, where: str, chunk: int, losses: Iterable[Loss]) -> str:
         for loss in losses:
-            return f"{where}, element {self.numbers.edges[chunk] + loss.element}: {loss.words}."
+            return f"{where}, element {self.numbers.edges[chunk] + loss.element}: {loss.exact} {loss.words}."
         return ""
 
     def _start(self) -> str:
         for rank, recorded in enumerate(self.numbers.ranks):
             for chunk, cast in enumerate(zip(recorded.input, recorded.start)):
-                if loss := self._loss(f"In rank {rank}'s input", chunk, inexact_casts(*cast)):
+                if loss := self._loss(f"In rank {rank}'s input", chunk, inexact_casts(self.notation, *cast)):
                     return loss
         return ""
 
@@ -244,7 +256,7 @@ class _Encoder:
             for chunk, cast in enumerate(zip(held, recorded.output)):
                 if only not in (None, chunk):
                     continue
-                if loss := self._loss(f"In rank {rank}'s {name}", chunk, inexact_casts(*cast, divisor)):
+                if loss := self._loss(f"In rank {rank}'s {name}", chunk, inexact_casts(self.notation, *cast, divisor)):
                     return loss
         return ""
 
@@ -256,6 +268,4 @@ class _Encoder:
                     old, now = before[chunk], step.changes[chunk]
                     if len(old) == len(now) and old.dtype == now.dtype:
                         return "The code changed the values after its last message."
-        if self.trace.op == "mean":
-            return f"The outputs are these sums divided by {self.trace.ranks}."
         return ""

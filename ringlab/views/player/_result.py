@@ -4,6 +4,7 @@ from typing import Any
 
 from ...trace._assessment import SPOILED, Loss, Outputs
 from ...trace.trace import Trace
+from ._mean import complete_on, division
 
 # For the collectives whose ranks do not all end with a sum: what is to happen, and what has happened.
 COPIED = "Each chunk must be copied from one rank to all others.", "Each chunk was copied from one rank to all others."
@@ -21,12 +22,20 @@ def with_result(trace: Trace, fields: dict[str, Any]) -> dict[str, Any]:
     """Add what is promised, what is held and the closing sentences to the fields of an encoded run."""
     found = trace._assessment
     ending = [fields.get("numbers", {}).get("end", "")]
+    held = found.held(trace.op)
+    if trace.op == "mean":  # the picture shows the sums, which are divided after the last round
+        held = "a complete sum" if found.loss is Loss.ROUNDING else found.held("sum")
+        fields["goal"] = "mean"
+        if not trace.missing and not trace.failure:
+            divided = division(trace, chunk=0, index=0, rank=min(complete_on(trace, 0), default=0))
+            fields["division"] = f"mean = sum ÷ {trace.ranks}", divided.equation
+            ending.insert(0, divided.sentence)
     if trace._wrong:
         fields["wrong"] = trace._wrong
     elif found.loss in SPOILED:
         fields["wrong"] = SPOILED[found.loss]
-    elif found.held(trace.op) != f"the {trace.op}":
-        fields["held"] = found.held(trace.op)
+    elif held != f"the {trace.op}":
+        fields["held"] = held
 
     if found.promise == "mean":
         fields["goal"] = "mean"
@@ -34,7 +43,7 @@ def with_result(trace: Trace, fields: dict[str, Any]) -> dict[str, Any]:
         promise, kept = PROMISES[found.promise]
         fields["promise"] = promise.format(goal=trace.op)
         if "wrong" not in fields and trace.provenance and not trace.missing:
-            fields["kept"] = kept.format(held=found.held(trace.op))
+            fields["kept"] = kept.format(held=held)
 
     if "wrong" not in fields:
         ending.append(_error_sentence(trace))

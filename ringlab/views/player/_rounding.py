@@ -1,16 +1,17 @@
-"""Recorded numbers as text, and what an addition or a cast lost of them."""
+"""What an addition or a cast lost of the recorded numbers, where that matters.
+
+It matters in formats of 16 bits or fewer, on overflow, if a number vanishes, and if it shows in the digits on screen.
+"""
 
 import decimal
-import math
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from fractions import Fraction
 from typing import Any, NamedTuple
 
 import numpy as np
 
 from ...trace._numbers import Array
-
-LONGEST_SUM = 24  # letters of two operands; longer ones are left out of a caption
+from ._notation import LISTED, Notation, Scalar, operand, rounded
 
 
 class Loss(NamedTuple):
@@ -20,7 +21,7 @@ class Loss(NamedTuple):
     exact: str
     stored: str
     fate: str  # such as "rounded"
-    words: str  # all of this as a clause
+    words: str  # what follows `exact` in a sentence
     operands: str = ""
 
 
@@ -31,73 +32,68 @@ class Comparison(NamedTuple):
     element: int
     exact: str
     stored: str
-    difference: str  # such as "4.5 below"
+    difference: str  # such as "4.5 below"; empty if it does not matter
 
 
-def number_text(x: Any) -> str:
-    """Write a NumPy scalar exactly if that is short, else with the digits that identify it, else with four."""
-    value = float(x)
-    if not math.isfinite(value):
-        return str(value).replace("inf", "∞").replace("nan", "NaN")
-    if value.is_integer() and abs(value) < 1e9:
-        return str(int(value))
-    if len(repr(abs(value))) <= 7:
-        return _tidy(repr(value))
-    for digits in range(1, 7) if x.dtype.kind not in "iu" else ():
-        short = float(f"{value:.{digits}g}")
-        if type(x)(short) == x:
-            return _tidy(f"{short:g}")
-    return _tidy(f"{value:.4g}")
-
-
-def operand(text: str) -> str:
-    return f"({text})" if text.startswith("-") else text
-
-
-def inexact_sums(old: Array, came: Array, stored: Array) -> Iterator[Loss]:
+def inexact_sums(notation: Notation, old: Array, came: Array, stored: Array) -> Iterator[Loss]:
     """Yield each element in which the rank stored the rounded sum of the other two."""
-    for index, (a, b, result) in enumerate(zip(old, came, stored)):
+    known = min(len(old), len(came), len(stored))
+    old, came, stored = old[:known], came[:known], stored[:known]
+    vanished = ((stored == old) | (stored == came)) & (old != 0) & (came != 0)
+    for index, serious in _candidates(notation, stored, vanished):
+        a, b, result = old[index], came[index], stored[index]
         if not (np.isfinite(a) and np.isfinite(b)) or not _equal(type(result)(a) + type(result)(b), result):
             continue
         exact = _exact(a) + _exact(b)
-        if np.isfinite(result) and exact == _exact(result):
-            continue
-        digits = _digits(exact, result)
-        operands = f"{_decimal(_exact(a), digits)} + {operand(_decimal(_exact(b), digits))}"
-        lead = "the exact sum is" if len(operands) > LONGEST_SUM + 3 else f"{operands} ="
-        loss = _loss(index, exact, result)
-        yield loss._replace(words=f"{lead} {loss.exact}, which {loss.words}", operands=operands)
+        if loss := _loss(notation, index, exact, result, serious):
+            first, second = (notation.precise(_exact(x), _error(exact, result)) for x in (a, b))
+            yield loss._replace(operands=f"{first} + {operand(second)}")
 
 
-def inexact_casts(before: Array, after: Array, divisor: int = 1) -> Iterator[Loss]:
+def inexact_casts(notation: Notation, before: Array, after: Array, divisor: int = 1) -> Iterator[Loss]:
     """Yield each element that the conversion to another dtype changed."""
     if before.dtype == after.dtype:
         return
-    for index, (x, result) in enumerate(zip(before, after)):
+    before, after = before[: len(after)], after[: len(before)]
+    for index, serious in _candidates(notation, after, (after == 0) & (before != 0)):
+        x, result = before[index], after[index]
         converted = np.asarray(x if divisor == 1 else x / divisor).astype(after.dtype)
         if not np.isfinite(x) or not _equal(converted, result):
             continue
-        exact = _exact(x) / divisor
-        if not np.isfinite(result) or exact != _exact(result):
-            loss = _loss(index, exact, result)
-            yield loss._replace(words=f"{loss.exact} {loss.words}")
+        if loss := _loss(notation, index, _exact(x) / divisor, result, serious):
+            yield loss
 
 
-def compare(inputs: Sequence[Array], outputs: Mapping[int, Array], op: str) -> Comparison | None:
-    """Find the first inexact element in the outputs, which are given by rank, or else the first that is known."""
+def _candidates(notation: Notation, stored: Array, vanished: Array) -> Iterator[tuple[int, bool]]:
+    """Yield the elements that are worth exact arithmetic, and whether even an invisible error matters in them."""
+    serious = vanished | ~np.isfinite(stored) | (stored.itemsize <= 2 or stored.dtype.kind in "iu")
+    wanted = serious.copy()
+    wanted[:LISTED] |= notation.in_full  # otherwise too few digits are shown
+    for index in np.flatnonzero(wanted):
+        yield int(index), bool(serious[index])
+
+
+def compare(
+    notation: Notation, inputs: Sequence[Array], outputs: Mapping[int, Array], op: str, serious: Collection[int]
+) -> Comparison | None:
+    """Find the first inexact element in the outputs, which are given by rank, or else the first that is known.
+
+    Any error counts in the `serious` elements, and a visible one in the first element.
+    """
     first = None
     for index, terms in enumerate(zip(*inputs)):
-        if not np.isfinite(terms).all():
+        if (first and index not in serious) or not np.isfinite(terms).all():
             continue
         exact = _reduced([_exact(term) for term in terms], op)
         for rank, output in outputs.items():
             if index >= len(output):
                 continue
             stored = output[index]
-            if not np.isfinite(stored) or _exact(stored) != exact:
-                loss = _loss(index, exact, stored)
+            if loss := _loss(notation, index, exact, stored, index in serious):
                 return Comparison(rank, index, loss.exact, loss.stored, _difference(exact, stored))
-            first = first or Comparison(rank, index, _decimal(exact, 6), _decimal(exact, 6), "equal to")
+            if first is None:
+                text = notation.text(stored)
+                first = Comparison(rank, index, text, text, "" if _error(exact, stored) else "equal to")
     return first
 
 
@@ -115,19 +111,26 @@ def _difference(exact: Fraction, stored: Any) -> str:
     error = _exact(stored) - exact
     size = decimal.Context(3).divide(abs(error.numerator), error.denominator)
     about = "" if Fraction(size) == abs(error) else "about "
-    return f"{about}{_tidy(f'{size:g}')} {'above' if error > 0 else 'below'}"
+    return f"{about}{rounded(size, 4)} {'above' if error > 0 else 'below'}"
 
 
-def _loss(index: int, exact: Fraction, stored: Any) -> Loss:
-    """A loss whose `words` still lack their subject."""
-    digits = _digits(exact, stored)
+def _loss(notation: Notation, index: int, exact: Fraction, stored: Scalar, serious: bool) -> Loss | None:
+    """Describe an element's error, unless there is none, or it is neither `serious` nor visible."""
+    error = _error(exact, stored)
     if not np.isfinite(stored):
-        fate, verb, text = "overflowed", "overflows", number_text(stored)
+        fate, verb, text = "overflowed", "overflows", notation.text(stored)
+    elif not error or not (serious or notation.shows(stored, error)):
+        return None
     elif stored.dtype.kind in "iu":
-        fate, verb, text = "wrapped around", "wraps around", _decimal(_exact(stored), digits)
+        fate, verb, text = "wrapped around", "wraps around", notation.precise(_exact(stored), error)
     else:
-        fate, verb, text = "rounded", "is rounded", _decimal(_exact(stored), digits)
-    return Loss(index, _decimal(exact, digits), text, fate, f"{verb} to {text} in {stored.dtype.name}")
+        fate, verb, text = "rounded", "is rounded", notation.precise(_exact(stored), error)
+    return Loss(index, notation.precise(exact, error), text, fate, f"{verb} to {text} in {stored.dtype.name}")
+
+
+def _error(exact: Fraction, stored: Scalar) -> Fraction:
+    """The error that the digits must show. An overflow needs none."""
+    return _exact(stored) - exact if np.isfinite(stored) else Fraction(0)
 
 
 def _equal(one: Any, other: Any) -> bool:
@@ -136,27 +139,3 @@ def _equal(one: Any, other: Any) -> bool:
 
 def _exact(x: Any) -> Fraction:
     return Fraction(*x.item().as_integer_ratio())
-
-
-def _digits(exact: Fraction, stored: Any) -> int:
-    """The significant digits that tell the two apart."""
-    if not exact or not np.isfinite(stored):
-        return 6
-    ratio = abs(exact / (exact - _exact(stored)))
-    return max(6, min(40, int(math.log10(int(ratio) + 1)) + 3))
-
-
-def _decimal(x: Fraction, digits: int) -> str:
-    """All digits of `x` if they are few, or else its first `digits` and an ellipsis."""
-    for precision in (max(digits, 10), digits):
-        context = decimal.Context(precision, decimal.ROUND_DOWN, traps=[])
-        value = context.divide(x.numerator, x.denominator)
-        if not context.flags[decimal.Inexact]:
-            return _tidy(f"{value:g}")
-    significand, e, exponent = _tidy(f"{value:g}").partition("e")
-    return f"{significand}…{e}{exponent}"
-
-
-def _tidy(text: str) -> str:
-    significand, _, exponent = text.partition("e")
-    return f"{significand}e{int(exponent)}" if exponent else text

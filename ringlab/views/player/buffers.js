@@ -3,7 +3,7 @@
 import { fullest } from "./filling.js";
 import { classes, label, makeMemory, path, pillGlyph, pillWidth, place, rect, svg } from "./glyphs.js";
 import { boxPath, cellBox, curveOf, flightAt, mix, pointOn, ramp, sidestep, spreadLabels } from "./layout.js";
-import { carriedText, chunkName, numberText, recordedText, valueIn } from "./run.js";
+import { adds, carriedText, chunkName, numberText, recordedText, valueIn } from "./run.js";
 import { shortName } from "./words.js";
 
 /** @import { Plan, Run, Terms, View } from "./types" */
@@ -90,8 +90,14 @@ export function makeBuffers(run, plan, layers) {
       ? (carriedText(run, m, follow) ?? chunkName(run, follow))
       : `${shortName(run, m)}${weighed && m.chunks.length ? ` ${m.nbytes} B` : ""}`;
 
+  function hidesArrow(m, value) {
+    const [from, , to] = curveOf(plan, m.src, m.dst);
+    return value && Math.abs(to[0] - from[0]) < pillWidth(value) + 12 && Math.abs(to[1] - from[1]) < 32;
+  }
+
   // At rest, each arrow says what it has carried.
-  function pills(moves, follow) {
+  function pills(sent, follow) {
+    const moves = sent.filter((m) => !hidesArrow(m, carriedText(run, m, follow)));
     const labels = moves.map((m) => {
       const [curve, width] = [curveOf(plan, m.src, m.dst), pillWidth(nameOf(m, follow))];
       return { curve, width, aside: crosses(moves, m) ? sidestep(curve, width, 16) : [0, 0] };
@@ -116,7 +122,8 @@ export function makeBuffers(run, plan, layers) {
       return bar;
     });
     const aside = crosses(scene.moves, m) ? sidestep(curve, barW * rows.shrink, tall * rows.shrink) : [0, 0];
-    const words = [VERBS[sign], whole && VERBS[sign] ? "" : nameOf(m, follow)].join(" ").trim();
+    const verb = sign === "+" && !adds(run) ? run.op : VERBS[sign];
+    const words = [verb, whole && verb ? "" : nameOf(m, follow)].join(" ").trim();
     const lift = (tall * rows.shrink) / 2;
     const tag = label("tag", 0, aside[1] > 0.01 ? lift + 13 : -lift - 5, words, font);
     const body = svg("g", {}, ...bars);

@@ -19,7 +19,7 @@ class Captions:
         self.rows, self.brief = plan.get("rows", {}), "block" in plan
         self.known, self.adds = run.data["init"] is not None, self.op not in ("max", "min")
         self.neighbours = all(move.dst == (move.src + 1) % run.ranks for move in run.moves)
-        self.centred = bool(plan.get("centre"))
+        self.centred, self.wide = bool(plan.get("centre")), plan.get("w", 0) > 800
         self.held = run.data.get("held", f"the {self.op}")
         self.goal = run.data.get("goal", self.op)
 
@@ -35,12 +35,17 @@ class Captions:
             )
             return Labels(_message_size(run), lane=lane)
         doing = "" if self.centred or scene.stop.kind in ("start", "failed") else ": ".join(filter(None, centre))
+        if self.rows.get("first") and (self.centred or self.wide):
+            doing = " · ".join(filter(None, ["first element shown", doing]))
         return Labels(doing, cost * (max(sent) > 0 and self.follow is None and scene.stop.kind != "failed"), centre)
 
     def phase(self, stop: Stop) -> tuple[str, str]:
         run, (kind, t) = self.run, stop
         if kind == "failed" and (move := self.blamed()) and 0 < len(sum := self.arithmetic(move)) <= 18:
             return sum, f"{run.name(run.failure['chunk'])} on rank {move.dst}"
+        if kind == "done" and run.succeeded and "division" in run.data:
+            heading, equation = run.data["division"]
+            return heading, equation
         if kind in ("start", "done") and run.succeeded:
             return (
                 "all-reduce",
@@ -114,13 +119,13 @@ class Captions:
     def key(self, what: str) -> str:
         if masked := self.run.data.get("masked"):
             return str(masked)
+        noun = "buffer" if what == "buffer" else "chunk"
         if not self.rows:
-            return f"The more ranks' inputs a {what} contains, the stronger its shade."
+            return f"The more ranks' inputs a {noun} contains, the stronger its shade."
         if self.rows.get("first"):
-            sample = " Only a sample was recorded." if self.run.numbers.get("sampled") else ""
-            return f"A {what} shows its inputs as colours, and its first element as [index] value.{sample}"
+            return f"Colours show whose inputs a {noun} contains, and the number is its first element."
         if not self.rows["digits"]:
-            return f"A {what} has a coloured segment for each rank whose input it contains."
+            return f"A {noun} has a coloured segment for each rank whose input it contains."
         if promise := self.run.data.get("promise"):
             return str(promise)
         inputs = [10**rank for rank in range(self.run.ranks)]
@@ -183,6 +188,8 @@ class Captions:
         sent = [f"{self._carried(move)} to rank {move.dst}" for move in moves if move.src == self.focus]
         if got := [move for move in landed if move.dst == self.focus]:
             parts += map(self.landing, got[:2])
+        elif "landings" in self.run.numbers and (given := [move for move in landed if move.src == self.focus]):
+            parts.append(self.landing(given[0], True))
         elif sent:
             parts.append(f"Rank {self.focus} sends {_listed(sent)}.")
         else:
@@ -225,21 +232,22 @@ class Captions:
             return f"{gets} and changes {self.named([chunk for chunk, _ in changes])} with it."
         result = self.contents(after)
         if sum := self.arithmetic(move):
+            result = re.sub(r"^(?=\d)", "with ", result)
             return f"{gets}: {sum}." if sign == "=" and after.complete else f"{gets}: {sum}, {result}."
         if run.ranks > 8 and self.adds and sign == "+" and after.most == 1:
             return f"{gets}, the sum of {plural(len(came.counts), 'input')}, and adds its own: {result}."
-        verb = {"+": "adds", "=": "copies", "~": "changes"}[sign]
+        verb = {"+": "adds" if self.adds else "compares", "=": "copies", "~": "changes"}[sign]
         them = "them" if len(changes) > 1 and len(move.chunks) < run.chunks else "it"
         return f"{gets} and {verb} {them}{',' if after.most > 1 else ':'} {result}."
 
     def arithmetic(self, move: Move) -> str:
-        shown = self.rows.get("digits") or self.rows.get("value") or "cells" in self.run.numbers
-        if not (move.landing and len(move.landing[3]) == 1 and shown):
+        recorded, shown = "landings" in self.run.numbers, self.rows.get("digits") or self.rows.get("value")
+        if not (move.landing and (recorded or (len(move.landing[3]) == 1 and shown))):
             return ""
         before, message, after, sign = self.change(move)
         if message is None or sign == "~":
             return ""
-        if "cells" in self.run.numbers:
+        if recorded:
             return self.run.landed(move, move.landing[3][0][0])[1]
         old, came, now = (self.run.value(terms, move.landing[3][0][0], 1e9) for terms in (before, message, after))
         if (self.adds and (now == old or (sign == "+" and now == came))) or len(old + came) > 17:
@@ -276,7 +284,7 @@ class Captions:
         elif set(owned) == {1}:
             where = "one complete chunk per rank"
         elif sum(owned) == max(owned) == run.chunks:
-            where = f"rank {owned.index(run.chunks)} holds the whole sum"
+            where = f"rank {owned.index(run.chunks)} holds the whole {'sum' if self.adds else self.op}"
         same = self.neighbours and self.forwards(t + 1)
         then = "forwards chunks in the same way, but receivers overwrite" if same else "distributes the result"
         return f"The {run.phase(t)} phase is finished: {where}. The {run.phase(t + 1)} {then}."

@@ -29,7 +29,8 @@ DIGITS = 5  # ranks whose sums are written out: a longer row of ones and zeros r
 MOST_LINKS = 200  # more than these are drawn only while they carry a message
 # (width of one rank's segment, height of a row), from the roomiest to the smallest. If none fits, the matrix is used.
 SIZES = ((20, 22), (18, 20), (16, 18), (14, 16), (12, 16), (10, 16), (10, 14), (9, 13), (8, 12))
-NARROW = ((6, 14), (4, 14), (4, 12), (3, 12), (2, 12))  # further sizes, to make room for recorded numbers
+NARROW = ((7, 14), (6, 14), (6, 12))  # further sizes, to make room for the shortest form of recorded numbers
+ALL, FIRST, SHORT = range(3)  # these forms: all elements of a chunk, the first one, and the first with fewer digits
 ONE_ROW = ((26, 36), (22, 32), (18, 28), (14, 26), (12, 22), (10, 20), (7, 18))
 KEY = 18  # height of the key, which cards do not need
 TITLE = 21  # height of a card's title
@@ -64,8 +65,8 @@ class Layout:
         self.whole = self.known and _moves_whole_buffers(data)
         self.own_numbers = "followed" in data.get("numbers", ())
 
-    def column(self, first: bool) -> int | None:
-        """The width of the recorded numbers in a row: all of them, or the first. None if they are too many."""
+    def column(self, first: int) -> int | None:
+        """The width of the recorded numbers in a row, in one of their forms. None if they are too many."""
         widths = []
         for cell in self.data["numbers"]["cells"]:
             texts = [state[1 + first] for state in cell]
@@ -96,16 +97,19 @@ class Layout:
             return None
         if "cells" not in self.data.get("numbers", ()):
             return self._cards(width, height, single)
-        for first in (False, True):
+        for first in (ALL, FIRST, SHORT):
             column = self.column(first)
             roomy = single and self.own_numbers and self.ranks <= DIGITS and width > 600 and column and column < 70
             if roomy and column and (plan := self._cards(width, height, single, column * LARGE // self.smallest)):
                 plan["rows"] |= {"first": first, "font": LARGE}
                 return plan
-            if column and column < 0.4 * width and (plan := self._cards(width, height, single, column, first)):
+            narrow = first == SHORT
+            if column and column < 0.4 * width and (plan := self._cards(width, height, single, column, narrow)):
+                if first == ALL and plan["rows"]["seg"] < 12 and column != self.column(FIRST):
+                    continue  # wider colours are worth more than further elements
                 plan["rows"]["first"] = first
                 return plan
-        return self._cards(width, height, single)
+        return self._cards(width, height, single) or self._cards(width, height, single, narrow=True)
 
     def _cards(self, width: int, height: int, single: bool, column: int = 0, narrow: bool = False) -> Plan | None:
         best: tuple[int, Plan, Placement] | None = None
@@ -117,7 +121,12 @@ class Layout:
                 seg = min(seg, 18)
             rows, card = self.rows(seg, pitch, single, column)
             gap = complex(seg * self.ranks * (1 if width > 600 else 0.7) + 16, 44 if width > 600 else 36)
-            gap = 12 + 12j if (seg, pitch) == ONE_ROW[-1] else gap
+            if single and column and seg <= 12:
+                gap = 44 + 36j
+            elif narrow:
+                gap = complex(min(gap.real, 56), gap.imag)
+            if (seg, pitch) == ONE_ROW[-1] and (narrow or not column):
+                gap = 12 + 12j
             for placed in self.placements(card, complex(width, height), gap):
                 penalty = index + min(placed.faults, 6)
                 best = best if best and best[0] <= penalty else (penalty, rows, placed)
@@ -144,6 +153,11 @@ class Layout:
         needed = max((max(12.5 * len(heading), 7 * len(detail)) for heading, detail in notes), default=0)
         layout = copy.copy(self)
         layout.whole = False
+        if self.topology.shape == "ring" and 6 < self.ranks <= FEW and width > 600:  # two columns would hide the ring
+            circle, turned, *_ = self.topology.arrangements
+            square = {rank: z / max(abs(z.real), abs(z.imag)) for rank, z in circle.items()}
+            loops = [circle, turned] if width > 800 else [circle, turned, square]
+            layout.topology = replace(self.topology, arrangements=loops)
         if self.topology.shape == "ring" and (plan := layout.single(width, height))["centre"]:
             offsets = (np.array(plan["places"]) - plan["centre"]) @ [1, 1j]
             reach = complex(*plan["card"]) / 2 + needed / 2 + 26j

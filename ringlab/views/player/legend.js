@@ -13,7 +13,7 @@ export function legendOf(runs, plan) {
   const items = [];
   if (plan.block) {
     items.push(item(swatch("block"), "message, with an area in proportion to its bytes"));
-    if (known) items.push(item(swatch("full round"), `rank that has the ${op}`));
+    if (known) items.push(item(swatch("full round"), `rank that has the ${op === "mean" ? "sum" : op}`));
   } else if (!plan.rows) {
     if (known) items.push(item("inputs in a chunk: 1", ...(P > 2 ? [swatch("ramp"), `${P - 1}`] : [swatch("ramp one")])));
     if (known) items.push(item(swatch("full"), `all ${P}`));

@@ -119,9 +119,11 @@ export function mountRing(host, data, options = {}) {
   function showHeading(one, scene, follow, i) {
     const { name, doing, where } = parts.headings[i];
     if (options.slide && runs.length === 1 && scene.stop) name.textContent = statusText(one, scene.stop);
-    const told = stages[i].plan()?.centre || ["start", "failed"].includes(scene.stop?.kind);
+    const plan = stages[i].plan();
+    const told = plan?.centre || ["start", "failed"].includes(scene.stop?.kind);
     const phase = told ? "" : phaseCaption(one, scene, follow).filter(Boolean).join(": ");
-    const said = [follow != null && `${chunkName(one, follow)} only`, runs.length > 1 ? messageSize(one) : phase];
+    const first = one.look === "first" && (plan?.centre || plan?.w > 800);
+    const said = [follow != null && `${chunkName(one, follow)} only`, first && "first element shown", runs.length > 1 ? messageSize(one) : phase];
     doing.textContent = said.filter(Boolean).join(" · ");
     where.textContent = follow != null || scene.failure || (runs.length > 1 && state.byTime) ? "" : costText(one, scene);
   }

@@ -4,7 +4,7 @@ import itertools
 from collections.abc import Iterator, Sequence
 
 from .scene import Replay, Scene, Stop
-from .shapes import box, path, text
+from .shapes import box, path, shortened, text
 
 LANE = 48  # height of a time bar with its title
 
@@ -47,7 +47,7 @@ def lanes(
         colour = f' fill="{run.data["colour"]}"'
         yield path("time", "".join(box(a, y, w, thick) for a, w in spans), f'{colour} opacity=".3"')
         yield path("time", past, colour) + path("tick", f"M{scale * now:.1f} {y - 2}v{thick + 6}")
-        yield text("start heading", 0, y - 6, f"{run.data['name'][:24]}: {title}")
+        yield text("start heading", 0, y - 6, f"{shortened(run.data['name'], 48)}: {title}")
         yield text("start say bold", scale * run.span + 6, y + thick / 2 + 5, micro(run.span))
     clocks = {"simulated" if run.data["clock"] == "virtual" else "measured" for run in runs}
     clock = clocks.pop() if len(clocks) == 1 else "mixed clocks"

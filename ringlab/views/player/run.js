@@ -114,10 +114,10 @@ export const isEmpty = (run, m) => m.chunks.length > 0 && m.chunks.every((c) => 
 
 // The recorded numbers in a row of a card after `done` rounds.
 /** @type {(run: Run, r: number, c: number, done: number, rows: Partial<Rows>) => string} */
-export function recordedText(run, r, c, done, { labels, first }) {
+export function recordedText(run, r, c, done, { labels, first = 0 }) {
   const cells = run.numbers.cells.slice(r * run.C, (r + 1) * run.C);
   const states = (labels || first ? [cells[c]] : cells).map((cell) => cell.findLast(([since]) => since <= done));
-  return states.map((state) => state[first ? 2 : 1]).filter(Boolean).join(", ");
+  return states.map((state) => state[1 + first]).filter(Boolean).join(", ");
 }
 
 // The recorded numbers of chunk c in a message, and the receiver's arithmetic.

@@ -72,7 +72,8 @@ export function makeScrubber(seek, slide) {
         if (from < now) past += to <= now ? block(x(from), x(to), y) : `M${x(from)} ${y}H${x(now)}`;
         from = to;
       }
-      const name = run.name.length > 24 ? `${run.name.slice(0, 23)}…` : run.name;
+      const letters = width() > 600 ? 48 : 24;
+      const name = run.name.length > letters ? `${run.name.slice(0, letters - 1).replace(/, [^,]*$/, ", ")}…` : run.name;
       const title = label("lane", left, y - thick / 2 - 6, runs.length > 1 ? `${name}: ${roundsText(run)}` : roundsText(run));
       const total = label("lane total", x(run.span) + 6, y + 5, micro(run.span));
       return svg("g", { color: run.colour }, title, path("time", all), path("time past", past), total);

@@ -40,3 +40,11 @@ def safe(words: object) -> str:
 
 def text(kind: str, x: float, y: float, words: object, more: str = "") -> str:
     return f'<text class="{kind}" x="{x:g}" y="{y:g}"{more}>{safe(words)}</text>'
+
+
+def shortened(label: str, letters: int) -> str:
+    """Cut a label that is too long, after a comma if it has one."""
+    if len(label) <= letters:
+        return label
+    head, comma, _ = label[: letters - 1].rpartition(", ")
+    return f"{head}, …" if comma else f"{label[: letters - 1]}…"

@@ -17,7 +17,7 @@ from ..palette import _LIGHT, RANKS
 from .geometry import SLIDE, SLIDE_HEAD
 from .race import LANE, at_time, lanes
 from .scene import Data, Move, Replay, Scene, Stop, Terms
-from .shapes import box, path, pill, point_on, ramp, rect, safe, text, xy
+from .shapes import box, path, pill, point_on, ramp, rect, safe, shortened, text, xy
 from .still_dots import dots
 from .still_matrix import matrix
 
@@ -170,19 +170,24 @@ class Frame:
         return {"start": "Start", "round": f"Round {round}", "turn": f"After round {round}"}[kind]
 
     def heading(self, texts: Labels, nameless: bool, y: int) -> str:
-        name = f'<tspan class="bold">{safe(self.status() if nameless else self.run.data["name"][:40])}</tspan>'
+        title = self.status() if nameless else shortened(self.run.data["name"], min(48, self.plan["w"] // 8))
+        name = f'<tspan class="bold">{safe(title)}</tspan>'
         doing = " · ".join(
             filter(None, [self.follow is not None and f"{self.run.name(self.follow)} only", texts.doing])
         )
+        if "block" in self.plan and 8 * len(title) + 7 * len(doing) > self.plan["w"]:
+            doing = ""
         name += f' <tspan class="detail" dx="8">{safe(doing)}</tspan>'
         left = f'<text class="start heading" x="0" y="{y}">{name}</text>'
-        return left + text("end heading", self.plan["w"], y, texts.cost) * bool(texts.cost)
+        fits = 8 * len(title) + 6.7 * len(doing + texts.cost) < self.plan["w"]
+        return left + text("end heading", self.plan["w"], y, texts.cost) * bool(texts.cost and fits)
 
     def key(self, sending: bool) -> str:
         items = []
         if "block" in self.plan:
             items = ["■ message, with an area in proportion to its bytes"] * sending
-            items += [f'<tspan class="full">●</tspan> rank that has the {safe(self.run.data["op"])}']
+            held = self.run.data["op"].replace("mean", "sum")
+            items += [f'<tspan class="full">●</tspan> rank that has the {safe(held)}']
         elif not self.rows and self.run.moves:
             items = [f'darker: more inputs in a chunk, <tspan class="full">■</tspan> all {self.ranks}'] * bool(
                 self.scene.held
@@ -344,6 +349,9 @@ class Frame:
         taken: list[tuple[complex, float]] = []
         for move in () if self.whole else self.moves:
             w, curve = 6.6 * len(self.label(move)) + 8, self.curve(move.src, move.dst)
+            half = (curve[2] - curve[0]) / 2
+            if self.run.carried(move, self.follow) and abs(half.real) < w / 2 + 6 and abs(half.imag) < 16:
+                continue  # the value would hide its arrow
             for at in (point_on(curve, u) + self.aside(move, w, 16) for u in (0.5, 0.35, 0.65, 0.22, 0.78)):
                 if all(abs((at - z).real) >= (w + v) / 2 or abs((at - z).imag) >= 17 for z, v in taken):
                     taken.append((at, w))
@@ -366,6 +374,8 @@ class Frame:
         for chunk in chunks:
             terms, y = self.run.terms[move.terms[move.chunks.index(chunk)]], (chunk - chunks[0]) * rows["pitch"] - h / 2
             body += self.bar(terms, -w / 2, y, backing) + path("edge", box(-w / 2, y, w, rows["tall"]))
+        if verb == "add" and self.run.data["op"] in ("max", "min"):
+            verb = self.run.data["op"]
         lift, words = h * rows["shrink"] / 2, verb if verb and self.whole else f"{verb} {self.label(move)}".strip()
         tag = "".join(
             text(kind, 0, lift + 13 if aside.imag > 0.01 else -lift - 5, words, self.font)

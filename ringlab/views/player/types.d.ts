@@ -71,13 +71,12 @@ export interface Followed {
 
 /** The numbers that the ranks recorded, as texts; made by _numbers.py. */
 export interface Numbers {
-  cells?: [done: number, elements: string, first: string][][]; // the states of each rank and chunk
+  cells?: [done: number, elements: string, first: string, short: string][][]; // the states of each rank and chunk
   landings?: Record<string, string[]>; // by "rank place chunk": what came, and the arithmetic
   roundings?: [round: number, rank: number, chunk: number, sentence: string][];
   start?: string; // what happened to the numbers before the first message
   end?: string; // and after the last
   followed?: Followed[]; // by chunk
-  sampled?: boolean;
 }
 
 /** A run of P ranks, C chunks and R rounds, unpacked by `readRun` from what encoding.py wrote. */
@@ -87,6 +86,7 @@ export interface Run {
   C: number;
   R: number;
   op: string;
+  division?: string[]; // the heading and the equation that end a mean
   phases: string; // a letter per round: a adding, c copying, m mixed, v moving
   phaseNames?: Record<string, string>;
   moves: Move[];
@@ -154,7 +154,7 @@ export interface Rows {
   digits: number; // font size of the digits of the sum in the segments, or 0
   inputs: boolean; // the title says what the rank started with
   value: number; // width of the column of values, or 0
-  first?: boolean; // of recorded numbers: only the first element of a row fits
+  first?: number; // of recorded numbers: 1 if only the first element of a row fits, 2 if only with fewer digits
   font?: number; // size of these numbers, if they are enlarged
   shrink: number; // scale of a message between two cards
 }

@@ -113,7 +113,7 @@ export function phaseCaption(run, { stop, done }, follow) {
   if (sum && sum.length <= 18) return [sum, `${chunkName(run, run.failure.chunk)} on rank ${blamed.dst}`];
   if (kind === "start") return succeeded(run) ? ["all-reduce", `goal: the ${goalText(run)} on every rank`] : ["", ""];
   if (kind === "turn") return [phaseOf(run, t), "finished"];
-  if (kind === "done" && succeeded(run)) return ["all-reduce", `every rank has ${heldText(run)}`];
+  if (kind === "done" && succeeded(run)) return run.division ?? ["all-reduce", `every rank has ${heldText(run)}`];
   if (kind !== "round" || !phaseOf(run, t)) return ["", ""];
   return [phaseOf(run, t), `receivers ${run.phases[t] === "c" ? "overwrite" : adds(run) ? "add" : "compare"}`];
 }
@@ -188,14 +188,14 @@ function narrateStart(run) {
 
 // How to read the picture as it is drawn. `what`: the thing that a row stands for.
 /** @type {(run: Run, what: string) => string} */
-function keyOf({ look, P, numbers, masked, promise }, what) {
+function keyOf({ look, P, masked, promise }, what) {
   if (masked) return masked;
   const inputs = Array.from({ length: P }, (_, r) => 10 ** r);
   if (look === "digits") return promise ?? `Every ${what} must end as ${inputs.join(" + ")} = ${"1".repeat(P)}.`;
-  if (look === "first")
-    return `A ${what} shows its inputs as colours, and its first element as [index] value.${numbers.sampled ? " Only a sample was recorded." : ""}`;
-  if (look === "shades") return `The more ranks' inputs a ${what} contains, the stronger its shade.`;
-  return `A ${what} has a coloured segment for each rank whose input it contains.`;
+  const noun = what === "buffer" ? what : "chunk";
+  if (look === "first") return `Colours show whose inputs a ${noun} contains, and the number is its first element.`;
+  if (look === "shades") return `The more ranks' inputs a ${noun} contains, the stronger its shade.`;
+  return `A ${noun} has a coloured segment for each rank whose input it contains.`;
 }
 
 // For a picture that shows only the sizes of messages.
@@ -256,7 +256,9 @@ function narrateRound(run, t, focus, aloud) {
   }
   const got = landings.filter((m) => m.dst === focus);
   const sent = moves.filter((m) => m.src === focus);
+  const given = run.numbers.landings && landings.find((m) => m.src === focus);
   if (got.length) parts.push(...got.slice(0, 2).map((m) => narrateLanding(run, m, aloud)));
+  else if (given) parts.push(narrateLanding(run, given, true));
   else if (sent.length)
     parts.push(`Rank ${focus} sends ${listed(sent.map((m) => `${carried(run, m)} to rank ${m.dst}`))}.`);
   else if (landings.length) parts.push(narrateLanding(run, landings[0], true));
@@ -282,10 +284,11 @@ function narrateLanding(run, m, withSender) {
   if (!m.chunks.includes(c)) return `${gets} and changes ${chunkText(run, changes.map((x) => x.c))} with it.`;
   const result = termsWords(run, after);
   const sum = arithmeticOf(run, m);
-  if (sum) return `${gets}: ${sum}${sign === "=" && after.complete ? "" : `, ${result}`}.`;
+  if (sum) return `${gets}: ${sum}${sign === "=" && after.complete ? "" : `, ${result.replace(/^(?=\d)/, "with ")}`}.`;
   if (run.P > 8 && adds(run) && sign === "+" && after.most === 1)
     return `${gets}, the sum of ${plural(m.terms[m.chunks.indexOf(c)].ranks.length, "input")}, and adds its own: ${result}.`;
-  return `${gets} and ${VERBS[sign]} ${changes.length > 1 && m.chunks.length < run.C ? "them" : "it"}${after.most > 1 ? "," : ":"} ${result}.`;
+  const verb = sign === "+" && !adds(run) ? "compares" : VERBS[sign];
+  return `${gets} and ${verb} ${changes.length > 1 && m.chunks.length < run.C ? "them" : "it"}${after.most > 1 ? "," : ":"} ${result}.`;
 }
 
 const showsNumbers = (run) => !!run.numbers.cells || (!!run.values && (run.look === "digits" || run.look === "values"));
@@ -296,8 +299,8 @@ const operand = (text) => (text.startsWith("-") ? `(${text})` : text);
 function arithmeticOf(run, m) {
   const { chunks, terms, land: { changes } } = m;
   const [{ c, before, after, sign } = {}] = /** @type {any[]} */ (changes);
+  if (run.numbers.landings && sign !== "~") return landedTexts(run, m, c)[1];
   if (changes.length !== 1 || sign === "~" || !showsNumbers(run)) return;
-  if (run.numbers.cells) return landedTexts(run, m, c)[1];
   const [old, came, now] = [before, terms[chunks.indexOf(c)], after].map((some) => numberText(valueIn(run, some, c)));
   const unchanged = now === old || (sign === "+" && now === came);
   if ((unchanged && adds(run)) || old.length + came.length > 17) return;
@@ -322,7 +325,7 @@ function narrateTurn(run, t) {
   let where = `${all} of ${held.length} chunks are complete`;
   if (held.some((terms) => terms.unknown)) where = `at least ${where}`;
   else if (owned.every((n) => n === 1)) where = "one complete chunk per rank";
-  else if (all === run.C && owned.includes(all)) where = `rank ${owned.indexOf(all)} holds the whole sum`;
+  else if (all === run.C && owned.includes(all)) where = `rank ${owned.indexOf(all)} holds the whole ${adds(run) ? "sum" : run.op}`;
   const same = run.neighbours && goesOn(run, t + 1);
   const next = same ? "forwards chunks in the same way, but receivers overwrite" : "distributes the result";
   return `The ${phaseOf(run, t)} phase is finished: ${where}. The ${phaseOf(run, t + 1)} ${next}.`;

@@ -60,6 +60,10 @@ def with_values():
     return rl.run("ring", [np.arange(3) * x for x in (0.123456, -2e-5, 3e7)], wire="virtual")
 
 
+def gradients():
+    return rl.run("ring", np.random.default_rng(0).normal(0, 1e-4, (8, 1000)), op="mean", wire="virtual")
+
+
 def rounded(algorithm="ring", size=10):
     inputs = np.random.default_rng(0).uniform(1, 9, (4, size)).astype(np.float32)
     return rl.run(algorithm, inputs, wire="virtual", wire_dtype="fp16")
@@ -82,6 +86,9 @@ def rounded(algorithm="ring", size=10):
         lambda: rl.show(traced("hierarchical", 8), round=1),
         lambda: rl.show(traced(ranks=12, size=12), follow=3),
         lambda: rl.show(rounded("tree", 4), follow=2),
+        lambda: rl.show(gradients()),
+        lambda: rl.show(gradients(), follow=0, round=0),
+        lambda: rl.show(gradients(), follow=0, round=2),
         lambda: rl.show(rl.run("ring", [np.full(12, 0.1)] * 12, wire="virtual"), follow=1),
     ],
 )
@@ -121,6 +128,9 @@ def test_a_saved_animation_has_the_sentences_of_the_player(show):
     players = [rl.show(traced(name, 3)) for name in rl.ALGORITHMS] + [rl.show(traced(ranks=10))]
     players += [rl.show(traced(name, ranks), follow=2) for name in ("ring", "rabenseifner") for ranks in (4, 6)]
     players += [rl.show(rounded(name), follow=2) for name in ("ring", "doubling")]
+    for name, ranks, op in itertools.product(("ring", "tree", "halving"), (4, 12), ("mean", "max")):
+        run = rl.run(name, np.random.default_rng(0).normal(0, 1e-4, (ranks, 50)), op=op, wire="virtual")
+        players += [rl.show(run), rl.show(run, follow=1)]
     collectives = rl.broadcast, rl.all_gather, rl.reduce, rl.reduce_scatter, rl.exponential_gossip
     for collective, ranks, follow in itertools.product(collectives, (1, 4), (None, 0)):
         players.append(rl.show(rl.run(collective, ranks=ranks, wire="virtual"), follow=follow))
@@ -163,3 +173,15 @@ def test_a_followed_chunk_has_the_same_notes_and_code_when_saved(show):
         quoted += [eval(index) for index in re.findall(r"send\(chunks\[([-+%() \d]+)\]", code)]
     assert len(quoted) >= 3 and set(quoted) == {0}
     assert "16777216.75" in shown[".caption"].text_content()
+
+
+def test_the_headings_of_two_networks_fit_on_a_slide(show):
+    networks = rl.Network(latency=5e-6, bandwidth="100 Gb/s"), "400G"
+    first, second = (rl.run("ring", size=500, wire="virtual", network=one) for one in networks)
+    slide = rl.show(first, beside=second, times=True)._for_slide()
+    page = show(html=slide._svg_at(0)).page
+    headings = page.locator("text.heading")
+    picture, left, right = (one.bounding_box() for one in (page.locator("svg"), *headings.all()[:2]))
+    assert left["x"] + left["width"] < right["x"]
+    assert right["x"] + right["width"] < picture["x"] + picture["width"]
+    assert [re.search(r"([\d.]+) GB/s", text)[1] for text in headings.all_text_contents()] == ["12.5", "50"] * 2

@@ -1,0 +1,94 @@
+"""How the player writes recorded numbers."""
+
+import decimal
+import math
+from dataclasses import dataclass
+from decimal import Decimal
+from fractions import Fraction
+from typing import Any
+
+from ...trace._numbers import Numbers
+
+DIGITS = 4  # significant digits, unless more are needed
+LISTED = 8  # elements of a chunk that can be on screen
+
+Scalar = Any  # of NumPy or of ml_dtypes, which share no numeric base class
+
+
+@dataclass(frozen=True)
+class Notation:
+    """One run's notation. If its inputs are short, such as 12345 or 0.25, short results are written `in_full`."""
+
+    in_full: bool
+
+    @classmethod
+    def of(cls, numbers: Numbers) -> "Notation":
+        chunks = (chunk[:LISTED] for rank in numbers.ranks for chunk in rank.input)
+        return cls(all(_is_short(x) for chunk in chunks for x in chunk))
+
+    def text(self, x: Scalar, digits: int = DIGITS) -> str:
+        """Write a recorded number."""
+        value = float(x)
+        if not math.isfinite(value):
+            return str(value).replace("inf", "∞").replace("nan", "NaN")
+        if self._is_exact(value):
+            return rounded(value, 13)
+        if self.in_full and x.itemsize > 2 and _has_six_digits(x):
+            return rounded(value, 6)
+        return rounded(value, digits)
+
+    def addition(self, a: Scalar, b: Scalar, total: Scalar) -> str:
+        """Write an addition, with more digits if an operand would seem to vanish or to cancel the other."""
+        for digits in range(DIGITS, 9):
+            first, second, result = (self.text(x, digits) for x in (a, b, total))
+            vanishes = result in (first, second) and total not in (a, b)
+            cancels = (first == f"-{second}" or second == f"-{first}") and total != 0
+            if not (vanishes or cancels) or math.isnan(total):
+                return f"{first} + {operand(second)} = {result}"
+        return f"{self.text(a)} + {operand(self.text(b))} ≈ {self.text(total)}"
+
+    def precise(self, x: Fraction, error: Fraction) -> str:
+        """Write a number with enough digits to show this error."""
+        digits = DIGITS
+        if error:
+            digits = max(DIGITS, _decimal(x).adjusted() - _decimal(error).adjusted() + 1)
+        if abs(x) < 1e9 and self._is_exact(float(x)):
+            digits = max(digits, 13)
+        return rounded(_decimal(x), digits)
+
+    def shows(self, x: Scalar, error: Fraction) -> bool:
+        """Whether an error reaches the last digit in the text of a finite number."""
+        shown = Decimal(self.text(x))
+        digits = max(DIGITS, len(shown.as_tuple().digits))
+        last_place = Fraction(10) ** (shown.adjusted() - digits + 1)
+        return abs(error) >= last_place / 2
+
+    def _is_exact(self, value: float) -> bool:
+        return self.in_full and abs(value) < 1e9 and (16 * value).is_integer()
+
+
+def rounded(x: float | Decimal, digits: int) -> str:
+    """Write a finite number with at most this many significant digits. Below 0.001, it has an exponent."""
+    context = decimal.Context(digits)
+    value = context.normalize(context.plus(Decimal(x)))
+    if -3 <= value.adjusted() < digits:
+        return f"{value:f}"
+    return f"{value:e}".replace("+", "")
+
+
+def operand(text: str) -> str:
+    return f"({text})" if text.startswith("-") else text
+
+
+def _is_short(x: Scalar) -> bool:
+    value = float(x)
+    return not math.isfinite(value) or value.is_integer() or _has_six_digits(x)
+
+
+def _has_six_digits(x: Scalar) -> bool:
+    short = float(f"{float(x):.6g}")
+    return x.dtype.kind == "f" and bool(type(x)(short) == x)
+
+
+def _decimal(x: Fraction) -> Decimal:
+    return decimal.Context(40).divide(x.numerator, x.denominator)

@@ -1,0 +1,104 @@
+"""The player on decimals, random numbers and gradients: true additions, short numbers and visible colours."""
+
+import random
+import re
+
+import numpy as np
+import pytest
+
+import ringlab as rl
+
+pytestmark = pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.NumberWarning")
+
+NUMBER = r"-?\d+(?:\.\d+)?(?:e-?\d+)?"
+ADDITION = re.compile(rf"\[?({NUMBER})(?:, [^\]:]*\])? \+ [(\[]?({NUMBER})(?:\)|, [^\]:]*\])? = \[?({NUMBER})")
+DIVISION = re.compile(rf"({NUMBER}) ÷ (\d+) [=≈] ({NUMBER})")
+KINDS = {
+    "decimals": lambda rng, shape: rng.integers(1, 100, shape) / 10,
+    "normal": lambda rng, shape: rng.normal(0, 1, shape),
+    "gradients": lambda rng, shape: rng.normal(0, 1e-4, shape),
+    "millions": lambda rng, shape: rng.normal(1e6, 2e5, shape),
+}
+
+
+def inputs_of(kind, ranks, size):
+    return KINDS[kind](np.random.default_rng(0), (ranks, size))
+
+
+def texts(player, frame, kind):
+    svg = player._svg_at(player._frame_time(frame % len(player._playback.stops)))
+    return re.findall(rf'<text class="(?:{kind})"[^>]*>([^<]*)', svg)
+
+
+@pytest.mark.parametrize("seed", range(40))
+def test_every_addition_is_shown_and_only_short_formats_discuss_rounding(seed):
+    pick = random.Random(seed).choice
+    kind, ranks, op = pick(list(KINDS)), pick([2, 3, 4, 7, 8, 12, 16]), pick(["sum", "mean"])
+    dtype = pick(["fp64", "fp32", "bf16"] + ["fp16"] * (kind != "millions"))
+    inputs = inputs_of(kind, ranks, pick([ranks, 2 * ranks + 1, 1000, 20_000]))
+    run = rl.run(pick(["ring", "tree", "star"]), inputs, dtype=dtype, op=op, wire="virtual")
+    sentences = rl.show(run, follow=pick([None, 0]))._playback.sentences
+
+    adding = [sentence for sentence in sentences if re.match(r"Round \d+, reduce", sentence)]
+    assert len(adding) == run.rounds // 2
+    for sentence in adding:
+        a, b, total = map(float, ADDITION.search(sentence).groups())
+        assert total == pytest.approx(a + b, abs=1e-3 * (abs(a) + abs(b)))
+    said = " ".join(sentences)
+    assert ("rounded" in said) == dtype.endswith("16")
+    assert max(len(number.replace(".", "").lstrip("0")) for number in re.findall(r"\d+\.\d+", said)) <= 8
+    assert bool(DIVISION.search(sentences[-1])) == (op == "mean")
+
+
+@pytest.mark.parametrize("follow", [None, 0])
+@pytest.mark.parametrize(
+    "inputs", [None, [[1, 2, 3], [4, 5, 6], [7, 8, 10]], inputs_of("gradients", 8, 1000), inputs_of("normal", 20, 20)]
+)
+def test_a_mean_ends_with_its_division(inputs, follow):
+    run = rl.run("ring", inputs, op="mean", wire="virtual")
+    player = rl.show(run, follow=follow)
+    mean, ranks = run.outputs[0][0], len(run.outputs)
+    for form in (player, player._for_slide()):
+        picture = re.sub("<desc>.*</desc>", "", form._svg_at(form._duration()))
+        assert list(map(float, DIVISION.search(picture).groups())) == pytest.approx([mean * ranks, ranks, mean], 1e-3)
+        assert not re.search("(has|holds) the mean", picture)
+
+
+@pytest.mark.parametrize("algorithm", [rl.all_gather, rl.algorithms.bugs.mixed_numbering])
+def test_a_division_of_something_else_is_not_called_the_mean(algorithm):
+    last = rl.show(rl.run(algorithm, op="mean", wire="virtual"))._playback.sentences[-1]
+    assert "divided by 4" in last and "gives the mean" not in last
+
+
+@pytest.mark.parametrize("ranks", [9, 16])
+def test_many_ranks_show_the_running_sum(ranks):
+    inputs = inputs_of("gradients", ranks, 100)
+    player = rl.show(rl.run("ring", inputs, wire="virtual"), follow=0)
+    shown = [float(texts(player, frame, "phase")[0].split()[-1]) for frame in range(1, ranks)]
+    assert shown == pytest.approx(np.cumsum(inputs[:, 0])[1:], 1e-3)
+
+
+@pytest.mark.parametrize(("pair", "word"), [((1.0, 1e-9), "rounded"), ((3e38, 3e38), "overflows")])
+def test_a_vanishing_operand_or_an_overflow_is_found_in_any_element(pair, word):
+    inputs = inputs_of("normal", 2, 200).astype(np.float32)
+    inputs[:, 57] = pair
+    sentence = rl.show(rl.run("ring", inputs, wire="virtual"))._playback.sentences[1]
+    assert "element 57" in sentence and word in sentence
+
+
+@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("ranks", [5, 7, 8])
+def test_numbers_are_shortened_before_colours_and_arrows(kind, ranks):
+    inputs = inputs_of(kind, ranks, 1000)
+    player = rl.show(rl.run("ring", inputs, wire="virtual"))
+    plans = player.data()["plans"]
+    assert min(plan["rows"]["seg"] for plan in plans["buffers"] + plans["single"] if plan) >= 6
+    assert min(np.hypot(x - u, y - v) for *_, x, y, _, _, u, v in plans["buffers"][0]["links"]) >= 36
+    firsts = [chunk[0] for row in inputs for chunk in np.array_split(row, ranks)]
+    assert list(map(float, texts(player, 0, "number"))) == pytest.approx(firsts, 5e-3)
+
+
+def test_a_maximum_is_not_called_a_sum():
+    player = rl.show(rl.run("tree", inputs_of("normal", 4, 8), op="max", wire="virtual"))
+    flying = player._svg_at(player._playback.starts[1] + player._playback.flight / 2)
+    assert not re.search(r"\b(adds?|sum)\b", " ".join([flying, *player._playback.sentences]))
