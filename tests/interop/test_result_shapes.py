@@ -69,8 +69,17 @@ def test_a_rank_that_returns_only_its_chunk_is_told_to_return_all(ring, library,
 @pytest.mark.parametrize("library", LIBRARIES[1:])
 def test_homework_that_hands_over_no_array_keeps_the_credit_for_its_messages(ring, library, ending):
     verdict = rl.check(ring(library, ending), ranks=4, wire="virtual")
-    assert (verdict.verdict, verdict.family) == ("WRONG_RESULT", "no_result")
+    assert verdict.verdict == "WRONG_RESULT" and "wrong length" not in str(verdict)
+    assert ("all zeros" if library == "mpi4py" else "its own input") in verdict.lines[0]
     assert verdict.milestones.adding == (12, 12)
+
+
+@pytest.mark.parametrize("exchange", [None, IN_TURNS], ids=["sendrecv", "in turns"])
+def test_a_result_that_equals_the_input_is_diagnosed_with_its_round_and_line(ring, exchange):
+    verdict = rl.check(ring("mpi4py", "recv[:] = send", exchange=exchange), ranks=4, wire="virtual")
+    assert "round 5" in verdict.lines[0] and "its own input" in verdict.lines[0]
+    where, what, _ = verdict.to_dict()["hints"]
+    assert re.search(r"round 5.*Line \d+", where) and "overwrote" not in what
 
 
 def test_a_run_reports_a_result_of_another_length_as_for_any_algorithm(ring):

@@ -286,6 +286,9 @@ def lost_value(step: Step, flow: Dataflow) -> Account | None:
 def _takes_message(step: Step, run: Evidence) -> bool:
     received = [note.get("value") for note in step.notes if note["kind"] == "recv"]
     results = [call.get("result") for call in step.calls if call.get("new")] if step.communicates else []
+    if step.calls and any(map(_holds_arrays, received)) and not any(map(_holds_arrays, results)):
+        # The call fills a buffer and returns only a status, so only a later line can lose the message.
+        return bool(step.binds) and run.flow.dead_end(step) is not step
     if received and code_of(step.node).startswith("print("):
         return True
     if isinstance(step.node, ast.Expr) and (step.changed or len(step.calls) > 1 or len(step.notes) > 1):

@@ -237,9 +237,19 @@ def _starts_a_pass(step: Step, column: list[Step]) -> bool:
     return other_pass or (loops[-1][0].communicates and any(one.communicates for one in inside))
 
 
+def _sent_item(step: Step) -> str:
+    """Return the item that a step sends, such as ``chunks[3]``, or "". An offset, a peer or a target is not one."""
+    items = [one for one in step.parts if isinstance(one, ast.Subscript)]
+    others = {part for node in (*step.targets, *(one.slice for one in items)) for part in ast.walk(node)}
+    items = [one for one in items if one not in others and evaluate(one.slice, step.before) is not UNKNOWN]
+    sent = [shown(note["value"]) for note in step.notes if note["kind"] == "send"]
+    equal = [one for one in items if shown(evaluate(one, step.before)) in sent]
+    arrays = [one for one in items if kind_of(evaluate(one, step.before)) in ("array", "unknown")]
+    return next((resolved(one, step.before) for one in equal + arrays), "")
+
+
 def _what_it_did(step: Step, rank: Rank, show: Callable[[Any], str]) -> tuple[str, str]:
-    node, items = step.node, [one for one in step.parts if isinstance(one, ast.Subscript)]
-    item = next((resolved(one, step.before) for one in items if evaluate(one.slice, step.before) is not UNKNOWN), "")
+    node = step.node
     if step.error and step.frame.returned and not isinstance(node, ast.For):  # it was caught
         return "", step.error[0]
     if step.raised and rank.error and not step.frame.returned:
@@ -307,7 +317,7 @@ def _what_it_did(step: Step, rank: Rank, show: Callable[[Any], str]) -> tuple[st
         calls = ((step.node_at(call["span"]), call["arguments"]) for call in step.calls)
         given = [arguments[0] for call, arguments in calls if call is node.value and arguments]
         texts = texts or [f"passes {show(one)}" for one in given[:1]] or ["runs"]
-    return item if sent else "", ", ".join([*sent, *texts])
+    return _sent_item(step) if sent else "", ", ".join([*sent, *texts])
 
 
 def _with_owner(target: ast.expr, step: Step) -> dict[str, Any]:

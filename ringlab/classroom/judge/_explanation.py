@@ -31,6 +31,7 @@ from ._events import is_renumbered
 from ._result_only import SCALED, plainly
 from ._ring_indices import wrong_modulus
 from .diagnosis import diagnose
+from .endings import without_result
 from .finding import Finding
 from .seen import ELEMENTS, Seen
 
@@ -65,6 +66,8 @@ class FailingCase:
         self.plain = not hasattr(judged.function, "homework")  # which has neither `chunks` nor our `send` and `recv`
         if self.seen and finding.step and (paired := _in_turns(self.seen)):
             self.seen, self.finding = paired, diagnose(paired, judged.what, judged.shift) or finding
+            if finding.advice:
+                self.finding = without_result(paired, self.finding, judged.function.homework.caveat())
         lengths = [ranks] if getattr(judged.function, "scalar_chunks", False) else [ELEMENTS * ranks, ranks**3]
         if finding.buffers is None:  # equal chunks read best, but can hide a mix-up
             patterns = [one for n in lengths for one in (np.ones(n), np.arange(n) * ranks // n + 1)]

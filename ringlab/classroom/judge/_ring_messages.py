@@ -2,7 +2,7 @@
 
 import ast
 
-from ...trace._expressions import resolved
+from ...trace._expressions import evaluate, is_number, resolved
 from ...verdicts.wording import plural
 from .._feedback import phrases
 from .._feedback.account import Account, Focus
@@ -51,6 +51,8 @@ def wrong_forwarding(execution: Execution, seen: Seen, rank: Rank) -> Account:
 
 def _item(step: Step) -> str:
     items = [node for node in step.parts if isinstance(node, ast.Subscript)]
+    if items and is_number(evaluate(items[0], step.before)):  # an offset or a peer
+        return ""
     return f" {code(resolved(items[0], step.before))}, which holds" if len(items) == 1 else ""
 
 

@@ -262,7 +262,7 @@ class Check:
         told = any(found and size > 1 for size, found in self.findings.items())
         found = diagnose(seen, self.what, self.shift, limits, self.op not in data.EXTREMES, brief=told)
         if found and found.verdict == "WRONG_RESULT" and hasattr(self.function, "homework"):
-            return without_result(seen, self.function.homework.caveat()) or found
+            return without_result(seen, found, self.function.homework.caveat())
         return found
 
     def _pattern(self, shipped, timeout):

@@ -8,6 +8,10 @@ from .finding import Finding
 from .seen import Seen
 
 OPEN_BLANK = ("Ellipsis", "ellipsis")
+NOT_STORED = (
+    "Nothing that a rank receives ends up in the array that it is given to fill, or in one that it returns.",
+    "Follow what is received to that array. `x[:] = y` and `x += y` change an array, but `x = y` does not.",
+)
 
 
 def unfinished(seen):
@@ -53,14 +57,18 @@ def returned_wrong(seen):
     return None
 
 
-def without_result(seen: Seen, caveat: str) -> Finding | None:
-    """The Finding of homework that gives no array of the right length, or computes sums and gives back its inputs."""
-    inputs = [[((chunk, (rank,)),) for chunk in range(seen.ranks)] for rank in range(seen.ranks)]
-    if None not in seen.final and (seen.untouched or seen.held != inputs):
-        return None
-    rank = seen.final.index(None) if None in seen.final else 0
+def without_result(seen: Seen, found: Finding, caveat: str) -> Finding:
+    """Correct `found` for homework that gives no array of the right length, or gives back its inputs."""
+    if None not in seen.final:
+        inputs = [[((chunk, (rank,)),) for chunk in range(seen.ranks)] for rank in range(seen.ranks)]
+        if seen.untouched or seen.held != inputs:
+            return found
+        return found._replace(text=f"{found.text}. Every rank's result equals its own input{caveat}", advice=NOT_STORED)
+    rank = seen.final.index(None)
     advice = "return all the chunks as one array as long as the input, or only store them, as in recv[:] = result"
     text = f"rank {rank}'s result is missing or has the wrong length: {advice}{caveat}"
+    if seen.returned[rank] != "an array":
+        text = f"rank {rank}'s output array is all zeros, but must hold the result, as after recv[:] = result{caveat}"
     return Finding("WRONG_RESULT", "no_result", text, rank, where=f"Look at how the function ends on rank {rank}.")
 
 

@@ -34,3 +34,4 @@ class Finding(NamedTuple):
     buffers: list | None = None  # the inputs, when it went wrong with numbers
     exception: str = ""  # the type of what was raised
     result_only: bool = False  # whether no step is known to be wrong: see `_result_only`
+    advice: tuple = ()  # the second and third hints, if those of the family do not apply

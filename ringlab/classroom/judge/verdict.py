@@ -155,7 +155,7 @@ class Verdict:
 
 def hints(finding, source_line=""):
     """The three hints of a finding. source_line: 'line 5: send(...)', or ''."""
-    what, how = FAMILIES[finding.family]
+    what, how = finding.advice or FAMILIES[finding.family]
     fill = finding.fill or {}
     where = finding.where + (f" {source_line[0].upper()}{source_line[1:]}" if source_line else "")
     return where.strip(), what.format(**fill) if fill else what, how.format(**fill) if fill else how

@@ -27,6 +27,7 @@ from .dry_run import DryRunMailbox
 from .mailbox import CURRENT, Array, Mailbox
 
 TORCH_IMPORT_SECONDS = 15.0  # what a rank may need on top of the time limit if it has to import PyTorch itself
+ALL_ZEROS = np.empty(0)  # stands for an output array in which a dry run finds no result
 
 
 @door
@@ -165,6 +166,8 @@ class Adapter:
             raise ValueError(f"scalar_chunks=True needs one element per rank, not {data.size} for {size} ranks")
         mailbox.find_sources = lambda: rehearsal.sources(self._play, size, data.size, data.dtype.name)[rank]
         result = self._play(mailbox, data)
+        if result is ALL_ZEROS:
+            return ()  # not an array, so that a check can tell it from one of the wrong length
         if result.size != data.size:
             return result  # runs and checks report it, as they do any algorithm's wrong return value
         mailbox.finish(result)
@@ -196,7 +199,7 @@ class Adapter:
             if mailbox.size > 1 and not any(mailbox.sent + mailbox.received):
                 return data  # a stub
             if name != "min":  # the minimum of marks is zero
-                return data[:0]  # no result
+                return ALL_ZEROS
         if result is None:
             return np.zeros(data.size, data.dtype)
         return result.reshape(-1)
