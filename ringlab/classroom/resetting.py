@@ -68,7 +68,7 @@ def _meant(what):
     if what is None:
         raise BadInput("it is not known which lesson this is", 'name it: rl.reset("03")')
     master = masters / f"{Path(str(what)).name.removesuffix('.ipynb')}.ipynb"
-    is_copy = os.path.isfile(master) and not copies._is_own_notebook(str(what), master, renewing=True)
+    is_copy = os.path.isfile(master) and Path(str(what)).parent.resolve() == copies.copies_folder().resolve()
     try:
         name = master.stem if is_copy else copies.find_lesson(str(what))
     except ValueError as error:

@@ -185,6 +185,30 @@ def renew(masters, text="print(385)"):
     (masters / "00_start_here.ipynb").write_text(json.dumps(notebook(cell(text, 1, [ANSWER]))))
 
 
+@pytest.mark.parametrize("python", [{}, {"version": "3.99.1"}], ids=["same Python", "another Python"])
+def test_new_outputs_alone_are_not_a_newer_version(masters, tmp_path, monkeypatch, python):
+    renew(masters)
+    copies.make(masters, tmp_path / "mine")
+    copy = tmp_path / "mine" / "00_start_here.ipynb"
+    copy.write_text(copy.read_text().replace("385", "'my work'"))
+    language = copies.language_info() | python
+    monkeypatch.setattr(copies, "language_info", lambda: language)
+    master = masters / copy.name
+    master.write_text(json.dumps(copies.without_outputs(json.loads(master.read_bytes()))))
+    assert copies.outdated(masters, copy.parent) == []
+    renew(masters, "print(386)")
+    assert copies.outdated(masters, copy.parent) == [copy.stem]
+
+
+def test_a_new_copy_in_place_of_a_deleted_one_is_current(masters, tmp_path, monkeypatch):
+    monkeypatch.setattr(copies, "masters_folder", lambda: masters)
+    copies.make(masters, tmp_path / "mine")
+    renew(masters)
+    (tmp_path / "mine" / "00_start_here.ipynb").unlink()
+    copies.new_copy("00", masters, tmp_path / "mine")
+    assert copies.outdated(masters, tmp_path / "mine") == []
+
+
 def test_an_update_renews_copies_that_nobody_worked_in(masters, tmp_path):
     copies.make(masters, tmp_path / "mine")
     renew(masters)

@@ -121,7 +121,7 @@ def test_among_a_teachers_masters_a_file_name_is_that_of_the_master():
 STUB = "    return chunks\n"
 SOLUTION = "    return [send, recv]\n"
 SAME_EXERCISES = ("unedited", "worked", "check moved", "own text")
-OTHER_EXERCISES = ("added", "cut", "other test", "made required")
+OTHER_EXERCISES = ("added", "cut", "other test", "made required", "second attempt", "helper")
 
 
 @functools.cache
@@ -141,6 +141,11 @@ def contents(kind):
         notebook.cells[0].source = "# Der Ring"
     if kind == "added":
         notebook.cells.append(nbformat.v4.new_code_cell("def rounds(p):\n    return None\n\nassert rounds(4) == 6"))
+    if kind == "second attempt":
+        notebook.cells.append(nbformat.v4.new_markdown_cell("My notes"))
+        notebook.cells.append(nbformat.v4.new_code_cell(f"def my_ring2(send, recv):\n{SOLUTION}rl.check(my_ring2)"))
+    if kind == "helper":
+        optional.source = f"def right(rank):\n    return rank + 1\nassert right(0) == 1\n{optional.source}"
     if kind == "cut":  # which leaves the exercises of an early release
         notebook.cells.remove(optional)
     if kind == "other test":
@@ -190,8 +195,8 @@ def test_a_file_names_a_lesson_if_it_has_its_exercises(mine, commands, capsys, f
     path = Path(folder, f"{RING}.ipynb")
     path.parent.mkdir(exist_ok=True)
     fresh = copies.new_copy("03").read_text(encoding="utf-8")
-    is_renewed = kind != "added" if folder == "mine" else kind in SAME_EXERCISES
-    is_handed_out = not is_renewed or (kind == "own text" and folder != "mine")
+    is_renewed = folder == "mine" or kind in SAME_EXERCISES
+    is_handed_out = folder != "mine" or kind == "added"
     for word in (str(path), f"./{path}", str(path.absolute()), str(path.absolute().with_suffix(""))):
         path.write_text(contents(kind), encoding="utf-8")
         assert [names_it(word) for names_it in commands] == [kind in SAME_EXERCISES] * len(commands), word
@@ -203,14 +208,14 @@ def test_a_file_names_a_lesson_if_it_has_its_exercises(mine, commands, capsys, f
         expected = json.loads(contents(kind) if is_handed_out else fresh)["cells"]
         assert [cell["id"] for cell in cells] == [cell["id"] for cell in expected]
         assert ("Der Ring" in json.dumps(cells)) == (is_handed_out and kind == "own text")
-        assert SOLUTION not in [line for cell in cells for line in cell["source"]]
+        assert ("[send, recv]" in json.dumps(cells)) == ("[send, recv]" in json.dumps(expected))
         assert ("original" in printed.err) != is_handed_out
 
         if is_renewed:
             rl.reset(word)
             assert (mine / path.name).read_text(encoding="utf-8") == fresh
         else:
-            with pytest.raises(rl.BadInput, match=RING):
+            with pytest.raises(rl.BadInput, match=rf"{RING}.* 03\b"):
                 rl.reset(word)
 
 

@@ -78,7 +78,7 @@ def test_the_advice_after_an_update_works_as_typed(course, names, tmp_path, monk
     mine = tmp_path / "mine"
     copies.make()
     for path in (course / f"{names[0]}.ipynb", mine / f"{names[0]}.ipynb"):
-        path.write_bytes(path.read_bytes() + b"\n")
+        path.write_bytes(path.read_bytes().replace(b"# ", b"# Edited: ", 1))
     assert __main__.main(shlex.split(copies.update_notice(mine).partition(": ringlab ")[2])) == 0
     assert copies.update_notice(mine) == ""
     monkeypatch.setenv("JPY_SESSION_NAME", str(mine / f"{names[0]}-2.ipynb"))

@@ -15,7 +15,7 @@ from pathlib import Path
 from ...verdicts.atomic_write import atomic_write
 from ...verdicts.wording import listed
 from .._encoded_answers import encode_answers
-from ..grading import asked
+from ..grading import asked, statements
 from ..jsonfiles import change_json, read_json
 from ._kernel import LAST_RUN
 from ._links import without_dead_links
@@ -25,6 +25,7 @@ FOLDER, AT_HOME = "my-lessons", "ringlab-lessons"
 FIRST = "00_start_here.ipynb"  # of the course as it is shipped; a teacher may drop or rename any notebook
 _TOOLS = ("explorer.ipynb", "recipes.ipynb")  # these ask nothing, and are not lessons
 WRITTEN = ".ringlab-copies.json"  # in the learner's folder: file -> what its copy was when we wrote it
+PYTHON_VERSION = re.compile(rb'"version": "3\.[\w.+]+"')  # in a notebook's language_info
 ROOT = Path(__file__).resolve().parents[3]
 PACKED = Path(__file__).resolve().with_name("lessons")  # where a wheel has them, see `packing.py`
 
@@ -160,7 +161,7 @@ def outdated(masters=None, folder=None):
     def is_current(copy, master):
         recorded = known.get(copy.name, {}).get("master")
         if recorded:
-            return recorded == _mark(master)
+            return recorded == _mark(master) or known[copy.name].get("copy") in _fresh_marks(master, copy)
         return _linked_prose(master, masters) <= _linked_prose(copy, masters)
 
     return [
@@ -172,6 +173,13 @@ def outdated(masters=None, folder=None):
             for copy in (folder / master.name, *folder.glob(f"{glob.escape(master.stem)}-[0-9]*.ipynb"))
         )
     ]
+
+
+def _fresh_marks(master: Path, copy: Path) -> set[str]:
+    """The marks of a new copy, which names a version of Python: either this one, or the one that `copy` names."""
+    content = _content(master).encode()
+    versions = PYTHON_VERSION.findall(content + copy.read_bytes())
+    return {hashlib.sha256(PYTHON_VERSION.sub(version, content)).hexdigest()[:16] for version in versions}
 
 
 def _has_work(copy, written):
@@ -207,7 +215,7 @@ def update_notice(folder):
     """What to tell the owner of `folder` about lessons that have a newer version; "" when there are none."""
     try:
         names = outdated(folder=folder)
-    except OSError:
+    except (OSError, ValueError):
         return ""
     if not names:
         return ""
@@ -281,30 +289,41 @@ def _content(master):
     return json.dumps(bare, indent=1, ensure_ascii=False) + "\n"
 
 
-def _is_own_notebook(word: str, master: Path, renewing: bool = False) -> bool:
-    """The rule for all commands: a file is the lesson if it has the exercises and tests of the closest release of it.
-
-    `new-copy` and `rl.reset` are `renewing`: they replace a learner's damaged copy, but keep a teacher's other edits.
-    """
+def _is_own_notebook(word: str, master: Path) -> bool:
+    """A file names the lesson only if it has the exercises and tests of the closest release of it."""
     path = Path(word).parent / f"{Path(word).name.removesuffix('.ipynb')}.ipynb"
     if word.rstrip("/") == path.stem:  # a name or a number
         return False
     if not path.is_file():  # it may be a mistyped path to the teacher's own
         is_named = path.name == master.name or re.fullmatch(r"\d+[a-z]?", path.stem) or not word.endswith(".ipynb")
         return not is_named or path.parent.name not in ("", "notebooks", FOLDER, AT_HOME, copies_folder().name)
-    may_be_damaged = renewing and path.parent.resolve() == copies_folder().resolve()
     try:
         theirs = asked.lesson(path)
     except ValueError:
-        return not may_be_damaged
-    editions = [asked.lesson(master), *(one for one in asked.released() if one.name == master.stem)]
-    ours = max(editions, key=lambda one: len(one.fingerprints & theirs.fingerprints))
-    if may_be_damaged:
-        return bool({one.name for one in theirs.exercises} - {one.name for one in ours.exercises})
-    is_unsolved = [one.stub for one in theirs.exercises] == [one.stub for one in ours.exercises]
-    if renewing and is_unsolved and (theirs.fingerprints != ours.fingerprints or _prose(path) != _prose(master)):
         return True
+    ours = max(_editions(master), key=lambda one: len(one.fingerprints & theirs.fingerprints))
     return not theirs._has_exercises_of(ours) or not (ours.exercises or path.name == master.name)
+
+
+def _editions(master: Path) -> list[asked.Lesson]:
+    return [asked.lesson(master), *(one for one in asked.released() if one.name == master.stem)]
+
+
+def _is_adapted(path: Path, master: Path) -> bool:
+    """Whether a copy has a teacher's edits. In the learner's folder, only an added exercise shows that."""
+    if path.parent.resolve() != copies_folder().resolve():
+        return _mark(path) not in {_mark(master), *_fresh_marks(master, path)}
+    ours = {name for edition in _editions(master) for one in edition.exercises for name in one.answers}
+    try:
+        exercises = asked.lesson(path).exercises
+    except ValueError:  # a damaged copy
+        return False
+    for exercise in exercises:
+        cell = statements.parse([exercise.stub])[0]
+        is_attempt = exercise.checkers and not any(asked.is_stub(one.node) for one in cell)  # written, and checked
+        if not is_attempt and all(ours.isdisjoint(one.binds) for one in cell):
+            return True
+    return False
 
 
 def find_lesson(lesson, masters=None):
@@ -323,7 +342,8 @@ def find_lesson(lesson, masters=None):
         said = "more than one lesson is" if found else "no lesson is"
         raise ValueError(f"{said} called {lesson!r}: there are {', '.join(found or names)}")
     if masters == masters_folder() and _is_own_notebook(lesson, masters / f"{found[0]}.ipynb"):
-        raise ValueError(f"the file {lesson} is missing, or does not have the exercises and tests of {found[0]}")
+        problem = f"the file {lesson} is missing, or its exercises or tests differ from those of {found[0]}"
+        raise ValueError(f"{problem} (for the original lesson, write {_as_argument(found[0])})")
     return found[0]
 
 
@@ -335,6 +355,8 @@ def new_copy(lesson, masters=None, folder=None):
     name, number = find_lesson(lesson, masters), 1
     while not write_new(masters / f"{name}.ipynb", copy := numbered(folder, name, number)):
         number += 1
+    if copy.name in read_written(folder) and masters == masters_folder():  # the entry is that of a deleted copy
+        _note(folder, {copy.name: _marks(masters / f"{name}.ipynb", copy)})
     return copy
 
 
@@ -359,7 +381,7 @@ def _master_of(word: str) -> Path:
                 raise ValueError(f"there is no file {word}") from None
             raise
     master = Path(masters_folder(), path.name)
-    if master.exists() and not _is_own_notebook(word, master, renewing=True):
+    if master.exists() and not _is_adapted(path, master):
         if _mark(path) != _mark(master):
             print(f"Note: this copies the original lesson. To copy your {word}, rename it first.", file=sys.stderr)
         return master
