@@ -97,6 +97,16 @@ def test_a_vote_that_ends_with_the_next_senders_name_counts(tmp_path, form, word
     assert counted(tmp_path, chat) == {("First?", "A"): 1, ("First?", "B"): 2}
 
 
+@pytest.mark.parametrize("by", ["by", "tarafından", "szerző:", "द्वारा"])
+@pytest.mark.parametrize("vote", ["03-1B", "03-1B, I must leave at 10:30", "03-1B\nback at 10:30", "03-1B like Kim"])
+@pytest.mark.parametrize("first_line", [0, 1], ids=["whole", "without the first preview"])
+def test_a_teams_vote_counts_once_in_any_language(tmp_path, by, vote, first_line):
+    lines = []
+    for name, text in [("Ada", "03-1C"), ("Bob", vote), ("Kim", "03-1B"), ("Kim", "03-1A")]:
+        lines += [f"{' '.join(text.split())} {by} {name}", name, "10:05 AM", "", text, ""]
+    assert counted(tmp_path, "\n".join(lines[first_line:])) == {("First?", letter): 1 for letter in "ABC"}
+
+
 def test_a_chat_that_was_saved_twice_counts_once(tmp_path):
     chat = "".join(FORMATS["Zoom"].format(m=1, name=name, text="03-1B", to="Everyone") for name in NAMES)
     (tmp_path / "again.txt").write_text(chat, encoding="utf-8")

@@ -24,21 +24,38 @@ QUOTE = re.compile(
     re.MULTILINE,
 )
 TEAMS_TIME = r"\n+.{0,99}\d:\d\d.{0,9}$"
+TEAMS_BY = re.compile("by|von|par|de|por|da|di|door|av|af|od|przez|от|від")
 TEAMS_HEADER = re.compile(
-    rf"""^(?:(?P<reply>Begin[ ]Reference,).{{0,99}} | .{{0,99}}\b(?P<word>\w+)[^\w\n]{{0,20}})  # a preview: 03-1A
-    [ ](?:by|von|par|de|por|da|di|door|av|af|od|przez|от|від)[ ] (?P<name>[^:\n]{{1,99}})  # by Ada Park
+    rf"""^(?P<reply>Begin[ ]Reference,)? (?P<preview>.{{0,130}}) [ ](?P<by>\S+)[ ] (?P<name>[^:\n]{{1,99}})
     (?P<own>{TEAMS_TIME})? \n+(?P=name)(?:[ ]\(.*\))?$ (?(own)|{TEAMS_TIME})  # name and time, in either order
-    (?(reply)(?:(?:\n+.+){{0,2}}?{TEAMS_TIME}\n+.+)?  # the name, time and text of the quoted message
-    |(?=(?:(?!{TEAMS_TIME})[\s\S]){{0,200}}?(?P=word)))  # or the message, which has the preview's last word""",
+    (?(reply)(?:(?:\n+.+){{0,2}}?{TEAMS_TIME}\n+.+)?)  # the name, time and text of the quoted message""",
     re.MULTILINE | re.VERBOSE,
 )
+
+
+def _is_repeated(header: re.Match[str]) -> bool:
+    """Whether the text below a header repeats its preview. That of a reply is a quotation."""
+    below = header.string[header.end() : header.end() + len(header["preview"]) + 30]
+    return bool(header["reply"]) or re.sub(r"\W", "", header["preview"]) in re.sub(r"\W", "", below)
+
+
+def _without_previews(text: str) -> str:
+    """Rewrite Teams' headers as Zoom's. In a chat mostly without previews, "03-1A like Ada" is a vote."""
+    rest = TEAMS_HEADER.sub("", text).splitlines()
+    other_times = [line for line in rest if re.search(r"\d:\d\d.{0,9}$", line) and not LIKE_ONE.search(line)]
+    has_previews = sum(map(_is_repeated, TEAMS_HEADER.finditer(text))) >= len(other_times)
+
+    def rewritten(header: re.Match[str]) -> str:
+        is_preview = has_previews or (TEAMS_BY.fullmatch(header["by"]) and _is_repeated(header))
+        return f"00:00:00 {header['name']}:" if is_preview else header[0]
+
+    return TEAMS_HEADER.sub(rewritten, text)
 
 
 def codes_by_sender(text: str) -> Iterator[tuple[str, str]]:
     """Yield the sender and each code that is not just quoted. The sender is "" unless a time and a name precede it."""
     text = "\n".join(line.rstrip() for line in text.replace("\xa0", " ").splitlines())
-    text = TEAMS_HEADER.sub(r"00:00:00 \g<name>:", text)  # as in Zoom's recordings
-    for message in MESSAGE_START.split(text):
+    for message in MESSAGE_START.split(_without_previews(text)):
         sender = ""
         header, first = SENDER.match(message), LIKE_ONE.search(message)
         if header and first and header.end() <= first.start():
