@@ -117,6 +117,8 @@ def _values_text(trace: Trace, round: int | None, chunk: int | None, in_notebook
     elif in_notebook and trace.op == "mean" and not trace.failure:
         paragraphs.append(DIVIDED.format(trace.ranks))
     text = "\n\n".join(paragraphs)
+    if in_notebook:
+        text = text.replace("shortened for printing", "shortened")
     if in_notebook and chunk is not None:  # so that all rounds of eight ranks fit on one screen
         return text.replace("\n\nround", "\nround")
     return text

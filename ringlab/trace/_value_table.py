@@ -24,7 +24,6 @@ KEY = {
     "into": '"into": the receiver put the data in a different chunk from the one it came from.',
     "rounded": '"rounded": in at least one element, the number format cannot hold the exact sum.',
     "digits": "Decimals are shortened for printing, so a rounding may not show, or the last digits may not add up.",
-    "shortened": "Decimals are shortened, so the last digits may not add up.",
     "unknown": '"?": not recorded.',
     "masked": '"?": not recorded, or kept outside `chunks` and not confirmed. rl.check can still test the code.',
 }
@@ -159,7 +158,7 @@ class ValueTable:
         if arrival.action == "copy":
             return f"{came} replaces {old}"
         if arrival.action == "reduce":
-            if "." in f"{old}{came}{new}".replace("...", "") and "shortened" not in self._used:
+            if "." in f"{old}{came}{new}".replace("...", ""):
                 self._used.add("digits")
             return f"{old} + {came} = {new}"
         if "?" in (old, came, new):

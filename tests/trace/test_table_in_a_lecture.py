@@ -23,7 +23,7 @@ def messages(text):
 
 
 def first_elements(text):
-    return re.findall(r"\[ ?([^],]+)", text)
+    return re.findall(r"\[ *([^],]+)", text)
 
 
 @pytest.mark.parametrize("algorithm", [*rl.ALGORITHMS, "reduce_scatter", "all_gather"])
@@ -67,12 +67,11 @@ def test_displayed_values_fit_and_are_those_of_the_plain_text(algorithm, shape, 
     short, full = (np.array(first_elements(text), float) for text in (page, table))
     assert np.allclose(short, full, rtol=5e-3, atol=1e-3 * scale)
     assert np.array_equal(np.sign(short), np.sign(full))
-    if scale < 1:
-        assert all("e-" in text or text == "0" for text in first_elements(page))
+    assert "0.000" not in page
     if dtype == "bf16":
-        assert np.allclose(short, full, rtol=1e-4, atol=0)
+        assert np.allclose(short, full, rtol=5e-4, atol=0)
         assert page.count("(rounded") == table.count("(rounded")
-    if dtype == "fp64":
+    else:
         assert "(rounded" not in page
 
 
@@ -80,9 +79,9 @@ def test_displayed_values_fit_and_are_those_of_the_plain_text(algorithm, shape, 
     ("inputs", "dtype", "line"),
     [
         ([0.2, 0.1], "fp64", "[0.1] + [0.2] = [0.3]"),
-        ([0.2, 0.5], "fp16", "[0.5] + [0.199951] = [0.700195] (rounded)"),
+        ([0.2, 0.5], "fp16", "[0.5] + [0.2] = [0.7002] (rounded)"),
         ([1, 2048], "fp16", "[2048] + [1] = [2048] (rounded)"),
-        ([1e-8, 1], "fp32", "[1] + [1e-08] = [1] (rounded)"),
+        ([1e-8, 1], "fp32", "[1] + [1e-8] = [1] (rounded)"),
         ([3, 2**24], "fp32", "[16777216] + [3] = [16777220] (rounded)"),
     ],
 )

@@ -65,6 +65,7 @@ def test_small_arrays_are_drawn_whole_and_large_ones_by_their_first_element():
         ((0.1, 0.2), "f8", {}, "0.2 + 0.1 = 0.3, complete"),
         ((1000, 1e-3), "f8", {}, "0.001 + 1000 = 1000.001, complete"),
         ((0.1 + 0.2, -0.3), "f8", {}, "-0.3 + 0.3 ≈ 5.551e-17, complete"),
+        ((12345.67, 1000.01), "f8", {}, "1000.01 + 12345.67 = 13345.68, complete"),
         ((1e8, 1), "f4", {}, "= 100000001, which is rounded to 100000000 in float32"),
         ((2**24, 3), "f4", {}, "= 16777219, which is rounded to 16777220 in float32"),
         ((1e-60, 1), "f8", {"accumulate": "fp32"}, "1e-60 is rounded to 0 in float32"),

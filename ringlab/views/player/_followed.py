@@ -4,11 +4,11 @@ from collections import defaultdict
 
 import numpy as np
 
+from ...trace._notation import LISTED, Notation
 from ...trace._numbers import Array, Numbers
+from ...trace._rounding import Loss, compare
 from ...trace.trace import Trace
 from ._mean import complete_on, division
-from ._notation import LISTED, Notation
-from ._rounding import Loss, compare
 
 LONGEST_MESSAGE = 16  # letters; a longer one shows only its first element
 LONGEST_OPERANDS = 14

@@ -6,8 +6,8 @@ import numpy as np
 
 from ...ranks.reduction import result_of
 from ...trace._assessment import SPOILED
+from ...trace._notation import Notation
 from ...trace.trace import Trace
-from ._notation import Notation
 
 
 class Division(NamedTuple):

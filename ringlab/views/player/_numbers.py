@@ -9,10 +9,10 @@ from typing import Any
 import numpy as np
 
 from ...algorithms.chunks import REDUCE
+from ...trace._notation import LISTED, Notation
 from ...trace._numbers import UNKNOWN, Array, Numbers, Step, same_bits
+from ...trace._rounding import Loss, inexact_casts, inexact_sums
 from ._followed import Followed
-from ._notation import LISTED, Notation
-from ._rounding import Loss, inexact_casts, inexact_sums
 
 FEW = 8  # ranks whose buffers are drawn in full: each has a colour
 NARRATED = 16  # ranks up to which captions have numbers

@@ -10,8 +10,8 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from ...trace._numbers import Array
 from ._notation import LISTED, Notation, Scalar, operand, rounded
+from ._numbers import Array
 
 
 class Loss(NamedTuple):

@@ -1,4 +1,4 @@
-"""How the player writes recorded numbers."""
+"""How the player and a notebook's table write recorded numbers."""
 
 import decimal
 import math
@@ -7,7 +7,7 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Any
 
-from ...trace._numbers import Numbers
+from ._numbers import Numbers
 
 DIGITS = 4  # significant digits, unless more are needed
 LISTED = 8  # elements of a chunk that can be on screen
@@ -24,7 +24,7 @@ class Notation:
     @classmethod
     def of(cls, numbers: Numbers) -> "Notation":
         chunks = (chunk[:LISTED] for rank in numbers.ranks for chunk in rank.input)
-        return cls(all(_is_short(x) for chunk in chunks for x in chunk))
+        return cls(all(_is_short(x) for chunk in chunks for x in chunk.real))
 
     def text(self, x: Scalar, digits: int = DIGITS) -> str:
         """Write a recorded number."""
@@ -64,7 +64,7 @@ class Notation:
         return abs(error) >= last_place / 2
 
     def _is_exact(self, value: float) -> bool:
-        return self.in_full and abs(value) < 1e9 and (16 * value).is_integer()
+        return self.in_full and abs(value) < 1e9 and math.isclose(value, round(value, 4), rel_tol=1e-14)
 
 
 def rounded(x: float | Decimal, digits: int) -> str:
@@ -82,7 +82,10 @@ def operand(text: str) -> str:
 
 def _is_short(x: Scalar) -> bool:
     value = float(x)
-    return not math.isfinite(value) or value.is_integer() or _has_six_digits(x)
+    if x.itemsize <= 2 or not math.isfinite(value):
+        return True
+    decimals = 3 if x.itemsize == 8 else 0  # large numbers in float32 have few decimals by chance
+    return (abs(value) < 1e16 and value == round(value, decimals)) or _has_six_digits(x)
 
 
 def _has_six_digits(x: Scalar) -> bool:
