@@ -27,7 +27,9 @@ def rounding_chart(finding: str, pair: Sequence[Sums]) -> Figure:
         trace["customdata"] = np.column_stack([walk.stored, walk.centres])[: walk.finite].tolist()
         trace["hovertemplate"] = "rank %{x} stores %{customdata[0]}<br>exact sum %{customdata[1]}"
         data.append(trace)
-    heading = _heading(finding, "One element's running sum on its way round the ring", pair[0])
+    heading = _heading(
+        finding, "One element's running sum on its way round the ring, with the inputs rounded first", pair[0]
+    )
     return Figure(heading, data, layout(heading, _rank_axis(pair[0]), _error_axis("stored sum − exact sum")))
 
 

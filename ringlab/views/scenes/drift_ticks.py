@@ -110,7 +110,7 @@ def ticks_scene(ring: Traced, values: Array, form: str = "fp16", whole: Gradient
     )
     return Scene(
         title,
-        f"A sum travels round a ring of {ranks} ranks, and each rank adds its input ({ring.source}).{sums[0].note()}",
+        f"The inputs are rounded first, then summed along a ring of {ranks} ranks ({ring.source}).{sums[0].note()}",
         description + sums[0].note(),
         HEIGHT,
         ((124, 4), (74, 2)),
@@ -305,7 +305,7 @@ def _labels(low: Walk, high: Walk, zoom: float, steps: list[Step]) -> Iterator[M
         yield text(centre, TOP - 17, "exact sum", size=12)
     for x, words, anchor in ((0, "← too low", "start"), (2 * HALVES[0], "too high →", "end")):
         yield text(x, TOP - 17, words, anchor=anchor, colour="soft", size=12, only="wide")
-    yield text(0, 16, "can store only the numbers at the ticks", dx=48, only="wide", **soft)
+    yield text(0, 16, "can store only the ticks; inputs are rounded first", dx=48, only="wide", **soft)
     yield text(0, 30, "ticks: the numbers it has", only="narrow", **soft)
     for wide, narrow, keys in (
         ("finer ticks", "finer ticks", before),
