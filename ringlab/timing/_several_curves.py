@@ -1,22 +1,24 @@
 """What `rl.curves` draws for several algorithms or networks: one chart, with a line for the total time of each."""
 
+import re
 from collections.abc import Mapping
 
 from ..runs._network_notes import all_but, assumptions, link_words
 from ..runs.arguments import algorithm_name
-from ..verdicts import BadInput, given
+from ..verdicts import BadInput, given, wording
 from ..verdicts._spellings import EXAMPLES
 from ..verdicts.units import in_bytes
 from ..views._heading import micro_sign, titled
 from ..views.figures._line_chart import check_size, line_chart
+from ..views.figures._rank_counts import POWERS_OF_TWO, caveat, with_stops
 from ..views.figures.plot import Plot
 from ..views.figures.series import distinct_labels
-from ..wires.network import Network, need
+from ..wires.network import NAMED, Network, need
 from . import cost
 from .closed_forms import WITH_SWITCH
 
 TABLE_ROWS = {"ranks": [2 * 4**k for k in range(8)], "bytes": [10**k for k in range(3, 11)]}
-STOPS = {"ranks": [2**k for k in range(21)], "bytes": [round(10 ** (k / 6)) for k in range(91)]}  # of a line
+SIZES = [round(10 ** (k / 6)) for k in range(91)]  # of a line
 
 
 def several_curves(
@@ -35,11 +37,14 @@ def several_curves(
         raise BadInput(f"a chart of several lines against {against} takes one value of {other}=", EXAMPLES["curves"])
     if len(rows) < 2:
         rows = sorted({*rows, *TABLE_ROWS[against]})
-    x = sorted({*rows, *(stop for stop in STOPS[against] if rows[0] < stop < rows[-1])})
-    grid = (x, fixed) if against == "ranks" else (fixed, x)
 
-    lines, dashed = {}, []
+    lines, dashed, caveats = {}, [], {}
     for name in names:
+        if against == "ranks":
+            x = with_stops(name, rows)
+        else:
+            x = sorted({*rows, *(stop for stop in SIZES if rows[0] < stop < rows[-1])})
+        grid = (x, fixed) if against == "ranks" else (fixed, x)
         for position, (label, link) in enumerate(links.items()):
             if len(links) == 1:
                 label = name
@@ -48,17 +53,39 @@ def several_curves(
             if position % 2 and len(names) > 1:  # an algorithm has one colour on all networks
                 dashed.append(label)
             plain = Network(link.alpha, link.beta, link.gamma, ports=link.ports)
-            lines[label] = cost.seconds(name, *grid, network=plain)
+            lines[label] = x, cost.seconds(name, *grid, network=plain)
+            if against == "ranks" and (where := caveat(name, link.ports, x)):
+                caveats[name] = where
 
     conditions = [f"{in_bytes(fixed[0])} on each rank" if against == "ranks" else f"{fixed[0]:,} ranks"]
     conditions += [shared[0] for shared in (names, list(links)) if len(shared) == 1]
-    if against == "ranks" and set(x) <= set(STOPS["ranks"]):  # some algorithms are slower in between
+    if against == "ranks" and set(rows) <= POWERS_OF_TWO:  # some algorithms are slower in between
         conditions.append("ranks in powers of two")
     if set(names) & set(WITH_SWITCH):
         conditions.append("a switch counts as a rank")
     heading = titled(title, f"Time of one all-reduce\nBy the cost model: {'; '.join(conditions)}.")
     notes = dict.fromkeys(assumptions(link, all_but("gamma", "ports")) for link in links.values())
-    return line_chart(" ".join([heading, *notes]).strip(), against, x, rows, "time", lines, dashed)
+    remarks = _link_remarks(links, listed, shown=" ".join([heading, *lines]))
+    for where in set(caveats.values()):  # all lines have the same one
+        remarks.append(f"Times for {wording.listed(caveats)} are {where}.")
+    chart = line_chart(" ".join([heading, *notes]).strip(), against, rows, "time", lines, dashed, remarks)
+    chart._notebook_text = repr(chart)
+    chart.text = re.sub(r"(?<=\d )µs(?=, )", "us", chart.text)  # which every console can print
+    return chart
+
+
+def _link_remarks(links: dict[str, Network], as_given: list[Network | str], shown: str) -> list[str]:
+    """Return a sentence with each network's numbers, unless the caller chose them all and they are already `shown`."""
+    entries = []
+    for (label, link), original in zip(links.items(), as_given):
+        latency, bandwidth = map(micro_sign, link_words(link))
+        prefix = "" if len(links) == 1 or label == f"{latency}, {bandwidth}" else f"{label} = "
+        if isinstance(original, str) or (link.name in NAMED and link.alpha == NAMED[link.name].alpha):
+            latency += " (assumed)"
+        entries.append(f"{prefix}{latency}, {bandwidth}")
+    if all(entry in shown for entry in entries):
+        return []
+    return [f"Latency and bandwidth: {'; '.join(entries)}."]
 
 
 def _labelled(networks: list[Network | str], keys: list[object]) -> dict[str, Network]:

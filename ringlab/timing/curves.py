@@ -14,11 +14,13 @@ import numpy as np
 from ..runs._network_notes import all_but, assumptions, link_words
 from ..runs.arguments import algorithm_name, builtin_name
 from ..verdicts import BadInput, given
+from ..verdicts._quantities import read_size
 from ..verdicts._spellings import EXAMPLES
 from ..verdicts.door import door
 from ..verdicts.units import in_bytes, in_unit
 from ..verdicts.wording import plural
 from ..views._heading import headline, titled
+from ..views.figures._rank_counts import BY_FACTORS, caveat, with_stops
 from ..views.figures.cost_panel import VIEWS, CostPanel, _PlainChart
 from ..views.figures.figures import INK, THIRD, layout, log
 from ..views.figures.slider import one_at_a_time, slider
@@ -80,9 +82,10 @@ def curves(
     against
         "ranks" or "bytes": the x axis of the chart and of the text table.
     ranks
-        The number of ranks to start with, or several to tabulate. The default comes from `points`, if given.
+        The number of ranks to start with, or several to tabulate. The default comes from `points`, if given. Only with
+        `algorithms` or several networks does a list also set the range of the axis.
     nbytes
-        The same for the buffer size per rank, in bytes.
+        The same for the buffer size per rank, in bytes or as text such as "25 MiB".
     points
         Measurements to draw over the model: a list of ``(ranks, nbytes, seconds)``, a checked forecast, or a log
         from `read_nccl`. The result of `measure`, or its `points`, times single messages and additions. These are
@@ -198,6 +201,9 @@ def figure_of(states, against, points, algorithm, rows=None, title=""):
     if not any(y for trace in traces for y in trace["y"]):
         look["title"]["text"] = "Nothing to draw: this all-reduce takes no time"
     look["title"]["text"] = titled(escape(title), look["title"]["text"])
+    look["title"]["text"] += "\nwith α = {}, 1/β = {}.".format(*link_words(network)).replace("inf", "∞")
+    if against == "ranks" and (remark := caveat(algorithm, network.ports, panel.x)):
+        look["title"]["text"] += f" Lines are {remark}."
     if note := _note(states[0][0]):
         look["title"]["text"] += f"\n{note}"
         tables.insert(0, note)
@@ -243,7 +249,10 @@ class Panel:
             known = [point[0] for point in self.points] + ([self.cross] if self.cross else [])
             most = min(given.MOST_RANKS, 10 ** max(2, math.ceil(math.log10(10 * max(known, default=10)))))
             ranks = {round(2 * (most / 2) ** (i / 40)) for i in range(41)}
-            return sorted(ranks | {point[0] for point in self.points})
+            if self.algorithm in BY_FACTORS:
+                ranks = {2, 2 ** (most - 1).bit_length()}
+            ranks |= {point[0] for point in self.points}
+            return sorted(ranks) if self.algorithm == "ring" else with_stops(self.algorithm, ranks)
         known = [point[1] for point in self.points] + ([self.cross] if self.cross else [])
         least = 10 ** math.floor(math.log10(max(10, min([*known, 1000]))))
         most = 10 ** math.ceil(math.log10(max([*known, 1e8])))
@@ -350,7 +359,7 @@ def _points(points, algorithm):
         points.need_allreduce()
     if getattr(points, "algorithm", algorithm) != algorithm:
         raise BadInput(f"the points are times of {points.algorithm}", f"use algorithm={points.algorithm!r}")
-    rows = given.several("points", getattr(points, "rows", points), "points", 0)
+    rows = given.several("points", getattr(points, "rows", points), "(ranks, nbytes, seconds) tuples", 0)
     found = []
     for i, row in enumerate(rows):
         if hasattr(row, "times") and hasattr(row, "ranks"):
@@ -366,7 +375,7 @@ def _points(points, algorithm):
                     f"points[{i}]={given.shown(row)} is not a point",
                     "give (ranks, nbytes, seconds), as in (run.ranks, run.outputs[0].nbytes, run.seconds)",
                 ) from None
-            found.append((p, size, took, took))
+            found.append((p, read_size(size), took, took))
     for i, (p, size, took, middle) in enumerate(found):
         cost.cost("ring", p, size)  # says what is wrong with them
         given.number(f"points[{i}]", took, "seconds", above=0)
@@ -391,7 +400,7 @@ def _states(name, values, default):
     values = list(values[: MOST_ROWS + 1]) if isinstance(values, (list, tuple, range)) else [values]
     if not values:
         raise BadInput(f"{name} is empty", "give one number or more")
-    return values
+    return [read_size(value) for value in values] if name == "nbytes" else values
 
 
 def _factor(measured, predicted):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 
+from ..views.figures._rank_counts import caveat, with_stops
 from ..views.figures.cost_model import CostModel, LinkPreset, Schedule
 from ..wires import presets
 from ..wires.network import Network
@@ -35,6 +36,8 @@ def panel_model(
     counts = {*(2**k for k in range(1, octaves + 1)), *map(int, ranks), *(point[0] for point in measured)}
     if algorithm == "ring":  # other algorithms jump between powers of two
         counts |= {*range(2, 8), *(m * 2**k for m in range(8, 16) for k in range(octaves - 3))}
+    elif against == "ranks":
+        counts = set(with_stops(algorithm, counts))
     # With gamma, the time of a tree or a star is not linear: their additions overlap with messages.
     rivals = [name for name in FORMULAS if name != algorithm and not gamma][:2]
     return CostModel(
@@ -73,5 +76,5 @@ def _schedule(algorithm: str, ranks: list[int], network: Network) -> Schedule:
     units = ((1, 0, 0), (0, 1, 0), (0, 0, 1 if network.gamma else 0))
     table = [[float(f"{float(cost.seconds(algorithm, p, 1, *unit, ports)):.12g}") for unit in units] for p in ranks]
     if algorithm in FORMULAS and (ports == 1 or algorithm == "ring"):
-        return Schedule(algorithm, *FORMULAS[algorithm], table)
-    return Schedule(algorithm, "R", "m", table)
+        return Schedule(algorithm, *FORMULAS[algorithm], table, caveat(algorithm, ports, ranks))
+    return Schedule(algorithm, "R", "m", table, caveat(algorithm, ports, ranks))

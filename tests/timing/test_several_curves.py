@@ -31,7 +31,7 @@ def test_every_line_has_the_numbers_of_cost_seconds(name):
     lines = lines_of(rl.curves(networks, algorithm=name, ranks=[3, 12, 100], nbytes=25e6))
     assert list(lines) == list(networks)
     for label, (ranks, seconds) in lines.items():
-        assert list(ranks) == [3, 4, 8, 12, 16, 32, 64, 100]
+        assert (ranks[0], ranks[-1]) == (3, 100) and {4, 8, 12, 16, 32, 64} <= set(ranks)
         np.testing.assert_allclose(seconds, rl.cost.seconds(name, ranks, 25e6, network=networks[label]), rtol=1e-8)
 
 
@@ -82,7 +82,7 @@ def test_the_subtitle_says_what_the_ranks_are():
         ({"ranks": range(2, 10**12)}, "points"),
         ({"ranks": 2**21}, "out of range"),
         ({"nbytes": [1e3, 1e6]}, 'against="bytes"'),
-        ({"nbytes": "100 MB"}, "100e6"),
+        ({"nbytes": "100 Mb"}, "bits"),
         ({"against": "bytes", "ranks": [2, 4]}, "one value of ranks="),
         ({"title": 7}, "title"),
         *(({key: value}, f"{key}=") for key, value in (("view", "compare"), ("live", True), ("points", [(2, 8, 1)]))),

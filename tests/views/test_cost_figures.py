@@ -96,7 +96,8 @@ def test_arrays_work_like_lists():
 def test_a_saved_frame_has_the_point_at_that_stop(tmp_path):
     rl.curves(NETWORK, nbytes=12e6, view="curves").save(tmp_path / "four.svg", frame=2)
     words = re.findall(">([^<]+)<", (tmp_path / "four.svg").read_text(encoding="utf-8"))
-    assert {"Ring all-reduce on P = 4 ranks, buffer size S = 12 MB.", "2.1 ms", "equal at P* = 24"} <= set(words)
+    assert "Ring all-reduce on P = 4 ranks, buffer size S = 12 MB." in " ".join(words)
+    assert {"2.1 ms", "equal at P* = 24"} <= set(words)
 
 
 @pytest.mark.slow

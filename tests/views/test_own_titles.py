@@ -45,7 +45,7 @@ def test_every_tab_menu_and_step_of_a_live_figure_has_the_title():
         scenes = [scene for tab in figure.script_data()["figures"] for scene in tab.get("scenes", [tab])]
         assert {scene["title"] for scene in scenes} == {TITLE}
         assert {step["title"] for scene in scenes for step in scene.get("steps", ())} == {None}
-    assert rl.curves(live=True, title="Ours").children[1].layout.title.text == "Ours"
+    assert rl.curves(live=True, title="Ours").children[1].layout.title.text.startswith("Ours<br>")
 
 
 def test_a_long_title_is_wrapped_above_the_subtitle(tmp_path):

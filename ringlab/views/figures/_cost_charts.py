@@ -39,6 +39,8 @@ def curves_chart(chart: Chart, finding: str, note: str) -> Figure:
         x, y = zip(*chart.points)
         look = {"mode": "markers", "marker": {"color": INK, "size": 8}}
         data.append({"type": "scatter", "name": "measured", "x": x, "y": y, **look})
+    if chart.caveat:
+        note += f" Lines are {chart.caveat}."
     heading = f"{finding}\n{subject}; {_link(model)}. {note}"
     return Figure(heading, data, layout(heading, xaxis, log("time", "s")))
 

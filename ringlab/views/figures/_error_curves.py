@@ -18,10 +18,12 @@ from ...runs.arguments import algorithm_name
 from ...runs.sandbox import run_virtual
 from ...runs.spec import COPIES
 from ...verdicts import BadInput, given
+from ...verdicts.wording import listed
 from ...wires.dtypes import format_of, is_short, short_name
 from ...wires.network import ROUNDS
 from .._heading import titled
 from ._line_chart import check_size, line_chart
+from ._rank_counts import BY_FACTORS
 from .plot import Plot
 
 MAX_RANKS, MAX_COUNTS = 1024, 64  # the largest number of ranks, and how many different ones
@@ -52,7 +54,11 @@ def error_curves(data: object, ranks: object, algorithms: object, dtypes: object
         if labels := [label for label, errors in lines.items() if value in errors]:
             notes.append(f"{kind} are not drawn ({'; '.join(labels)}).")
     dashed = [f"{name}, {form}" for name in names[1::2] for form in formats]
-    chart = line_chart(" ".join(notes), "ranks", counts, counts, "typical error", lines, dashed)
+    remarks = []
+    if grouped := [name for name in names if name in BY_FACTORS]:
+        remarks.append(f"Read {listed(grouped)} only at the dots: the error depends on the factors of P.")
+    curves = {label: (counts, errors) for label, errors in lines.items()}
+    chart = line_chart(" ".join(notes), "ranks", counts, "typical error", curves, dashed, remarks)
     for trace in chart.data:
         trace.update(mode="lines+markers", marker={"color": trace["line"]["color"], "size": 7})
     return chart

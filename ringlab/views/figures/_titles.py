@@ -6,6 +6,7 @@ import re
 import textwrap
 from html import unescape
 from typing import Any
+from unicodedata import east_asian_width
 
 from .._heading import micro_sign as micro_sign
 from .._heading import title_html as title_html
@@ -15,11 +16,22 @@ from .escaping import literal
 # Plotly does not wrap text, so lines are broken for a wide font in the 620 pixels that a chart keeps (plotly.css).
 TITLE_LETTERS, SUBTITLE_LETTERS = 60, 76
 TITLE_LINE, SUBTITLE_LINE = 20, 17  # pixels
+FILLER = "\uffff"  # not a character, so no text has it
+
+
+def padded(text: str) -> str:
+    """Put a `FILLER` before each wide character, as in Chinese, so that it counts as two letters."""
+    return "".join(FILLER + char if east_asian_width(char) in ("W", "F") else char for char in text)
 
 
 def in_lines(text: str, letters: int) -> list[str]:
     """Break a text into as few lines as `letters` allows, of about equal length and at punctuation if possible."""
-    text = " ".join(text.split())
+    text = padded(" ".join(text.split()))
+    text = re.sub(r"(?<=\d) (?=[nµm]?s\b|[kMGT]?B\b)", "\xa0", text)  # a unit stays with its number
+    return [line.replace(FILLER, "").replace("\xa0", " ") for line in _balanced(text, letters)]
+
+
+def _balanced(text: str, letters: int) -> list[str]:
     if len(text) <= letters:
         return [text] if text else []
     for marks in (".;", ":,") if len(text) <= 2 * letters else ():

@@ -24,6 +24,7 @@ class Schedule:
     rounds: str  # as a formula
     message: str  # its size, or the mean size, as a formula
     coefficients: list[list[float]]  # of alpha, S beta and S gamma, for each of the model's `ranks`
+    caveat: str = ""  # if a line through those is not true between them
 
 
 @dataclass(frozen=True)

@@ -16,7 +16,7 @@ from ..scenes.cost_chart import COLOURS, SWEEP, Chart
 from ..scenes.cost_rounds import MAX_RANKS, MAX_ROWS, rounds_scene
 from ..scenes.scene import Words
 from ..scenes.svg import svg_of
-from ._cost_charts import curves_chart, rounds_chart
+from ._cost_charts import _link, curves_chart, rounds_chart
 from .cost_model import CostModel
 from .figures import Figure, micro_sign
 
@@ -80,7 +80,7 @@ class CostPanel(Animation, Figure):
         chart = Chart(self.model, view == "compare")
         return {
             **asdict(self.model),
-            **{name: getattr(chart, name) for name in ("compare", "captions", "hues")},
+            **{name: getattr(chart, name) for name in ("compare", "captions", "hues", "caveat")},
             "kind": "chart",
             "name": VIEWS[view],
             "schedules": [asdict(one) for one in chart.schedules],
@@ -100,6 +100,9 @@ class CostPanel(Animation, Figure):
 
     def _svg_at(self, seconds: float) -> str:
         scene = self._chart.scene(self._chart.stop_at(seconds)).with_title(self._title) if self._chart else self._scene
+        if self._chart and not self._chart.compare:  # a picture has no sliders to show the link
+            subtitle = _with_note(scene.subtitle, f"{_link(self.model)}.")
+            scene = replace(scene, subtitle=subtitle, key=scene.key if self._chart.points else subtitle)
         if self._note:
             on_slide = self._note.partition(". ")[0]  # a slide has room for one line
             scene = replace(scene, subtitle=_with_note(scene.subtitle, self._note), key=on_slide)

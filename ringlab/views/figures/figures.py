@@ -18,6 +18,7 @@ from typing import TYPE_CHECKING
 
 from ...trace.trace import run_of
 from ...verdicts import given
+from ...verdicts._quantities import read_size
 from ...verdicts._spellings import CHART_NAMES, suggests
 from ...verdicts.units import unit_for
 from ...verdicts.wording import plural
@@ -57,6 +58,8 @@ class Figure(Static):
     `save(path)` writes it to a file, and `to_plotly()` makes a Plotly figure of it.
     """
 
+    _notebook_text = ""  # if it differs from the repr; nbval compares it with saved notebooks
+
     def __init__(self, text, data, layout):
         self.text, self.data, self.layout = text, data, layout
         set_ticks(data, layout)
@@ -82,7 +85,7 @@ class Figure(Static):
 
     def _repr_mimebundle_(self, include=None, exclude=None):
         plotly = {"data": self.data, "layout": self.layout, "config": {"displayModeBar": False}}
-        return {"text/plain": repr(self), "text/html": self.still(), MIME: plotly}
+        return {"text/plain": self._notebook_text or repr(self), "text/html": self.still(), MIME: plotly}
 
     def _ipython_display_(self):
         """Show the text as a second output, because a front end that draws the chart ignores the first one's HTML."""
@@ -227,7 +230,7 @@ def skyline(*runs, nbytes=None):
 
     The unit is `nbytes`, by default the size of the outputs. The text version has one line per run.
     """
-    nbytes = None if nbytes is None else given.number("nbytes", nbytes, "bytes")
+    nbytes = None if nbytes is None else given.number("nbytes", read_size(nbytes), "bytes")
     data, lines, names = [], [], _labels([run_of(run, "a skyline") for run in runs])
     for i, (run, name) in enumerate(zip(runs, names, strict=True)):
         size = nbytes or run.outputs[0].nbytes or 1
@@ -268,7 +271,7 @@ def _listed(values):
 
 def link_map(run, nbytes=None):
     """Draw a heat map of the bytes from every rank to every other, in buffer sizes. The text version is a table."""
-    nbytes = None if nbytes is None else given.number("nbytes", nbytes, "bytes")
+    nbytes = None if nbytes is None else given.number("nbytes", read_size(nbytes), "bytes")
     run = run_of(run, "a link map")
     size, ranks = nbytes or run.outputs[0].nbytes or 1, run.ranks
     grid = [[0.0] * ranks for _ in range(ranks)]

@@ -17,7 +17,7 @@ from ._titles import in_lines
 from .escaping import literal
 from .figures import INK, Figure
 from .series import PALETTE as PALETTE
-from .series import Look, looks
+from .series import Look, label_width, looks, short_labels
 from .ticks import UNITS, linear_ticks, log_ticks
 
 if TYPE_CHECKING:
@@ -50,6 +50,7 @@ class Plot(Figure):
     series: Sequence[Series] = ()
     _xticks: Sequence[float] | None = None  # if the caller chose them
     _has_ylim = False
+    _remarks: Sequence[str] = ()  # what the picture says beyond its plain text
 
     def to_plotly(self) -> go.Figure:
         """Return the chart as an ordinary Plotly figure, whose legend names the series and any that are added."""
@@ -70,7 +71,7 @@ class Plot(Figure):
 
     def in_words(self) -> str:
         """Return the text alternative: the description and evenly spaced values of every series."""
-        rows = [self.text]
+        rows = [self.text, *self._remarks]
         for one in self.series:
             picked = np.linspace(0, len(one.x) - 1, min(TEXT_ROWS, len(one.x))).round().astype(int)
             rows.append(f"{one.name} ({one.kind}): " + ", ".join(f"({one.x[i]:.4g}, {one.y[i]:.4g})" for i in picked))
@@ -179,9 +180,13 @@ def plot(
     else:
         wrapped = {name: in_lines(note, _NOTE_LETTERS) for name, note in notes.items()}
         layout["annotations"] = _end_labels(data, xaxis, yaxis, wrapped)
-        letters = max(len(name) + sum(map(name.count, "mwMW%+")) / 2 for name in names)  # these are wider
+        labels = dict(zip(map(literal, names), short_labels(names)))
+        for annotation in layout["annotations"]:
+            if annotation["text"] in labels:
+                annotation["text"] = literal(labels[annotation["text"]])
+        letters = max(map(label_width, labels.values()))
         widths = [_NOTE_LETTER_WIDTH * len(line) for note in wrapped.values() for line in note]
-        layout["margin"]["r"] = round(LEADER + 10 + max([LETTER_WIDTH * min(36, letters), *widths]))
+        layout["margin"]["r"] = round(LEADER + 10 + max([LETTER_WIDTH * letters, *widths]))
         data += verticals
 
     heading = f"{title} ({axes})".replace("\n", ". ") if title else axes

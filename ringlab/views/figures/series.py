@@ -4,13 +4,16 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Sequence
+from os.path import commonprefix
 from typing import NamedTuple
 
 from .. import palette
 from ..palette import BLUE, BROWN, CYAN, GREEN, OLIVE, ORANGE, PURPLE, ROSE
+from ._titles import padded
 
 PALETTE = (BLUE, ORANGE, GREEN, ROSE, PURPLE, BROWN, CYAN, OLIVE)
 MAX_LABEL = 120
+_MAX_WIDTH = 40  # of a label beside a line, in letters
 
 
 class Look(NamedTuple):
@@ -64,3 +67,31 @@ def distinct_labels(names: Sequence[object], taken: Collection[str] = ()) -> lis
     if len({*labels, *taken}) < len(labels) + len(taken):
         return [f"{i}: {label}" for i, label in enumerate(labels, 1)]
     return labels
+
+
+def label_width(label: str) -> float:
+    """Estimate a label's width, in average lower-case letters."""
+    broad = sum(char.isupper() or char.isdigit() or not char.isascii() for char in label)
+    return len(padded(label)) + 0.15 * broad + 0.5 * sum(map(label.count, "mwMW%+"))
+
+
+def short_labels(names: Sequence[str]) -> list[str]:
+    """Shorten long names in the middle. Those that would look alike skip ahead to where they differ."""
+    shortened = [_shortened(name) for name in names]
+    labels = []
+    for name, label in zip(names, shortened):
+        alike = [other for other, short in zip(names, shortened) if short == label]
+        if len(alike) > 1:
+            shared = commonprefix(alike)  # noqa: RUF071 - these are not paths
+            shared = re.sub(r"[!-~]{0,8}$", "", shared)  # back to the start of the word
+            label = _shortened(name[len(shared) :], start=f"{shared[:9]}…")
+        labels.append(label)
+    return labels if len(set(labels)) == len(labels) else distinct_labels(labels)
+
+
+def _shortened(text: str, start: str = "") -> str:
+    label, kept = start + text, _MAX_WIDTH // 2
+    while label_width(label) > _MAX_WIDTH:
+        label = f"{start}{text[:kept].rstrip()}…{text[-kept:].lstrip()}"
+        kept -= 1
+    return label

@@ -35,6 +35,7 @@ const logScale = (ends, from, to) => (x) => from + ((to - from) * Math.log(x / e
 
 function decades(ends, most) {
   const [first, last] = [Math.ceil(Math.log10(ends[0]) - 1e-9), Math.floor(Math.log10(ends[1]) + 1e-9)];
+  if (last <= first) return [0.2, 0.5, 1, 2, 5].map((factor) => factor * 10 ** first).filter((x) => ends[0] < x && x < ends[1]);
   const every = Math.ceil((last - first + 1) / most);
   return Array.from({ length: last - first + 1 }, (_, i) => first + i).flatMap((power) =>
     power % every ? [] : 10 ** power,
@@ -252,6 +253,8 @@ export function chartScene(view, range, width) {
   const ghost = before ? [{ name: narrow ? "··· before" : "before", colour: "soft", times: timesOf(data, before, "total"), stroke: 2, dash: [2, 4] }] : [];
   const selected = [x(stops[at]), y(totals[0].times[at])];
   const soft = { colour: "soft", size: 12 };
+  let axis = `${along === "p" ? "number of ranks P" : "buffer size S"} (log scales)`;
+  if (data.caveat) axis = narrow ? `P; ${data.caveat}` : `${axis}; lines are ${data.caveat}`;
   const marks = [
     ...(data.compare ? formulas(view, narrow) : formula(view, narrow, width)),
     ...decades(span, narrow ? 4 : 8).flatMap((v) => [
@@ -262,9 +265,7 @@ export function chartScene(view, range, width) {
       lines([[0, SPAN]], [y(v), y(v)], { colour: "faint" }),
       text(0, y(v) + 4, time(v), { dx: -6, anchor: "end", ...soft }),
     ]),
-    text(SPAN / 2, BOTTOM + 32, `${along === "p" ? "number of ranks P" : "buffer size S"} (log scales)`, {
-      colour: "soft",
-    }),
+    text(SPAN / 2, BOTTOM + 32, axis, { colour: "soft" }),
     ...(narrow ? [] : [text(0, (TOP + BOTTOM) / 2, "time", { dx: -66, upright: true, colour: "soft" })]),
     ...[...ghost, ...curves].map(({ colour, times, stroke, dash }) =>
       lines([stops.map(x)], times.map(y), { colour, stroke, dash, clip: [TOP, BOTTOM] }),

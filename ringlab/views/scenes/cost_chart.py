@@ -42,6 +42,9 @@ def _digits(value: float) -> str:
 
 def _decades(low: float, high: float, most: int) -> list[float]:
     powers = range(math.ceil(math.log10(low) - 1e-9), math.floor(math.log10(high) + 1e-9) + 1)
+    if len(powers) < 2:  # too few to show the scale
+        ticks = [factor * 10.0**powers.start for factor in (0.2, 0.5, 1, 2, 5)]
+        return [tick for tick in ticks if low < tick < high]
     return [10.0**power for power in powers if power % math.ceil(len(powers) / most) == 0]
 
 
@@ -51,6 +54,7 @@ class Chart:
     def __init__(self, model: CostModel, compare: bool) -> None:
         self.model, self.compare, self.by_ranks = model, compare, model.against == "ranks"
         self.schedules = model.schedules if compare else model.schedules[:1]
+        self.caveat = next((one.caveat for one in self.schedules if one.caveat and self.by_ranks), "")
         self.hues = [colour_of(one.name) or GREY for one in self.schedules]
         captions = (_RING if self.schedules[0].name == "ring" else ("", "")) if self.by_ranks else _BY_SIZE
         self.captions = dict(zip(COLOURS, captions, strict=True))
@@ -186,7 +190,8 @@ class Chart:
             yield rule(0, float(y(value)), SPAN, float(y(value)), colour="faint")
             yield text(0, float(y(value)) + 4, time_text(value), dx=-6, anchor="end", colour="soft", size=12)
         axis = "number of ranks P" if self.by_ranks else "buffer size S"
-        yield text(SPAN / 2, BOTTOM + 32, f"{axis} (log scales)", colour="soft")
+        caveat = f"; lines are {self.caveat}" if self.caveat else ""
+        yield text(SPAN / 2, BOTTOM + 32, f"{axis} (log scales){caveat}", colour="soft")
         yield text(0, (TOP + BOTTOM) / 2, "time", dx=-66, upright=True, colour="soft")
         for name, colour, times in curves:
             look = {"stroke": 2, "dash": [7, 4]} if name.endswith(" term") else {"stroke": 3.5}

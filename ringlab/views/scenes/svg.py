@@ -13,6 +13,7 @@ from typing import Any
 
 import numpy as np
 
+from ..figures._titles import FILLER, padded
 from ..palette import FONT, NEUTRALS, TITLE_WEIGHT, shade
 from ..player.shapes import safe
 from .scene import SPAN, Mark, Scene, Words, at_time, text
@@ -140,7 +141,7 @@ def svg_of(scene: Scene, time: float, slide: bool = False) -> str:
         rows = enumerate(_wrapped(words))
         return "".join(_text({"words": row, "y": y + LINE * i, "anchor": "start", **look}, PADDING) for i, row in rows)
 
-    headlines = textwrap.wrap(step.title or scene.title, TITLE_LETTERS)
+    headlines = [line.replace(FILLER, "") for line in textwrap.wrap(padded(step.title or scene.title), TITLE_LETTERS)]
     below = 32 + LINE * len(headlines)
     top = below - 10 + LINE * len(_wrapped(scene.subtitle))
     bottom = top + scene.height

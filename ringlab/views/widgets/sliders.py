@@ -6,6 +6,7 @@ import ipywidgets
 import plotly.graph_objects as go
 
 from ...verdicts.units import in_bytes
+from ..figures.figures import Figure
 from .plotly_box import PlotlyBox
 
 
@@ -15,6 +16,13 @@ def _slider(name, value, low, high):
     first = power - max(1, math.ceil(power - low))  # the page moves a slider to its nearest stop, so it starts on one
     last = power + max(1, math.ceil(high - power))
     return ipywidgets.FloatLogSlider(value, min=first, max=last, description=name)
+
+
+def _title(figure: Figure) -> dict[str, object]:
+    """Join the title and the subtitle, which a `FigureWidget` would print over each other."""
+    title = dict(figure.layout["title"])
+    subtitle = f'<span style="font-size:13px;font-weight:400">{title.pop("subtitle")["text"]}</span>'
+    return {**title, "text": f"{title['text']}<br>{subtitle}", "pad": {"t": 23, "l": 6}}
 
 
 def with_sliders(network, against, states, figure_of):
@@ -42,7 +50,7 @@ def with_sliders(network, against, states, figure_of):
         return figure_of(changed, state.value)
 
     made = drawn()
-    figure = go.FigureWidget({"data": made.data, "layout": made.layout})
+    figure = go.FigureWidget({"data": made.data, "layout": {**made.layout, "title": _title(made)}})
     text = ipywidgets.HTML(f"<pre>{made.text}</pre>")
 
     def follow(_):
@@ -51,7 +59,7 @@ def with_sliders(network, against, states, figure_of):
             figure.data = ()
             figure.add_traces(now.data)
         with figure.batch_update():
-            figure.update_layout(xaxis=now.layout["xaxis"], yaxis=now.layout["yaxis"])
+            figure.update_layout(xaxis=now.layout["xaxis"], yaxis=now.layout["yaxis"], title=_title(now))
             for trace, new in zip(figure.data, now.data):
                 trace.x, trace.y, trace.name = new["x"], new["y"], new["name"]
                 if "error_y" in new:

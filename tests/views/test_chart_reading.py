@@ -1,0 +1,144 @@
+"""What a reader takes from a cost or drift chart is true: its lines, its conditions, its ticks and its labels."""
+
+import xml.etree.ElementTree as ET
+
+import numpy as np
+import pytest
+
+import ringlab as rl
+from ringlab.timing.closed_forms import ALLREDUCES
+from ringlab.views.figures.figures import link_map, skyline
+from ringlab.wires.dtypes import dtype_of
+
+NETWORK = rl.Network(latency=5e-6, bandwidth="100 Gb/s")
+
+
+@pytest.fixture
+def texts(tmp_path):
+    def of_saved(figure, **options):
+        figure.save(tmp_path / "chart.svg", **options)
+        return ["".join(text.itertext()) for text in ET.parse(tmp_path / "chart.svg").findall(".//{*}text")]
+
+    return of_saved
+
+
+@pytest.mark.parametrize("title", [None, "Ours", "Ours\nOwn subtitle"])
+@pytest.mark.parametrize(
+    ("networks", "facts"),
+    [
+        ({"ours": NETWORK, "old": "10 GbE"}, ["ours = 5 µs, 12.5 GB/s", "old = 1 µs (assumed), 1.25 GB/s"]),
+        ([f"{k} GB/s" for k in range(1, 13)], [f"1 µs (assumed), {k} GB/s" for k in range(1, 13)]),
+        (rl.Network.preset("InfiniBand NDR"), ["14 µs (assumed), 50 GB/s"]),
+        (rl.Network.preset("400G").but(alpha=7e-6), ["7 µs, 50 GB/s"]),
+        (NETWORK, ["5 µs, 12.5 GB/s"]),
+    ],
+)
+def test_every_network_shows_its_numbers(texts, networks, facts, title):
+    figure = rl.curves(networks, algorithms=["ring"], title=title)
+    words = " ".join(texts(figure))
+    assert all(fact in words and fact in figure.still() for fact in facts)
+    assert str(figure).isascii()
+
+
+@pytest.mark.parametrize("options", [{}, {"live": True}, {"view": "compare"}])
+def test_a_single_network_shows_its_numbers(texts, options):
+    assert "α = 1 µs, 1/β = 1.25 GB/s" in " ".join(texts(rl.curves("10 GbE", title="Ours", **options)))
+
+
+def test_the_live_heading_is_one_text_that_follows_the_sliders():
+    sliders, figure, _ = rl.curves(NETWORK, live=True, title="Ours").children
+    sliders.children[0].value = 20
+    assert "α = 20 µs" in figure.layout.title.text and figure.layout.title.subtitle.text is None
+
+
+def test_a_notebook_keeps_the_text_that_nbval_has_saved():
+    text = rl.curves(NETWORK, algorithms=["ring", "tree"])._repr_mimebundle_()["text/plain"]
+    assert text.splitlines()[1] == "By the cost model: 100 MB on each rank; 5 µs, 12.5 GB/s; ranks in powers of two."
+
+
+@pytest.mark.parametrize("name", ALLREDUCES)
+@pytest.mark.parametrize("ranks", [[2, 256], [10, 100, 300]])
+@pytest.mark.parametrize(("ports", "nbytes"), [(1, 1e8), ("per-neighbour", 1e3)])
+def test_a_line_is_true_between_its_points_or_says_that_it_is_not(texts, name, ranks, ports, nbytes):
+    network, every = NETWORK.but(ports=ports), np.arange(ranks[0], 101)
+    options = {"algorithm": name, "ranks": ranks, "nbytes": nbytes, "title": "Ours\nOwn subtitle"}
+    for link, given in ((network, [network]), (network, network), (network.but(alpha=0),) * 2):
+        figure = rl.curves(given, **options)
+        line = next(trace for trace in figure.to_plotly().data if trace.name in (name, "total"))
+        drawn = np.exp(np.interp(np.log(every), np.log(line.x), np.log(line.y)))
+        is_true = np.allclose(drawn, rl.cost.seconds(name, every, nbytes, network=link), rtol=0.08, atol=0)
+        assert is_true or "only at powers of two" in " ".join(texts(figure))
+
+
+def test_halving_is_drawn_below_the_ring_only_where_it_is_faster():
+    every, names = np.arange(2, 1001), ["ring", "halving"]
+    lines = rl.curves(NETWORK, algorithms=names, ranks=[2, 1000], nbytes=1e8).data
+    drawn = [np.interp(every, line["x"], line["y"]) for line in lines]
+    model = [rl.cost.seconds(name, every, 1e8, network=NETWORK) for name in names]
+    np.testing.assert_array_equal(np.greater(*drawn), np.greater(*model))
+
+
+def test_a_time_axis_with_one_power_of_ten_has_more_ticks(texts):
+    assert {"500 µs", "1 ms", "2 ms"} <= set(texts(rl.curves(algorithm="torus")))
+
+
+def test_slides_and_drift_charts_have_their_caveats(texts):
+    assert "powers of two" in " ".join(texts(rl.curves(algorithm="halving"), slide=True))
+    assert "only at the dots" in " ".join(texts(rl.drift_curves(ranks=[4, 8], algorithms=["torus"])))
+    for slide in (False, True):
+        assert "inputs are rounded first" in " ".join(texts(rl.show_drift([[0.2], [0.5], [0.8]]), slide=slide))
+
+
+@pytest.mark.parametrize("ranks", [[2, 4], [2, 1024], [2, 2**20], [100, 120], [2, 1000, 1024], [2, 8, 64, 65]])
+def test_the_ticks_are_several_whole_numbers_with_room_between_them(ranks):
+    ticks = np.array(rl.curves([NETWORK], ranks=ranks).layout["xaxis"]["tickvals"])
+    assert len(ticks) >= 3 and not (ticks % 1).any()
+    assert np.diff(np.log(ticks)).min() > np.log(ranks[-1] / ranks[0]) / 20
+
+
+@pytest.mark.parametrize(("words", "pixels"), [("cluster in the basement ", 7), ("我们的集群十万兆以太网", 13)])
+@pytest.mark.parametrize("pattern", ["{0}{1}{1}", "{1}{0} {1}", "{1}{1}{0}"])
+def test_long_labels_fit_and_keep_what_tells_them_apart(words, pixels, pattern):
+    kinds = ["EDR", "HDR", "NDR"]
+    layout = rl.plot(lines={pattern.format(kind, 2 * words): [1, 2] for kind in kinds}).layout
+    for kind, label in zip(kinds, layout["annotations"], strict=True):
+        assert kind in label["text"]
+        assert pixels * len(label["text"]) < layout["margin"]["r"] < 380
+
+
+@pytest.mark.parametrize("network", [NETWORK, [NETWORK]])
+def test_a_title_of_wide_characters_is_wrapped_whole(texts, network):
+    lines = [text for text in texts(rl.curves(network, title="环" * 70)) if "环" in text]
+    assert "".join(lines).replace(" ", "") == "环" * 70
+    assert max(map(len, lines)) <= 40
+
+
+@pytest.mark.parametrize("form", ["bf16", "fp16", "fp32", "fp64"])
+@pytest.mark.parametrize("rank", [0, 3])
+def test_a_missing_gradient_counts_as_zeros_of_its_format(form, rank):
+    rows = np.random.default_rng(0).normal(size=(4, 200)).astype(dtype_of(form))
+    gradients = [{"body": row[8:], "head": row[:8]} for row in rows]
+    gradients[rank]["head"][:] = 0
+    with_zeros = rl.drift_curves(gradients)
+    gradients[rank]["head"] = None
+    assert rl.drift_curves(gradients).data == with_zeros.data
+
+
+@pytest.mark.parametrize(
+    "draw",
+    [
+        lambda size: rl.curves(nbytes=size),
+        lambda size: rl.curves(nbytes=np.array([size]), live=True),
+        lambda size: rl.curves(["100G", "400G"], against="bytes", nbytes=[1000, size]),
+        lambda size: rl.curves(points=[(4, size, 0.1)]),
+        lambda size: skyline(rl.run("ring", wire="virtual"), nbytes=size),
+        lambda size: link_map(rl.run("ring", wire="virtual"), nbytes=size),
+    ],
+)
+def test_a_size_with_a_unit_equals_its_number(draw):
+    assert draw("25 MiB").to_plotly() == draw(25 * 2**20).to_plotly()
+
+
+def test_the_hint_for_points_says_what_a_point_is():
+    with pytest.raises(rl.BadInput, match="ranks, nbytes, seconds"):
+        rl.curves(points={"measured": {4: 0.33}})
