@@ -38,14 +38,19 @@ class Notation:
         return rounded(value, digits)
 
     def addition(self, a: Scalar, b: Scalar, total: Scalar) -> str:
-        """Write an addition, with more digits if an operand would seem to vanish or to cancel the other."""
-        for digits in range(DIGITS, 9):
+        digits = self.digits_for(a, b, total)
+        first, second, result = (self.text(x, digits or DIGITS) for x in (a, b, total))
+        return f"{first} + {operand(second)} {'=' if digits else '≈'} {result}"
+
+    def digits_for(self, a: Scalar, b: Scalar, total: Scalar, least: int = DIGITS) -> int | None:
+        """The digits with which no operand seems to vanish or to cancel the other. None if they are too many."""
+        for digits in range(least, 9):
             first, second, result = (self.text(x, digits) for x in (a, b, total))
             vanishes = result in (first, second) and total not in (a, b)
             cancels = (first == f"-{second}" or second == f"-{first}") and total != 0
             if not (vanishes or cancels) or math.isnan(total):
-                return f"{first} + {operand(second)} = {result}"
-        return f"{self.text(a)} + {operand(self.text(b))} ≈ {self.text(total)}"
+                return digits
+        return None
 
     def precise(self, x: Fraction, error: Fraction) -> str:
         """Write a number with enough digits to show this error."""

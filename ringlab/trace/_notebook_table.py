@@ -10,6 +10,7 @@ from ._arrivals import Arrival
 from ._notation import DIGITS, Notation
 from ._numbers import Sample
 from ._rounding import inexact_sums
+from ._value_table import WIDTH as PLAIN_WIDTH
 from ._value_table import ValueTable
 
 WIDTH = 60  # characters for the arrays of one line, so that it fits JupyterLab in a window of 1,280 pixels
@@ -24,11 +25,24 @@ class NotebookTable(ValueTable):
     def _number(self, digits: int, value: np.floating) -> str:
         if not self._notation.in_full:  # padded, so that the columns line up
             return self._notation.text(value, digits).rjust(digits + 5)
-        return _float(value) if float(value).is_integer() else self._notation.text(value)
+        return _float(value) if float(value).is_integer() else self._notation.text(value, digits)
 
     def _texts(self, samples: Sequence[Sample]) -> list[str]:
-        digits = 3 if all(sample.size == 2 and sample.head.itemsize > 2 for sample in samples) else DIGITS  # both fit
-        return array_texts(samples, WIDTH, functools.partial(self._number, digits))
+        digits = DIGITS
+        if any(sample.head.itemsize <= 2 for sample in samples):
+            digits = 5  # so that roundings show
+        elif all(sample.size == 2 for sample in samples) and not self._notation.in_full:
+            digits = 3  # so that both elements fit
+        if len(samples) == 3 and self._op in ("sum", "mean") and all(one.head.dtype.kind == "f" for one in samples):
+            for old, came, new in zip(*(sample.head[:1] for sample in samples)):
+                digits = self._notation.digits_for(old, came, new, digits) or digits
+        if not self._notation.in_full:
+            self._used.add("digits")
+        write = functools.partial(self._number, digits)
+        whole = array_texts(samples, PLAIN_WIDTH, write)
+        if self._notation.in_full and "..." not in "".join(whole):  # a small example wraps rather than lose elements
+            return whole
+        return array_texts(samples, WIDTH, write)
 
     def _loss(self, arrival: Arrival) -> str:
         losses = inexact_sums(self._notation, arrival.before.head, arrival.message.head, arrival.after.head)

@@ -79,7 +79,8 @@ def test_displayed_values_fit_and_are_those_of_the_plain_text(algorithm, shape, 
     ("inputs", "dtype", "line"),
     [
         ([0.2, 0.1], "fp64", "[0.1] + [0.2] = [0.3]"),
-        ([0.2, 0.5], "fp16", "[0.5] + [0.2] = [0.7002] (rounded)"),
+        ([0.2, 0.5], "fp16", "[0.5] + [0.19995] = [0.7002] (rounded)"),
+        ([1.00012345, -1], "fp64", "[ -1] + [ 1.0001] = [ 1.2345e-4]"),
         ([1, 2048], "fp16", "[2048] + [1] = [2048] (rounded)"),
         ([1e-8, 1], "fp32", "[1] + [1e-8] = [1] (rounded)"),
         ([3, 2**24], "fp32", "[16777216] + [3] = [16777220] (rounded)"),
@@ -88,6 +89,11 @@ def test_displayed_values_fit_and_are_those_of_the_plain_text(algorithm, shape, 
 def test_only_roundings_that_matter_are_marked(inputs, dtype, line):
     table = trace_of(np.reshape(inputs, (2, 1)), dtype=dtype).table(0, values=True, chunk=0)
     assert messages(displayed(table))[0].endswith(line)
+
+
+def test_a_small_example_keeps_all_its_elements():
+    table = trace_of(100 * np.arange(1, 9).reshape(2, 4), "star").table(values=True)
+    assert "[600, 800, 1000, 1200]" in displayed(table)
 
 
 def test_small_integers_look_as_they_print():
