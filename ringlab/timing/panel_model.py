@@ -34,10 +34,12 @@ def panel_model(
     rate = float(f"{1 / beta:.15g}")  # 50e9 again, not its neighbour
     octaves = min(17, max(12, math.ceil(math.log2(16 * size * beta / alpha))))  # well past the crossover
     counts = {*(2**k for k in range(1, octaves + 1)), *map(int, ranks), *(point[0] for point in measured)}
+    between = []
     if algorithm == "ring":  # other algorithms jump between powers of two
         counts |= {*range(2, 8), *(m * 2**k for m in range(8, 16) for k in range(octaves - 3))}
     elif against == "ranks":
-        counts = set(with_stops(algorithm, counts))
+        between = sorted(set(with_stops(algorithm, counts)) - counts)
+        counts.update(between)
     # With gamma, the time of a tree or a star is not linear: their additions overlap with messages.
     rivals = [name for name in FORMULAS if name != algorithm and not gamma][:2]
     return CostModel(
@@ -54,6 +56,7 @@ def panel_model(
         schedules=[_schedule(name, sorted(counts), network) for name in (algorithm, *rivals)],
         points=measured,
         links=LINKS,
+        between=between,
     )
 
 

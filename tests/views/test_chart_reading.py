@@ -142,3 +142,10 @@ def test_a_size_with_a_unit_equals_its_number(draw):
 def test_the_hint_for_points_says_what_a_point_is():
     with pytest.raises(rl.BadInput, match="ranks, nbytes, seconds"):
         rl.curves(points={"measured": {4: 0.33}})
+
+
+def test_frames_count_only_the_powers_of_two_and_the_given_ranks(texts):
+    figure = rl.curves(NETWORK, algorithm="halving", ranks=[10, 100])
+    for frame, ranks in enumerate([2, 4, 8, 10, 16, 32, 64, 100, 128]):
+        assert f"P = {ranks} ranks" in " ".join(texts(figure, frame=frame))
+    assert "P = 100 ranks" in " ".join(texts(rl.curves(NETWORK, algorithm="halving", ranks=100)))

@@ -44,3 +44,4 @@ class CostModel:
     schedules: list[Schedule]  # the subject, then those to compare it with
     points: list[tuple[int, float, float]]  # (ranks, size, seconds)
     links: Sequence[LinkPreset]
+    between: Sequence[int] = ()  # `ranks` that only shape the line, and that `frame=` does not count

@@ -109,10 +109,11 @@ class Chart:
         return int(np.abs(self._x(self.stops) - SPAN * time / SWEEP).argmin())
 
     def scene(self, at: int) -> Scene:
-        """The picture with the point at this stop. Its steps are all the stops."""
+        """The picture with the point at this stop. Its steps are the main stops."""
         steps = [
             Step(end - 1e-6, end, f"{stop:g}", self._caption(at))
             for stop, end in zip(self.stops, (SWEEP * self._x(self.stops) / SPAN).tolist(), strict=True)
+            if stop not in self.model.between
         ]
         times = ", ".join(
             f"{one.name} {time_text(t)}" for one, t in zip(self.schedules, self.totals[:, at], strict=True)
@@ -120,7 +121,8 @@ class Chart:
         marks = [*(self._formulas(at) if self.compare else self._formula(at)), *self._plot(at)]
         description = f"{self.title}. {self._subtitle(at)} Time: {times}."
         subtitle, margins = self._subtitle(at), ((76, 128), (58, 16))
-        return Scene(self.title, subtitle, description, BOTTOM + 38, margins, marks, steps, at, key=subtitle)
+        opens = at - sum(1 for stop in self.model.between if stop < self.stops[at])
+        return Scene(self.title, subtitle, description, BOTTOM + 38, margins, marks, steps, opens, key=subtitle)
 
     def _subtitle(self, at: int) -> str:
         model = self.model
