@@ -27,7 +27,8 @@ TEAMS_TIME = r"\n+.{0,99}\d:\d\d.{0,9}$"
 TEAMS_BY = re.compile("by|von|par|de|por|da|di|door|av|af|od|przez|от|від")
 TEAMS_HEADER = re.compile(
     rf"""^(?P<reply>Begin[ ]Reference,)? (?P<preview>.{{0,130}}) [ ](?P<by>\S+)[ ] (?P<name>[^:\n]{{1,99}})
-    (?P<own>{TEAMS_TIME})? \n+(?P=name)(?:[ ]\(.*\))?$ (?(own)|{TEAMS_TIME})  # name and time, in either order
+    (?P<own>(?!\n+.+[ ](?P=name)$){TEAMS_TIME})?  # a time, but not the next preview
+    \n+(?P=name)(?:[ ]\(.*\))?$ (?(own)|{TEAMS_TIME})  # name and time, in either order
     (?(reply)(?:(?:\n+.+){{0,2}}?{TEAMS_TIME}\n+.+)?)  # the name, time and text of the quoted message""",
     re.MULTILINE | re.VERBOSE,
 )
