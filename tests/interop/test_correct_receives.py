@@ -27,11 +27,22 @@ SENDS = {"mpi4py": "going = comm.Isend(parts[i], right)", "torch": "going = dist
 TORCH = [needs("torch"), pytest.mark.slow]
 
 
-def report(folder, library, exchange):
+def checked(folder, library, exchange):
     source = COPIES_INSTEAD_OF_ADDING.format(head=HEADS[library], exchange=exchange.replace("; ", "\n        "))
     (folder / "answer.py").write_text(source)
     function = runpy.run_path(str(folder / "answer.py"))["f"]
-    return str(rl.check(getattr(rl.interop, f"from_{library}")(function), ranks=4, wire="virtual"))
+    return rl.check(getattr(rl.interop, f"from_{library}")(function), ranks=4, wire="virtual")
+
+
+def report(folder, library, exchange):
+    return str(checked(folder, library, exchange))
+
+
+def test_the_hints_do_not_call_a_receive_an_assignment(tmp_path):
+    receive = "got = 0 * parts[j]; comm.Recv(got, left); going.wait(); parts[j][:] = got"
+    where, *advice = checked(tmp_path, "mpi4py", f"{SENDS['mpi4py']}; {receive}").to_dict()["hints"]
+    assert "comm.Recv" in where and "may be correct" in where
+    assert "assignment there" not in " ".join(advice)
 
 
 @pytest.mark.parametrize(

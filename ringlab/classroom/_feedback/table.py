@@ -245,7 +245,8 @@ def _sent_item(step: Step) -> str:
     sent = [shown(note["value"]) for note in step.notes if note["kind"] == "send"]
     equal = [one for one in items if shown(evaluate(one, step.before)) in sent]
     arrays = [one for one in items if kind_of(evaluate(one, step.before)) in ("array", "unknown")]
-    return next((resolved(one, step.before) for one in equal + arrays), "")
+    names = {resolved(one, step.before) for one in equal or arrays}
+    return names.pop() if len(names) == 1 else ""
 
 
 def _what_it_did(step: Step, rank: Rank, show: Callable[[Any], str]) -> tuple[str, str]:

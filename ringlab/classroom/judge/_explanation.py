@@ -66,7 +66,7 @@ class FailingCase:
         self.plain = not hasattr(judged.function, "homework")  # which has neither `chunks` nor our `send` and `recv`
         if self.seen and finding.step and (paired := _in_turns(self.seen)):
             self.seen, self.finding = paired, diagnose(paired, judged.what, judged.shift) or finding
-            if finding.advice:
+            if not self.plain and self.finding is not finding and self.finding.verdict == "WRONG_RESULT":
                 self.finding = without_result(paired, self.finding, judged.function.homework.caveat())
         lengths = [ranks] if getattr(judged.function, "scalar_chunks", False) else [ELEMENTS * ranks, ranks**3]
         if finding.buffers is None:  # equal chunks read best, but can hide a mix-up

@@ -9,8 +9,8 @@ from .seen import Seen
 
 OPEN_BLANK = ("Ellipsis", "ellipsis")
 NOT_STORED = (
-    "Nothing that a rank receives ends up in the array that it is given to fill, or in one that it returns.",
-    "Follow what is received to that array. `x[:] = y` and `x += y` change an array, but `x = y` does not.",
+    "No message reaches the result: the array that a rank is given to fill, or a single array that it returns.",
+    "Follow each message into the result. `x[:] = y` and `x += y` change an array, but `x = y` does not.",
 )
 
 
@@ -58,8 +58,12 @@ def returned_wrong(seen):
 
 
 def without_result(seen: Seen, found: Finding, caveat: str) -> Finding:
-    """Correct `found` for homework that gives no array of the right length, or gives back its inputs."""
+    """Correct `found` for homework, which may give no array of the right length, or give back its inputs."""
     if None not in seen.final:
+        if found.step is not None and found.step.kind == "recv":  # the run sees homework only at its messages
+            found = found._replace(where=f"{found.where} The mistake shows after this call, which may be correct.")
+        if found.family in ("dropped", "ignored"):
+            found = found._replace(advice=("An input is missing from a sum.", NOT_STORED[1]))
         inputs = [[((chunk, (rank,)),) for chunk in range(seen.ranks)] for rank in range(seen.ranks)]
         if seen.untouched or seen.held != inputs:
             return found
@@ -68,7 +72,7 @@ def without_result(seen: Seen, found: Finding, caveat: str) -> Finding:
     advice = "return all the chunks as one array as long as the input, or only store them, as in recv[:] = result"
     text = f"rank {rank}'s result is missing or has the wrong length: {advice}{caveat}"
     if seen.returned[rank] != "an array":
-        text = f"rank {rank}'s output array is all zeros, but must hold the result, as after recv[:] = result{caveat}"
+        text = f"rank {rank}'s output array is all zeros, but must hold the result{caveat}"
     return Finding("WRONG_RESULT", "no_result", text, rank, where=f"Look at how the function ends on rank {rank}.")
 
 
