@@ -67,6 +67,8 @@ def several_curves(
     notes = dict.fromkeys(assumptions(link, all_but("gamma", "ports")) for link in links.values())
     remarks = _link_remarks(links, listed, shown=" ".join([heading, *lines]))
     for where in set(caveats.values()):  # all lines have the same one
+        if "ranks in powers of two" in heading:
+            where = "not true in between"
         remarks.append(f"Times for {wording.listed(caveats)} are {where}.")
     chart = line_chart(" ".join([heading, *notes]).strip(), against, rows, "time", lines, dashed, remarks)
     chart._notebook_text = repr(chart)

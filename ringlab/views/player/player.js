@@ -153,7 +153,9 @@ export function mountRing(host, data, options = {}) {
 
   function write(texts, strong) {
     const each = texts.flatMap((text) => text.split("\n"));
-    parts.say.replaceChildren(...each.map((text, i) => html(strong && i ? "strong" : "span", {}, text)));
+    // A browser would break a line at the minus sign of an exponent.
+    const unbroken = (text) => text.split(/(\de-\d+)/).map((part, i) => (i % 2 ? html("span", { style: "white-space:nowrap" }, part) : part));
+    parts.say.replaceChildren(...each.map((text, i) => html(strong && i ? "strong" : "span", {}, ...unbroken(text))));
   }
 
   // For screen readers only.

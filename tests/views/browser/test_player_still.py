@@ -185,3 +185,11 @@ def test_the_headings_of_two_networks_fit_on_a_slide(show):
     assert left["x"] + left["width"] < right["x"]
     assert right["x"] + right["width"] < picture["x"] + picture["width"]
     assert [re.search(r"([\d.]+) GB/s", text)[1] for text in headings.all_text_contents()] == ["12.5", "50"] * 2
+
+
+def test_a_caption_never_breaks_a_number_at_its_exponent(show):
+    lines = show(rl.show(gradients(), round=3))[".say"].evaluate("""say => {
+        say.style.width = "1px";
+        return [...say.querySelectorAll("span span")].map((number) => number.getClientRects().length);
+    }""")
+    assert lines == [1, 1, 1]
