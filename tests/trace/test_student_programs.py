@@ -101,11 +101,12 @@ def check_contributions(trace, name, size, whole):
 
 def check_player(trace, held):
     for index, states in enumerate(encode(trace).get("numbers", {}).get("cells", ())):
-        for done, _, first in states:
+        for done, _, first, short in states:
             if first and not first.endswith(("?", "∞", "NaN")):
-                element, text = first[1:].split("] ")
-                true = [one[int(element)] for one in held_after(trace, held, index // trace.nchunks, done - 1)]
-                assert np.isclose(true, float(text), rtol=2e-3).any(), f"the player shows {first}"
+                element = trace._recorded.numbers.edges[index % trace.nchunks]
+                true = [one[element] for one in held_after(trace, held, index // trace.nchunks, done - 1)]
+                assert np.isclose(true, float(first), rtol=2e-3).any(), f"the player shows {first}"
+                assert np.isclose(true, float(short), rtol=6e-3).any(), f"the player shows {short}"
 
 
 def check_saved(trace):
