@@ -72,7 +72,7 @@ def without_result(seen: Seen, found: Finding, caveat: str) -> Finding:
     advice = "return all the chunks as one array as long as the input, or only store them, as in recv[:] = result"
     text = f"rank {rank}'s result is missing or has the wrong length: {advice}{caveat}"
     if seen.returned[rank] != "an array":
-        text = f"rank {rank}'s output array is all zeros, but must hold the result{caveat}"
+        text = f"rank {rank}'s output array is all zeros, but must hold the result, as after recv[:] = result{caveat}"
     return Finding("WRONG_RESULT", "no_result", text, rank, where=f"Look at how the function ends on rank {rank}.")
 
 
