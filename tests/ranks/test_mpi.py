@@ -285,7 +285,10 @@ def test_a_program_may_talk_to_mpi_itself():
     with pytest.raises((RankKilled, RankExited)) as caught:
         rl.launch(program, 3, wire="mpi", args=(7,))
     # whichever is seen first: that the rank has ended, or that the launcher has ended all
-    assert caught.value.rank == 1 or "MPI_Abort(MPI_COMM_WORLD, 7)" in str(caught.value)
+    if caught.value.rank != 1:
+        abort = "MPI_Abort(MPI_COMM_WORLD, 7)"  # under load, MPICH's launcher can exit without printing this
+        assert "ended by its launcher" in str(caught.value)
+        assert (abort in str(caught.value)) == (abort in str(caught.value.details))
 
 
 def test_another_mpi_does_as_well(monkeypatch):
