@@ -60,9 +60,11 @@ class Progress:
             return tqdm(**options, leave=False, mininterval=EVERY)
         from IPython.display import display
 
-        bar = tqdm(**options, leave=False, mininterval=EVERY, display=False)
+        from ._notebook_bar import NotebookBar
+
+        bar = NotebookBar(**options, leave=False, mininterval=EVERY)
         if not bar.disable:
-            self._output = display(bar.container, display_id=True)
+            self._output = display(bar.widget, display_id=True)
         return bar
 
 
