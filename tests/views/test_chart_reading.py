@@ -149,3 +149,10 @@ def test_frames_count_only_the_powers_of_two_and_the_given_ranks(texts):
     for frame, ranks in enumerate([2, 4, 8, 10, 16, 32, 64, 100, 128]):
         assert f"P = {ranks} ranks" in " ".join(texts(figure, frame=frame))
     assert "P = 100 ranks" in " ".join(texts(rl.curves(NETWORK, algorithm="halving", ranks=100)))
+
+
+@pytest.mark.parametrize("letters", [5, 25, 60])
+@pytest.mark.parametrize("last", [1000, 1024, 32768, 100_000])
+def test_a_saved_chart_labels_both_ends_of_its_range(texts, last, letters):
+    chart = rl.curves({"x" * letters: NETWORK, "old": "10 GbE"}, ranks=[2, last])
+    assert {"2", f"{last:,}"} <= set(texts(chart))

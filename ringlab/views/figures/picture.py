@@ -204,17 +204,14 @@ class _Picture:
         wide = max((len(str(text)) for _, text in ticks), default=1) * LETTER + 6
         apart = abs(ticks[1][0] - ticks[0][0]) if len(ticks) > 1 else wide
         every = max(1, -int(-wide // max(apart, 1))) if x.names or len(ticks) > 12 else 1
-        parts, last = [], -wide
+        parts = []
         if every > 1 and x.names and not isinstance(x.names[0], tuple) and apart >= 10:  # turn them, as Plotly does
             for at, text in ticks:
                 turned = f' transform="translate({at + 4:.1f} {bottom + 6:.1f}) rotate(-90)"'
                 parts.append(label(0, 0, text, "end", turned))
             self.height += round(wide) - 12
             bottom, ticks = bottom + wide - 12, []
-        for at, text in ticks[::every]:
-            if at - last >= (len(str(text)) + 1) * LETTER:  # numbers close together: the first ones speak
-                parts.append(label(at, bottom + 16, text, "middle"))
-                last = at
+        parts += [label(at, bottom + 16, text, "middle") for at, text in _with_room(ticks[::every])]
         middle = (x.start + x.end) / 2
         if x.names and isinstance(x.names[0], tuple):
             for group in dict.fromkeys(name[0] for name in x.names):
@@ -235,3 +232,12 @@ class _Picture:
             return label(a + one.get("xshift", 0), b + 4 - one.get("yshift", 0), one["text"], anchor, look)
         leader = f'<path stroke="{one["arrowcolor"]}" d="M{a:.1f} {b:.1f}l{one["ax"]} {one["ay"]}"/>'
         return leader + label(a + one["ax"] + 2, b + one["ay"] + 4, one["text"], more=look)
+
+
+def _with_room(ticks: list[tuple[float, str]]) -> list[tuple[float, str]]:
+    """Return the ticks whose labels do not touch. The two ends have priority, since they show the range."""
+    kept: list[tuple[float, str]] = []
+    for at, text in [*ticks[:1], *reversed(ticks[1:])]:
+        if all(abs(at - place) >= LETTER * (len(f"{text}{other}") / 2 + 1) for place, other in kept):
+            kept.append((at, text))
+    return sorted(kept)
