@@ -5,23 +5,23 @@ before they are ready, as happens when the work ends just after the bar appears.
 """
 
 from html import escape
-from io import StringIO
 
-from ipywidgets import HTML
-from tqdm import tqdm
+from tqdm.auto import tqdm
 
 
 class NotebookBar(tqdm):  # type: ignore[misc]
-    """A tqdm bar that draws into `widget`, which the caller displays."""
+    """Draws everything in the first label of tqdm's box. The caller displays only that `widget`."""
 
     def __init__(self, **options: object) -> None:
-        self.widget = HTML()
-        super().__init__(**options, file=StringIO(), ncols=0)  # no printing, and no bar made of characters
+        super().__init__(**options, display=False, ncols=0)  # 0 leaves the bar out of the text
 
-    def display(self, msg: str | None = None, pos: int | None = None) -> None:
+    def display(self, *args: object, **options: object) -> None:
         bar = f'<progress aria-hidden="true" value="{self.n}" max="{self.total}"></progress> ' if self.total else ""
+        self.widget = self.container.children[0]
         self.widget.value = bar + escape(str(self))
 
     def close(self) -> None:
-        super().close()
-        self.widget.close()
+        if not self.disable:
+            super().close()
+            self.container.close()
+            self.widget.close()

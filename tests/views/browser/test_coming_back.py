@@ -254,7 +254,7 @@ print(len(rl.launch(slow, ranks=2)), "finished")"""
 def test_a_progress_bar_leaves_nothing_behind(page, server):
     asked = Asked(page, server, "bar.ipynb", SLOW)
     asked.run(0)
-    bar = page.locator(".jp-OutputArea progress")
+    bar = page.locator(".jp-OutputArea .widget-html").filter(has_text="slow on 2 ranks")
     bar.wait_for()
     (file,) = server.folder.rglob(asked.name)
     file.with_name("bar-seen").touch()
