@@ -11,9 +11,10 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 import numpy as np
-from greenlet import getcurrent, greenlet
+from greenlet import getcurrent
 
 from ...algorithms.chunks import Chunks
+from ...wires.virtual._greenlets import padded_greenlet
 from .dry_run import local_arrays
 from .mailbox import ANY, Array, Mailbox, Transfer
 
@@ -28,7 +29,7 @@ class Rehearsal:
         self.steps, self.buffered, self.watch = 0, False, watch
         self.scheduler = getcurrent()
         self.ranks = [RehearsedRank(self, rank, len(inputs), data) for rank, data in enumerate(inputs)]
-        tasks = [greenlet(functools.partial(rank.play, program)) for rank in self.ranks]
+        tasks = [padded_greenlet(functools.partial(rank.play, program)) for rank in self.ranks]
         with contextlib.redirect_stdout(io.StringIO()):
             while tasks:
                 before = self.steps

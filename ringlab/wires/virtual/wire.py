@@ -14,12 +14,13 @@ import contextvars
 import signal
 from copy import deepcopy
 
-from greenlet import GreenletExit, getcurrent, greenlet
+from greenlet import GreenletExit, getcurrent
 
 from ...trace.source import calling_line
 from ...verdicts.waits import Wait, deadlock
 from ..codec import copied, numbers_in
 from ..network import ROUNDS, must_wait
+from ._greenlets import padded_greenlet
 from .failure import RankFailed
 from .pairs import receiver, sender
 from .ports import FIELDS, NOBODY, Transfers, events_of
@@ -66,7 +67,7 @@ class VirtualWire:
         """
         self._hub = getcurrent()
         self._results = [None] * self.ranks
-        self._tasks = [greenlet(self._task(rank, program)) for rank, program in enumerate(programs)]
+        self._tasks = [padded_greenlet(self._task(rank, program)) for rank, program in enumerate(programs)]
         for task in self._tasks:
             task.gr_context = contextvars.copy_context()  # or np.errstate of the caller is lost
         try:
