@@ -49,15 +49,22 @@ def checked_format(path: str | os.PathLike[str], frame: int | None, width: int |
         if suffix not in RASTER:
             raise BadInput(f"a {suffix} file has no width in pixels", "leave out the width: it is sharp at any size")
         given.whole("width", width, MIN_WIDTH, MAX_WIDTH)
-    if suffix in RASTER and (
-        missing := [name for module, name in MEDIA.items() if not importlib.util.find_spec(module)]
-    ):
+    if suffix in RASTER and (missing := _missing_media()):
         raise NoResource(
             f"saving as {suffix} needs the media extra; .svg and .html do not",
             f"run `{machine.lab_command()} install media` in the ringlab folder, "
             f"or `pip install {' '.join(missing)}` in your environment",
         )
     return suffix
+
+
+def _missing_media() -> list[str]:
+    missing = [name for module, name in MEDIA.items() if not importlib.util.find_spec(module)]
+    if "resvg" in missing:
+        missing.remove("resvg")
+        if not importlib.util.find_spec("resvg_py"):
+            missing.append("resvg-py")  # this binding installs on every Python
+    return missing
 
 
 def save(

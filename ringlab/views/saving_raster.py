@@ -1,6 +1,5 @@
 """Turn SVG frames into PNG, GIF and MP4: resvg draws them and FFmpeg's libraries encode them, without a browser."""
 
-import importlib.util
 import io
 import math
 import re
@@ -14,12 +13,12 @@ from typing import NamedTuple
 
 import av
 import numpy as np
-import resvg
 from numpy.typing import NDArray
 from PIL import Image
 
 from ..ranks.progress import Progress
-from ._repaint import CELL, Box, Changes, Mask
+from ._renderers import Drawing, installed_renderer
+from ._repaint import CELL, Changes, Mask
 
 Pixels = NDArray[np.uint8]  # height × width × RGB
 
@@ -51,23 +50,16 @@ class Rasterizer:
     """Draws SVGs on white, `width` pixels wide or as large as fits a slide. It belongs to the thread that made it."""
 
     def __init__(self, width: int | None) -> None:
-        # Matplotlib's copy of DejaVu gives the same picture on every machine, even one without fonts.
-        spec = importlib.util.find_spec("matplotlib")
-        assert spec is not None and spec.origin is not None
-        self.width, self.options = width, resvg.usvg.Options.default()
-        for file in sorted(Path(spec.origin).parent.glob("mpl-data/fonts/ttf/DejaVuSans*.ttf")):
-            self.options.load_font_data(file.read_bytes())  # given a path, resvg opens it again for every glyph
-        self.options.load_system_fonts()  # for the scripts that DejaVu lacks
-        self.options.font_family = "DejaVu Sans"
+        self.width, self._renderer = width, installed_renderer()
         self._checked: set[str] = set()
 
-    def _tree(self, svg: str) -> resvg.usvg.Tree:
+    def _tree(self, svg: str) -> Drawing:
         svg = re.sub(r"<style[^<]*|<[^<>]*font[^<>]*>", _in_dejavu, svg.encode(errors="replace").decode())
-        return resvg.usvg.Tree.from_str(svg, self.options)
+        return self._renderer.load(svg)
 
-    def _fitted(self, tree: resvg.usvg.Tree) -> tuple[float, int, int]:
+    def _fitted(self, tree: Drawing) -> tuple[float, int, int]:
         """Pixels per unit, and the picture's width and height."""
-        across, down = tree.int_size()
+        across, down = tree.size
         scale = self.width / across if self.width else min(SLIDE[0] / across, SLIDE[1] / down)
         return scale, round(scale * across), round(scale * down)
 
@@ -76,7 +68,7 @@ class Rasterizer:
 
         def drawn(letter: str) -> bytes:
             alone = f'<svg xmlns="http://www.w3.org/2000/svg" width="24" height="24"><text y="18">{letter}</text></svg>'
-            return _render(self._tree(alone), 1, (0, 0, 24, 24))
+            return self._tree(alone).render(1, (0, 0, 24, 24))
 
         letters = set() if svg.isascii() else {*re.findall(r"[^\0-\x7f]", re.sub("<desc>.*?</desc>", "", svg))}
         if new := sorted(letters - self._checked):
@@ -92,15 +84,15 @@ class Rasterizer:
         self._check_glyphs(svg)
         tree = self._tree(svg)
         scale, width, height = self._fitted(tree)
-        return _render(tree, scale, (0, 0, width, height))
+        return tree.render(scale, (0, 0, width, height))
 
     def pixels(self, svg: str) -> Pixels:
         return _decoded(self.png(svg))
 
     def _mask(self, svg: str) -> Mask:
         tree = self._tree(svg)
-        across, down = (math.ceil(side / CELL) for side in tree.int_size())
-        return np.asarray(_decoded(_render(tree, 1 / CELL, (0, 0, across, down))).min(axis=2) < 255)
+        across, down = (math.ceil(side / CELL) for side in tree.size)
+        return np.asarray(_decoded(tree.render(1 / CELL, (0, 0, across, down))).min(axis=2) < 255)
 
     def _patches(self, frames: Iterable[str]) -> Iterator[list[_Patch]]:
         """For each frame, the parts that differ from the one before. They begin at even coordinates."""
@@ -115,22 +107,16 @@ class Rasterizer:
             tree = self._tree(part)
             scale, width, height = self._fitted(tree)
             if boxes is None:
-                yield [_Patch(0, 0, _decoded(_render(tree, scale, (0, 0, width, height))))]
+                yield [_Patch(0, 0, _decoded(tree.render(scale, (0, 0, width, height))))]
                 continue
             patches = []
             for box in boxes:
                 left, top = (2 * math.floor(scale * edge / 2) for edge in box[:2])
                 right, bottom = (2 * math.ceil(scale * edge / 2) for edge in box[2:])
                 if left < width and top < height:
-                    png = _render(tree, scale, (left, top, min(right, width), min(bottom, height)))
+                    png = tree.render(scale, (left, top, min(right, width), min(bottom, height)))
                     patches.append(_Patch(left, top, _decoded(png)))
             yield patches
-
-
-def _render(tree: resvg.usvg.Tree, scale: float, box: Box) -> bytes:
-    left, top, right, bottom = box
-    size = right - left, bottom - top
-    return bytes(resvg.render(tree, (scale, 0, -left, 0, scale, -top), bg_size=size, bg_color=(255, 255, 255, 255)))
 
 
 def _decoded(png: bytes) -> Pixels:

@@ -19,7 +19,7 @@ ROOT = Path(__file__).parents[2]
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
 CONDA = yaml.safe_load((ROOT / "environment.yml").read_text())
 PINS = [Requirement(line) for line in (ROOT / "constraints.txt").read_text().splitlines() if not line.startswith("#")]
-PYTHONS = ["3.11", "3.12", "3.13", "3.14"]
+PYTHONS = ["3.11", "3.12", "3.13", "3.14", "3.15"]
 
 # The first releases without CVE-2026-42557 (one click on a saved output runs commands), CVE-2026-44727 (stored
 # script through /nbconvert) and CVE-2026-39378 (nbconvert reads files).
@@ -95,6 +95,8 @@ def test_post_build_can_be_run():
 def test_every_dependency_is_pinned_inside_its_range(python, extra):
     pins = pins_for(python)
     for name, need in dependencies(extra).items():
+        if need.marker and not need.marker.evaluate({"python_version": python}):
+            continue
         assert name in pins, f"{name} has no pin for Python {python}"
         assert need.specifier.contains(pins[name]), f"{name} is pinned to {pins[name]}, outside {need.specifier}"
 

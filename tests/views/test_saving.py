@@ -17,14 +17,23 @@ from ringlab.verdicts import BadInput, NoResource
 from ringlab.views import saving_formats
 from ringlab.views.saving import Saveable
 
-HAS_MEDIA = all(map(importlib.util.find_spec, saving_formats.MEDIA))
-media = pytest.mark.skipif(not HAS_MEDIA and not os.environ.get("CI"), reason="needs the media extra")
+media = pytest.mark.usefixtures("renderer")
 BLUE, WHITE = [0x5B, 0x9B, 0xEA], [255, 255, 255]
 FIGURES = {
     "player": lambda: rl.show(rl.run("ring", ranks=3, wire="virtual")),
     "cost": lambda: rl.curves(rl.Network(alpha=50e-6, beta=1 / 10e9), nbytes=12e6, view="rounds"),
     "drift": lambda: rl.show_drift(),
 }
+
+
+@pytest.fixture(params=["resvg", "resvg_py"])
+def renderer(request, monkeypatch):
+    """Leave only one of the two renderers installed."""
+    installed = importlib.util.find_spec(request.param) and not saving_formats._missing_media()
+    if not installed and not os.environ.get("CI"):
+        pytest.skip(f"needs the media extra, with {request.param}")
+    (other,) = {"resvg", "resvg_py"} - {request.param}
+    monkeypatch.setitem(sys.modules, other, None)
 
 
 class Square(Saveable):
@@ -245,6 +254,25 @@ def test_letters_that_no_font_has_are_reported_once(tmp_path, monkeypatch, name)
         warnings.simplefilter("always")
         Square(text="α\u2003→ \U0002fa1e").save(tmp_path / name, width=160)  # unassigned, so no system has it
     assert [str(one.message).split("'")[1] for one in caught] == ["\\U0002fa1e"]
+
+
+def test_without_a_renderer_the_advice_fits_every_python(tmp_path, monkeypatch):
+    for module in ("resvg", "resvg_py"):
+        monkeypatch.setitem(sys.modules, module, None)
+    with pytest.raises(NoResource, match=r"pip install .*resvg-py`"):
+        Square().save(tmp_path / "a.png")
+
+
+@media
+@pytest.mark.parametrize("size", ['width="2in" height="72pt"', 'width="100%" height="100%"', ""])
+def test_another_programs_svg_fills_the_picture(size):
+    from ringlab.views.saving_raster import Rasterizer
+
+    root = f'<svg xmlns="http://www.w3.org/2000/svg" {size} viewBox="10 10 40 20">'
+    svg = f'<?xml version="1.0"?>\n{root}<rect x="30" y="10" width="20" height="20" fill="#5b9bea"/></svg>\n'
+    pixels = Rasterizer(400).pixels(svg)
+    assert pixels.shape == (200, 400, 3)
+    assert (pixels[:, :199] == WHITE).all() and (pixels[1:-1, 201:-1] == BLUE).all()
 
 
 FORKS = """import multiprocessing, sys, ringlab as rl
