@@ -507,6 +507,12 @@ def pip_failed(said, wheels):
             "The folder of wheels has no %s for this system and Python." % (missing.group(1) or missing.group(2)),
             "make it again with this Python version, on the same system: python3 lab.py wheels DIR",
         )
+    package = without_wheel(said)
+    if package:
+        return Stop(
+            "pip found no wheel (a ready-built package) of %s for this system and the Python in .venv." % package,
+            "go on without it if it is optional; or delete .venv, and start lab.py with an older Python (from 3.11).",
+        )
     if NO_NETWORK.search(said) or "from versions: none" in said or (missing and missing.group(2)):
         return Stop(
             "The packages could not be fetched: there is no network, or the package index does not answer.",
@@ -516,6 +522,17 @@ def pip_failed(said, wheels):
         "pip could not install the packages: %s" % last_line(said),
         "look into %s for the whole story; to start afresh, delete .venv." % os.path.join(".venv", "pip.log"),
     )
+
+
+def without_wheel(said):
+    """The package that pip could not build from source or could not find, or "" if it failed for another reason."""
+    sources = re.findall(r"([\w.-]+)-\d[\w.]*\.tar\.gz", said)
+    if sources and re.search("BackendUnavailable|subprocess-exited-with-error", said):
+        return ", ".join(sorted(set(sources)))
+    missing = re.search(r"(?:No matching distribution found for|\(constraint\)) ([\w.-]+)", said)
+    if not missing or NO_NETWORK.search(said) or missing.group(1) == "setuptools":  # its wheel fits every Python
+        return ""
+    return missing.group(1)
 
 
 def last_line(said):

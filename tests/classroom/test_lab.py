@@ -201,6 +201,28 @@ The conflict is caused by:
     The user requested (constraint) setuptools==84.2.1
 
 ERROR: ResolutionImpossible: for help visit pip's pages""",
+    "no build tool": """
+Collecting pillow>=10.1 (from ringlab==0.15.0)
+  Downloading pillow-13.0.0-cp315-cp315-manylinux_2_28_x86_64.whl (7.2 MB)
+Collecting resvg<0.3,>=0.2 (from ringlab==0.15.0)
+  Downloading resvg-0.2.0.tar.gz (215 kB)
+ERROR: Exception:
+pip._vendor.pyproject_hooks._impl.BackendUnavailable: Cannot import 'maturin'""",
+    "no compiler": """
+  Using cached argon2-cffi-bindings-21.2.0.tar.gz (1.8 MB)
+  error: subprocess-exited-with-error
+  ERROR: Failed building wheel for argon2-cffi-bindings""",
+    "no wheel of the pin": """
+The conflict is caused by:
+    ringlab[quick,torch] 0.15.0 depends on torch>=2.11; extra == "torch"
+    The user requested (constraint) torch==2.13.0""",
+    "no wheel at all": """
+ERROR: Could not find a version that satisfies the requirement torch>=2.11; extra == "torch" (from versions: none)
+ERROR: No matching distribution found for torch>=2.11; extra == "torch"
+""",
+    "extra without network": """
+WARNING: Retrying (Retry(total=0)) after connection broken by 'NewConnectionError'
+ERROR: No matching distribution found for av>=18""",
     "disk": """
 Installing collected packages: plotly
 ERROR: Could not install packages due to an OSError: [Errno 28] No space left on device""",
@@ -218,6 +240,11 @@ hint: see above""",
         ("no network", "there is no network", "--wheels DIR"),
         ("refused", "there is no network", "--wheels DIR"),
         ("pin not found", "there is no network", "--wheels DIR"),
+        ("extra without network", "there is no network", "--wheels DIR"),
+        ("no build tool", "of resvg for", "older Python"),
+        ("no compiler", "of argon2-cffi-bindings for", "older Python"),
+        ("no wheel of the pin", "of torch for", "older Python"),
+        ("no wheel at all", "of torch for", "older Python"),
         ("disk", "The disk is full", "free some space"),
         ("quota", "The disk is full", "free some space"),
         ("other", "pip could not install the packages: ERROR: Some build failed", "pip.log"),
