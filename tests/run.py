@@ -83,11 +83,13 @@ FULL = [
     Part("unit", [*PYTEST, *TWO, "--no-loadscope-reorder", SLOWEST, "-m", "not browser and not night"]),
     Part("browser", [*PYTEST, "-n", "2", "--dist", "worksteal", SLOWEST, "-m", "browser and not night", *WITH_BROWSER]),
     Part("lessons", [*NBVAL, SLOWEST, "notebooks"]),
+    Part("python-3.15", ["tests/platforms/readme.py", "3.15"], linux_only=True),
 ]
 NIGHT = [
     *FULL,
     Part("git", GIT),
     Part("lowest", [*LOWEST, "--run", "commands", "lessons"]),
+    Part("newest", [*WHEEL, "--python", "newest", "--run", "quick", "lessons", "tour"], linux_only=True),
     Part("colab-all", ["tests/platforms/colab.py", "all"], linux_only=True),
     Part("macos-all", ["tests/platforms/macos.py", "lessons"], linux_only=True),
     Part("wine-lessons", ["tests/platforms/wine.py", "lessons", "00", "05"], linux_only=True),

@@ -17,7 +17,7 @@ jobs:
       matrix:
         include:
           - {name: full, arguments: ""}
-          - {name: platforms, arguments: "--part colab-all macos-all wine-lessons"}
+          - {name: platforms, arguments: "--part newest colab-all macos-all wine-lessons"}
           - {name: deployments, arguments: "--part hub conda slurm"}
           - {name: mutations, arguments: "-m night tests/house/test_seeded_bugs.py --junitxml=build/test-reports/mutations.xml"}
           - {name: sweeps, arguments: "-m night --ignore=tests/house/test_seeded_bugs.py --junitxml=build/test-reports/sweeps.xml"}

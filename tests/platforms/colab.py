@@ -19,22 +19,13 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from common import ROOT, UV, require
+from common import ROOT, UV, cached_python
 
 from ringlab.classroom.lab.core_path import is_core
 
 PINS = Path(__file__).with_name("colab-pins.txt")
-CACHE = Path.home() / ".cache/ringlab/python3.13"
 DROPPED = ("CI", "PYTHONPATH", "PYTHONDONTWRITEBYTECODE")  # CI=1 would demand PyTorch, which is not installed here
 ENVIRONMENT = {name: value for name, value in os.environ.items() if name not in DROPPED}
-
-
-def python313():
-    if not (CACHE / "bin/python3.13").exists():
-        require("micromamba")
-        channel = ["--override-channels", "-c", "conda-forge"]
-        subprocess.run(["micromamba", "create", "-qy", "-p", CACHE, *channel, "python=3.13"], check=True)
-    return CACHE / "bin/python3.13"
 
 
 def installed(python):
@@ -45,7 +36,7 @@ def installed(python):
 def install(folder, constraints):
     """Build the environment, and add ringlab with pip as a learner would. Returns its Python and what pip changed."""
     python = folder / "venv/bin/python"
-    subprocess.run([*UV, "venv", "--clear", "--python", python313(), folder / "venv"], check=True)
+    subprocess.run([*UV, "venv", "--clear", "--python", cached_python("3.13"), folder / "venv"], check=True)
     subprocess.run([*UV, "pip", "install", "--python", python, "-r", PINS, "-c", constraints], check=True)
     subprocess.run([*UV, "build", "--out-dir", folder], cwd=ROOT, check=True)
     before = installed(python)

@@ -2,6 +2,7 @@
 
 import re
 import shutil
+import subprocess
 import sys
 from pathlib import Path
 
@@ -16,6 +17,27 @@ def require(*programs):
     if missing := [program for program in programs if not shutil.which(program)]:
         print(f"This check needs {' and '.join(missing)}; see docs/validation.md.")
         sys.exit(TOOL_MISSING)
+
+
+def conda_python(prefix, version="*"):
+    """Return conda-forge's Python in `prefix`, installing it if needed. By default, it is the newest one."""
+    python = prefix / "bin/python3"
+    if not python.exists():
+        require("micromamba")
+        channel = ["--override-channels", "-c", "conda-forge"]
+        packages = [f"python={version}", "python-gil"]  # not the free-threaded build
+        subprocess.run(["micromamba", "create", "-qy", "-p", prefix, *channel, *packages], check=True)
+    return python
+
+
+def cached_python(version):
+    return conda_python(Path.home() / f".cache/ringlab/python{version}", version)
+
+
+def copy_checkout(clone):
+    for name in subprocess.check_output(["git", "ls-files"], cwd=ROOT, text=True).splitlines():
+        (clone / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(ROOT / name, clone / name)
 
 
 def lessons(*arguments):

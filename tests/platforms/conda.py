@@ -6,24 +6,16 @@ installation gets lessons of their own. That last step needs root.
 
 import os
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
 import nbformat
-from common import ROOT, TOOL_MISSING, require
+from common import ROOT, TOOL_MISSING, copy_checkout, require
 
 NOBODY = 65534
 HAS_ADVICE = "assert 'explain_name_error' in str(get_ipython().events.callbacks['post_run_cell'])"
-
-
-def copy_checkout(clone: Path) -> None:
-    """environment.yml installs its own folder in editable mode, and postBuild writes there."""
-    for name in subprocess.check_output(["git", "ls-files"], cwd=ROOT, text=True).splitlines():
-        (clone / name).parent.mkdir(parents=True, exist_ok=True)
-        shutil.copy(ROOT / name, clone / name)
 
 
 def has_answers(notebook: Path) -> bool:
@@ -32,7 +24,7 @@ def has_answers(notebook: Path) -> bool:
 
 def main(folder: Path) -> None:
     clone, prefix, home = folder / "clone", folder / "env", folder / "student"
-    copy_checkout(clone)
+    copy_checkout(clone)  # environment.yml installs its own folder in editable mode, and postBuild writes there
     subprocess.run(["micromamba", "create", "-qy", "-p", prefix, "-f", "environment.yml"], cwd=clone, check=True)
     activated = {"PATH": f"{prefix}/bin:{os.defpath}", "CONDA_PREFIX": str(prefix), "HOME": str(folder / "owner")}
     (folder / "owner").mkdir()

@@ -4,8 +4,10 @@
     .venv/bin/python tests/platforms/installs.py git                     the same, from a git URL of the last commit
     .venv/bin/python tests/platforms/installs.py lowest --run lessons    the lowest declared versions
     .venv/bin/python tests/platforms/installs.py pinned --python 3.14 --run commands lessons tests
+    .venv/bin/python tests/platforms/installs.py wheel --python newest --run quick lessons tour
 
-The first three leave the checkout off the path, except for `--run tests`. `pinned` is what lab.py installs.
+`pinned` is what lab.py installs. The others leave the checkout off the path, except for `tests`, `quick` and `tour`
+(the tour in JupyterLab). `--python newest` fetches conda-forge's newest Python with micromamba.
 By default each tries the main commands, and `wheel` also follows the manual's recipe for adapting a lesson.
 """
 
@@ -17,9 +19,14 @@ import sys
 import tempfile
 from pathlib import Path
 
-from common import COMMANDS, ROOT, UV
+from common import COMMANDS, ROOT, UV, conda_python
 
 PACKAGED_LESSONS = "from ringlab.classroom.lab.copies import masters_folder; print(masters_folder())"
+TESTS = {
+    "tests": ["-m", "pytest", "-q"],
+    "quick": ["tests/run.py", "--part", "quick"],
+    "tour": ["tests/run.py", "-m", "browser", "-k", "tour", "tests/views/browser/test_lessons.py"],
+}
 
 
 def uv(*arguments):
@@ -28,10 +35,12 @@ def uv(*arguments):
 
 def install(kind, version, folder, with_tests):
     """Return the Python of a new environment in `folder`."""
+    if version == "newest":
+        version = conda_python(folder / "python")
     uv("venv", "--allow-existing", "--python", version, folder / "venv")
     python = folder / ("venv/Scripts/python.exe" if os.name == "nt" else "venv/bin/python")
     pip = ["pip", "install", "--python", python, "--reinstall-package", "ringlab"]
-    extra = "[test]" if with_tests else ""
+    extra = "[test,media]" if with_tests else ""
     if kind == "pinned":
         uv(*pip, "-c", "constraints.txt", "-e", f".{extra}")
     elif kind == "git":
@@ -48,8 +57,8 @@ def run(what, python, folder):
     # CI=1 would demand PyTorch, which is optional and not installed here.
     dropped = ("CI", "PYTHONPATH", "PYTHONDONTWRITEBYTECODE")
     environment = {name: value for name, value in os.environ.items() if name not in dropped}
-    if what == "tests":
-        return subprocess.call([python, "-m", "pytest", "-q"], cwd=ROOT, env=environment)
+    if what in TESTS:
+        return subprocess.call([python, *TESTS[what]], cwd=ROOT, env=environment)
     arguments = [COMMANDS]
     if what == "recipe":
         arguments = [COMMANDS.with_name("recipe.py")]
@@ -63,14 +72,14 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("kind", choices=["wheel", "git", "lowest", "pinned"])
     parser.add_argument("--python", default=sys.executable, help="a version for uv to find, or an interpreter's path")
-    parser.add_argument("--run", nargs="*", choices=["commands", "recipe", "lessons", "tests"])
+    parser.add_argument("--run", nargs="*", choices=["commands", "recipe", "lessons", *TESTS])
     parser.add_argument("--keep", metavar="FOLDER", help="keep the environment here, and reuse it")
     options = parser.parse_args()
     if options.run is None:
         options.run = ["commands", "recipe"] if options.kind == "wheel" else ["commands"]
     with contextlib.nullcontext(options.keep) if options.keep else tempfile.TemporaryDirectory() as name:
         folder = Path(name).resolve()
-        python = install(options.kind, options.python, folder, "tests" in options.run)
+        python = install(options.kind, options.python, folder, any(what in TESTS for what in options.run))
         return max((abs(run(what, python, folder)) for what in options.run), default=0)
 
 

@@ -116,7 +116,7 @@ def test_ten_submissions_of_which_half_cheat_or_crash(tmp_path):
         name: ("" if verdict == "UNREADABLE" else f"{points:g}", verdict)
         for name, (_, points, verdict) in submissions.TEN.items()
     }
-    assert rows["hal"]["line"] == "line 2: while True:"
+    assert rows["hal"]["line"] in ("line 2: while True:", "line 3: pass"), "a line of the endless loop"
     assert rows["emil"]["line"] == "line 5: chunks[(rank - k) % p] += recv((rank - 1) % p)"
 
 

@@ -244,7 +244,7 @@ class Lesson:
         code cell. Gives the lesson.
         """
         self.page.get_by_role("menuitem", name="Run", exact=True).click()
-        self.page.get_by_role("menuitem", name="Run All Cells", exact=True).click()
+        self.page.get_by_role("menu").get_by_text("Run All Cells", exact=True).click()
         self.page.wait_for_function(
             r"""([code, red]) => {
                 const cells = [...document.querySelectorAll('.jp-Notebook .jp-Cell')];

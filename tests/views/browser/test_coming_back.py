@@ -34,7 +34,7 @@ class Asked:
 
     def run_all(self):
         self.page.get_by_role("menuitem", name="Run", exact=True).click()
-        self.page.get_by_role("menuitem", name="Run All Cells", exact=True).click()
+        self.page.get_by_role("menu").get_by_text("Run All Cells", exact=True).click()
 
     def output(self, text):
         """Wait until an output shows this text."""

@@ -1,0 +1,38 @@
+"""Run the README's test command as a new user would, in a clean copy with an empty home folder. Then save a PNG.
+
+.venv/bin/python tests/platforms/readme.py 3.15    this Python, which micromamba fetches once
+"""
+
+import os
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+from common import cached_python, copy_checkout
+from PIL import Image
+
+DROPPED = ("CI", "PYTHONPATH", "PYTHONDONTWRITEBYTECODE")  # CI=1 would demand the optional packages
+
+
+def main(python, folder):
+    clone, home = folder / "clone", folder / "home"
+    copy_checkout(clone)
+    home.mkdir()
+    environment = {name: value for name, value in os.environ.items() if name not in DROPPED}
+    environment["HOME"] = str(home)
+
+    def run(*command):
+        subprocess.run(command, cwd=clone, env=environment, check=True)
+
+    run(python, "lab.py", "test")
+    run(python, "lab.py", "install", "media")
+    run(clone / ".venv/bin/ringlab", "run", "-o", "ring.png")
+    with Image.open(clone / "ring.png") as picture:
+        darkest, lightest = picture.convert("L").getextrema()
+    assert darkest < 64 and lightest == 255, "dark text on white"
+
+
+if __name__ == "__main__":
+    with tempfile.TemporaryDirectory() as name:
+        main(cached_python(sys.argv[1]), Path(name))
