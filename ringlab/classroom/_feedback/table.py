@@ -93,6 +93,9 @@ def build_table(execution: Execution, wrong: Step, marked: bool, guilty: Place |
         title, columns, at, most = "What your code did", list(by_rank.values()), list(by_rank).index(rank.number), 4
     else:
         unit = "pass" if style.label and rank.finished else style.unit  # a column without messages is no round
+        nested = [note["kind"] for step in rank.steps if len(step.all_loops) > 1 for note in step.notes]
+        if unit == "round" and "send" in nested:  # the outer loop may count phases
+            unit = "pass"
         moment = _ends_at(wrong, rank)
         for number, column in enumerate(columns):
             column.label = (style.label and style.label(column.steps)) or _label(column.steps, rank, unit)
