@@ -187,9 +187,13 @@ class Adapter:
         try:
             result = self.homework(arrays, mailbox.rank, mailbox.size, rehearsed, comm=mpi_api.COMM_WORLD, op=op)
         except (TypeError, ValueError, RuntimeError, AttributeError, IndexError) as error:
+            asked_of_none = isinstance(error, AttributeError) and error.obj is None and error.name
             if isinstance(error, TypeError) and "NoneType" in str(error) and self.homework.unfilled:
                 advice = "the adapter fills in only parameters with names such as rank and world_size"
                 error.args = (f"{', '.join(self.homework.unfilled)} is None: {advice} ({error})",)
+            elif self.library == "torch" and asked_of_none in torch_api.GROUP_METHODS:
+                advice = "methods of a process group are not supported: use dist.get_rank(), dist.get_world_size() etc"
+                error.args = (f"{error}; {advice}",)
             elif self.homework.guesses and type(error).__module__ == "builtins":
                 error.args = (str(error).partition("\n")[0].rstrip(".") + self.homework.caveat(),)
             raise

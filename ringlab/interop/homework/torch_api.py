@@ -10,6 +10,7 @@ from ..pytorch.config import check_timeout
 from .mailbox import CURRENT, Array, Transfer, UnsupportedCall, current
 
 MAX_POLLS = 200  # of one handle, after which the loop is taken to be endless
+GROUP_METHODS = ("rank", "size", "name", "send", "recv", "barrier")  # these fail, because every group is None here
 
 
 class Work:
