@@ -75,11 +75,11 @@ def test_homework_that_hands_over_no_array_keeps_the_credit_for_its_messages(rin
 
 
 @pytest.mark.parametrize("exchange", [None, IN_TURNS], ids=["sendrecv", "in turns"])
-def test_a_result_that_equals_the_input_is_diagnosed_with_its_round_and_line(ring, exchange):
+def test_a_result_that_equals_the_input_is_blamed_on_no_round_or_line(ring, exchange):
     verdict = rl.check(ring("mpi4py", "recv[:] = send", exchange=exchange), ranks=4, wire="virtual")
-    assert "round 5" in verdict.lines[0] and "its own input" in verdict.lines[0]
+    assert "round" not in verdict.lines[0] and "its own input" in verdict.lines[0]
     where, what, _ = verdict.to_dict()["hints"]
-    assert re.search(r"round 5.*Line \d+", where) and "overwrote" not in what
+    assert not re.search(r"round|Line", where) and "overwrote" not in what
 
 
 def test_a_run_reports_a_result_of_another_length_as_for_any_algorithm(ring):

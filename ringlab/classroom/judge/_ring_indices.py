@@ -263,5 +263,5 @@ def _against(execution: Execution, way: int) -> Account:
         f"{line_of(step)} sends to the {up} rank (rank {step.rank} to rank {note['peer']}), but"
         f" the chunk indices are those of a ring that sends to the {down} one"
     )
-    fix = "Either exchange the two neighbours, or reverse the direction in which the indices count."
+    fix = "Exchange the two neighbours."
     return Account(Focus(step, suspects), [sentence(text), *phrases.working(step, suspects)], "", fix)

@@ -5,13 +5,17 @@ from ...verdicts._reasons import NESTED_RANKS
 from ...verdicts.waits import Wait, deadlock
 from ...verdicts.wording import listed, plural
 from .finding import Finding
+from .ringlike import is_undated
 from .seen import Seen
+from .words import since
 
 OPEN_BLANK = ("Ellipsis", "ellipsis")
 NOT_STORED = (
     "No message reaches the result: the array that a rank is given to fill, or a single array that it returns.",
     "Follow each message into the result. `x[:] = y` and `x += y` change an array, but `x = y` does not.",
 )
+LOST = ("An input is missing from a sum.", f"Accumulate (+=) partial sums, and store complete ones. {NOT_STORED[1]}")
+NO_INPUT = ("No input is ever sent.", "First copy the input into the array that you add to, as in recv[:] = send.")
 
 
 def unfinished(seen):
@@ -59,11 +63,16 @@ def returned_wrong(seen):
 
 def without_result(seen: Seen, found: Finding, caveat: str) -> Finding:
     """Correct `found` for homework, which may give no array of the right length, or give back its inputs."""
+    sends_zeros = all(step.parts and all(part in ((), []) for part in step.parts) for step in seen.steps)
     if None not in seen.final:
+        if found.family == "strange" or is_undated(seen, found.step):  # a constant can go unseen for some rounds
+            found = _in_the_result(found)
         if found.step is not None and found.step.kind == "recv":  # the run sees homework only at its messages
             found = found._replace(where=f"{found.where} The mistake shows after this call, which may be correct.")
         if found.family in ("dropped", "ignored"):
-            found = found._replace(advice=("An input is missing from a sum.", NOT_STORED[1]))
+            found = found._replace(advice=LOST)
+        if sends_zeros and not any(seen.final[0]):
+            found = found._replace(advice=NO_INPUT)
         inputs = [[((chunk, (rank,)),) for chunk in range(seen.ranks)] for rank in range(seen.ranks)]
         if seen.untouched or seen.held != inputs:
             return found
@@ -73,7 +82,17 @@ def without_result(seen: Seen, found: Finding, caveat: str) -> Finding:
     text = f"rank {rank}'s result is missing or has the wrong length: {advice}{caveat}"
     if seen.returned[rank] != "an array":
         text = f"rank {rank}'s output array is all zeros, but must hold the result, as after recv[:] = result{caveat}"
+        if sends_zeros:
+            return Finding("WRONG_RESULT", "no_result", text, rank, where="Look at what is sent.", advice=NO_INPUT)
     return Finding("WRONG_RESULT", "no_result", text, rank, where=f"Look at how the function ends on rank {rank}.")
+
+
+def _in_the_result(found: Finding) -> Finding:
+    """Return a finding without its round and its line."""
+    if found.family == "misplaced_copy":  # the chunk that changed does not hold the message
+        found = found._replace(advice=LOST)
+    text = found.text.removesuffix(since(found.round)).replace(f"in round {found.round}", "in the result")
+    return found._replace(text=text, round=None, line=0, step=None, where=f"Look at the result on rank {found.rank}.")
 
 
 def unread(seen):

@@ -8,6 +8,8 @@ from collections import Counter
 from math import gcd
 from typing import Any, NamedTuple
 
+from .seen import Seen, Step
+
 
 class Move(NamedTuple):
     """One receive of a rank and the send of its round: which chunk was sent, came, was changed, and how (A, C, N, X).
@@ -47,6 +49,15 @@ def works_on_a_copy(seen):
     """Whether what a rank returns has inputs of other ranks that its `chunks` lack."""
     pairs = (pair for final, held in zip(seen.final, seen.held) for pair in zip(final or (), held))
     return any(set(_counts(returned)) - set(_counts(kept)) for returned, kept in pairs)
+
+
+def is_undated(seen: Seen, step: Step | None) -> bool:
+    """Whether a rank's last step has a change that its message does not explain: homework's result is read there."""
+    if step is None or step is not seen.programs[step.rank][-1]:
+        return False
+    parts = next((one.parts for one in reversed(seen.programs[step.rank]) if one.kind == "recv"), ())
+    received = [_counts(part) for part in parts if part]
+    return not all(any(part <= _counts(change.after) for part in received) for change in step.changes)
 
 
 def moves(seen, rank):

@@ -114,7 +114,7 @@ FAMILIES = {
     ),
     "against": (
         "The messages travel one way around the ring, but the chunk indices assume the other.",
-        "Send to (rank + 1) % p and receive from (rank - 1) % p, or turn every - k into + k.",
+        "Send to (rank + 1) % p and receive from (rank - 1) % p.",
     ),
     "wrong_neighbour": (
         "The ranks do not send to their immediate neighbours, so some inputs never reach some ranks.",
@@ -139,7 +139,7 @@ FAMILIES = {
     ),
     "strange": (
         "A constant that is not part of any input was added to every element.",
-        "Add only what recv returns.",
+        "Add only the received data. PyTorch's recv puts it into the tensor that you pass, and returns a rank.",
     ),
     "reordered": (
         "Every chunk is complete, but they are returned in the wrong order.",
