@@ -168,8 +168,9 @@ def describe_activity(attempt: Attempt) -> list[str]:
     stuck = attempt.sight.stuck(attempt.sight.states())
     parts = []
     for rank in attempt.ranks:
-        if rank not in attempt.done and rank not in stuck and (stack := attempt.workers[rank].where()):
-            parts.append(f"rank {_culprit(attempt, rank)} was at {reports.frame_in_words(stack[-1])}")
+        if rank not in attempt.done and rank not in stuck and (stack := attempt.workers[rank].where()) is not None:
+            doing = f"at {reports.frame_in_words(stack[-1])}" if stack else "busy"
+            parts.append(f"rank {_culprit(attempt, rank)} was {doing}")
             break
     if stuck:
         parts.append(f"{ranks_of(sorted(stuck))} waited")

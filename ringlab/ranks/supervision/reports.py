@@ -324,6 +324,8 @@ def stall(rank, where, timeout, *, loading=0, line, round, waiting, seconds):
     more = f" and {loading:g} s to load its function" if loading else ""
     if where:
         doing = f"it is at {frame_in_words(where[-1])}"
+    elif where is not None:
+        doing = "it is busy in ringlab or another library"
     else:
         doing = "it does not answer: it is stopped, or busy in C code"
         doing += f" after {locations.describe(line)}" if line else ""

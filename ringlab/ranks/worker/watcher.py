@@ -51,10 +51,11 @@ def _stack(frame: FrameType | None) -> Stack:
 
 
 def _users_lines(stack: Stack) -> Stack:
-    """Drop ringlab's own frames, and any library frames below the user's innermost line."""
+    """Drop ringlab's own frames, and any library frames below the user's innermost line. [] if there is none."""
     lines = [[file, line, function] for file, line, function in stack if not file.startswith(source.PACKAGE)]
     own = [i for i, (file, *_) in enumerate(lines) if not file.startswith((*traces_left.LIBRARIES, "<frozen "))]
-    return lines[: own[-1] + 1] if own else lines
+    own = [i for i in own if (lines[i][0], lines[i][2]) != ("<string>", "<module>")]  # the rank's start-up script
+    return lines[: own[-1] + 1] if own else []
 
 
 def report_thread(
