@@ -175,6 +175,20 @@ def test_another_projects_tests_do_not_import_ringlab(tmp_path):
     assert pytest_in(tmp_path, "--nbval") == {"test_other": "PASSED"}
 
 
+@pytest.mark.parametrize(
+    ("value", "is_bar"),
+    [
+        ('<progress aria-hidden="true" value="0" max="3"></progress> rl.cost.bytes_per_rank:   0% 0/3 [00:00…', True),
+        ("slow on 2 ranks: 0 events [00:00, ? events/s]')", True),
+        ("long" * 15 + " on 8 virtual ranks: 12 steps [00:00, …", True),
+        ("Waiting for the import of libraries: 15 s')", True),
+        ("<b>1111</b> on 4 ranks')", False),
+    ],
+)
+def test_the_bars_that_ipywidgets_7_saves_are_recognized(value, is_bar):
+    assert bool(_nbval.BAR.fullmatch(f"HTML(value='{value}")) == is_bar
+
+
 @pytest.mark.slow
 def test_saved_progress_bars_are_ignored_and_nothing_else(tmp_path):
     def shown(text):
