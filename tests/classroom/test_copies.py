@@ -336,3 +336,19 @@ def test_a_renamed_lesson_is_opened_instead_of_its_blank_replacement(tmp_path, n
 def test_refresh_takes_a_number_exactly(word, numbers):
     chosen = [path for path in copies.masters_folder().glob("*.ipynb") if _names(word, path)]
     assert [path.name.partition("_")[0] for path in chosen] == numbers
+
+
+@pytest.mark.parametrize(("place", "is_pulled"), [(".", True), ("labs/week 1", True), ("my-lessons", False)])
+def test_a_teachers_prose_in_a_pulled_repository_is_not_an_old_version(tmp_path, place, is_pulled):
+    copy = copies.new_copy("03", folder=tmp_path / place)
+    copy.write_bytes(copy.read_bytes().replace(b"# 03", b"# Due on Friday: 03"))
+    assert copies.outdated(folder=copy.parent) == [copy.stem]
+    (tmp_path / ".git").mkdir()
+    assert copies.outdated(folder=copy.parent) == ([] if is_pulled else [copy.stem])
+
+
+def test_a_learner_who_keeps_their_copies_in_git_hears_of_a_new_version(masters, tmp_path):
+    copies.make(masters, tmp_path / "mine")
+    (tmp_path / "mine" / ".git").mkdir()
+    renew(masters)
+    assert copies.outdated(masters, tmp_path / "mine") == ["00_start_here"]

@@ -269,3 +269,19 @@ def test_an_unreadable_copy_can_be_renewed_by_its_file_name(mine):
     assert main(["new-copy", str(path)]) == 0
     rl.reset(str(path))
     assert path.read_bytes() == (mine / "tour-2.ipynb").read_bytes() == fresh
+
+
+GAPS = ["...", "p += ...", "send(..., 1)", "chunks[____] = 0", "for k in range(p): pass", "raise NotImplementedError"]
+GAPS += ["return None", "# TODO", "# YOUR CODE HERE"]
+NO_GAPS = ["chunks[0][...] = 0", "print('wait ...')", "# ranks 0, 1, ...", "if p == 1: return None"]
+
+
+@pytest.mark.parametrize("line", GAPS + NO_GAPS)
+def test_new_copy_keeps_an_added_skeleton_but_no_second_attempt(capsys, line):
+    path = copies.new_copy("03")
+    notebook = nbformat.read(path, as_version=4)
+    source = f"def star(chunks, rank, send, recv):\n    p = len(chunks)\n    {line}\n{STUB}\nrl.check(star)"
+    notebook.cells.append(nbformat.v4.new_code_cell(source))
+    nbformat.write(notebook, path)
+    assert main(["new-copy", str(path)]) == 0
+    assert (printed_copy(capsys).cells[-1].source == source) == (line in GAPS)

@@ -26,6 +26,8 @@ FIRST = "00_start_here.ipynb"  # of the course as it is shipped; a teacher may d
 _TOOLS = ("explorer.ipynb", "recipes.ipynb")  # these ask nothing, and are not lessons
 WRITTEN = ".ringlab-copies.json"  # in the learner's folder: file -> what its copy was when we wrote it
 PYTHON_VERSION = re.compile(rb'"version": "3\.[\w.+]+"')  # in a notebook's language_info
+BLANK = r"[ (=]\.\.\.|\b___+\b|NotImplemented|\bpass *(#|$)|^ {4}return None"
+GAP = re.compile(rf"""(?m)^[^#"'\n]*({BLANK})|#.*(?i:\btodo\b|code here)""")  # in a skeleton's code, or in a comment
 ROOT = Path(__file__).resolve().parents[3]
 PACKED = Path(__file__).resolve().with_name("lessons")  # where a wheel has them, see `packing.py`
 
@@ -157,12 +159,14 @@ def outdated(masters=None, folder=None):
     masters = Path(masters) if masters else masters_folder()
     folder = Path(folder) if folder else copies_folder()
     known = read_written(folder)
+    above = () if folder.name == FOLDER else folder.resolve().parents  # my-lessons lies in ringlab's own repository
+    is_pulled = any(os.path.exists(one / ".git") for one in (folder, *above))  # then other prose may be a teacher's
 
     def is_current(copy, master):
         recorded = known.get(copy.name, {}).get("master")
         if recorded:
             return recorded == _mark(master) or known[copy.name].get("copy") in _fresh_marks(master, copy)
-        return _linked_prose(master, masters) <= _linked_prose(copy, masters)
+        return is_pulled or _linked_prose(master, masters) <= _linked_prose(copy, masters)
 
     return [
         master.stem
@@ -320,7 +324,8 @@ def _is_adapted(path: Path, master: Path) -> bool:
         return False
     for exercise in exercises:
         cell = statements.parse([exercise.stub])[0]
-        is_attempt = exercise.checkers and not any(asked.is_stub(one.node) for one in cell)  # written, and checked
+        is_unwritten = GAP.search(exercise.stub) or any(asked.is_stub(one.node) for one in cell)
+        is_attempt = exercise.checkers and not is_unwritten
         if not is_attempt and all(ours.isdisjoint(one.binds) for one in cell):
             return True
     return False
