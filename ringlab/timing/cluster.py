@@ -122,10 +122,17 @@ def fastest(times: dict[str, Array], only: str | None = None) -> Array:
     return best
 
 
+def _size(value: Any) -> Any:
+    try:
+        return float(value)
+    except ValueError:
+        return read_size(value)
+
+
 def _sizes(nbytes: ArrayLike) -> Array:
     try:
         if np.asarray(nbytes).dtype.kind in "UO":
-            nbytes = np.frompyfunc(read_size, 1, 1)(np.asarray(nbytes, dtype=object))
+            nbytes = np.frompyfunc(_size, 1, 1)(np.asarray(nbytes, dtype=object))
         size = np.asarray(nbytes, dtype=float)
         if np.all((size >= 0) & (size <= given.LARGEST)):
             return size
