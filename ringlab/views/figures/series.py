@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Sequence
-from os.path import commonprefix
+from itertools import zip_longest
 from typing import NamedTuple
 
 from .. import palette
@@ -13,7 +13,10 @@ from ._titles import padded
 
 PALETTE = (BLUE, ORANGE, GREEN, ROSE, PURPLE, BROWN, CYAN, OLIVE)
 MAX_LABEL = 120
-_MAX_WIDTH = 40  # of a label beside a line, in letters
+_MAX_WIDTH = 46  # of a label beside a line, in letters
+_NUMBER = r"[-−]?\.?\d(?:[.,]?\d|[eE][-−+]?\d)*"
+# A rate with its unit, a short word, or a part of a longer word.
+_WORD_OR_NUMBER = rf"{_NUMBER} [A-Za-z]+/s|(?<!\S)[!-~]{{1,14}}(?!\S)|[A-Za-z]{{1,8}}|{_NUMBER}"
 
 
 class Look(NamedTuple):
@@ -62,7 +65,7 @@ def distinct_labels(names: Sequence[object], taken: Collection[str] = ()) -> lis
     for name in names:
         label = " ".join(str(name).encode(errors="replace").decode().split())
         if len(label) > MAX_LABEL:
-            label = f"{label[: MAX_LABEL // 2]}…{label[-MAX_LABEL // 2 :]}"
+            label = "…".join(_ends(label, MAX_LABEL // 2, whole=_NUMBER))
         labels.append(label)
     if len({*labels, *taken}) < len(labels) + len(taken):
         return [f"{i}: {label}" for i, label in enumerate(labels, 1)]
@@ -82,9 +85,12 @@ def short_labels(names: Sequence[str]) -> list[str]:
     for name, label in zip(names, shortened):
         alike = [other for other, short in zip(names, shortened) if short == label]
         if len(alike) > 1:
-            shared = commonprefix(alike)  # noqa: RUF071 - these are not paths
+            same = [len(set(letters)) == 1 for letters in zip_longest(*alike)]
+            shared = name[: [*same, False].index(False)]
             shared = re.sub(r"[!-~]{0,8}$", "", shared)  # back to the start of the word
-            label = _shortened(name[len(shared) :], start=f"{shared[:9]}…")
+            shared, _ = _ends(name, len(shared))
+            start, _ = _ends(shared, 10)
+            label = _shortened(name[len(shared) :], start=f"{start.rstrip()}…")
         labels.append(label)
     return labels if len(set(labels)) == len(labels) else distinct_labels(labels)
 
@@ -92,6 +98,15 @@ def short_labels(names: Sequence[str]) -> list[str]:
 def _shortened(text: str, start: str = "") -> str:
     label, kept = start + text, _MAX_WIDTH // 2
     while label_width(label) > _MAX_WIDTH:
-        label = f"{start}{text[:kept].rstrip()}…{text[-kept:].lstrip()}"
+        head, tail = _ends(text, kept)
+        label = f"{start}{head.rstrip()}…{tail.lstrip()}"
         kept -= 1
     return label
+
+
+def _ends(text: str, letters: int, whole: str = _WORD_OR_NUMBER) -> tuple[str, str]:
+    """Return at most so many letters from each end of a text, without cutting a match of `whole`."""
+    cuts = [0, *(piece.end() for piece in re.finditer(f"{whole}|.", text, re.DOTALL))]
+    head = max(cut for cut in cuts if cut <= letters)
+    tail = min(cut for cut in cuts if cut >= len(text) - letters)
+    return text[:head], text[tail:]

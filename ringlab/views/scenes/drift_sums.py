@@ -19,6 +19,7 @@ from ...runs.probe import pieces_of
 from ...runs.run import run
 from ...verdicts import BadInput
 from ...wires.dtypes import dtype_of, format_of
+from ..figures.series import _ends
 from ..palette import GREY, colour_of
 
 FORMATS = ("fp32", "fp16", "bf16")
@@ -42,7 +43,8 @@ def traced(function: Any, ranks: int, check: Array | None = None, forms: Sequenc
 
     With few ranks, the data in `check` are also summed on real processes, whose bits must equal the replayed ones.
     """
-    name = str(getattr(function, "__name__", "algorithm")).removesuffix("_allreduce").replace("_", " ")[:20]
+    name = str(getattr(function, "__name__", "algorithm")).removesuffix("_allreduce").replace("_", " ")
+    name, _ = _ends(name, 20, whole=r"\d+")
     name = "".join(letter if letter.isprintable() else " " for letter in name)
     chunks = ranks * pieces_of(function)
     reduction = reduction_of(run(function, [np.ones(chunks, np.float32)] * ranks, wire="virtual").trace)
