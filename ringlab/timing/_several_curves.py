@@ -68,8 +68,9 @@ def several_curves(
     remarks = _link_remarks(links, listed, shown=" ".join([heading, *lines]))
     for where in set(caveats.values()):  # all lines have the same one
         if "ranks in powers of two" in heading:
-            where = "not true in between"
-        remarks.append(f"Times for {wording.listed(caveats)} are {where}.")
+            remarks.append(f"For {wording.listed(caveats)}, the curve is exact only at powers of two.")
+        else:
+            remarks.append(f"Times for {wording.listed(caveats)} are {where}.")
     chart = line_chart(" ".join([heading, *notes]).strip(), against, rows, "time", lines, dashed, remarks)
     chart._notebook_text = repr(chart)
     chart.text = re.sub(r"(?<=\d )µs(?=, )", "us", chart.text)  # which every console can print

@@ -38,7 +38,7 @@ def error_curves(data: object, ranks: object, algorithms: object, dtypes: object
     check_size(len(names) * len(formats), len(asked), MAX_COUNTS)
     counts = sorted({given.whole("ranks", one, 2, MAX_RANKS) for one in asked})
     heading = titled(title, "Rounding error of an all-reduce\nSimulated runs, as in run.error.")
-    inputs, source = _inputs(data, max(counts, default=MAX_RANKS))
+    inputs, source, remarks = _inputs(data, max(counts, default=MAX_RANKS))
     counts = counts or sorted({len(inputs), *(2**k for k in range(1, len(inputs).bit_length()))})
     if counts[-1] > len(inputs):
         raise BadInput(f"ranks= goes up to {counts[-1]}, but the data have {len(inputs)} ranks", "leave out ranks=")
@@ -54,34 +54,37 @@ def error_curves(data: object, ranks: object, algorithms: object, dtypes: object
         if labels := [label for label, errors in lines.items() if value in errors]:
             notes.append(f"{kind} are not drawn ({'; '.join(labels)}).")
     dashed = [f"{name}, {form}" for name in names[1::2] for form in formats]
-    remarks = []
     if grouped := [name for name in names if name in BY_FACTORS]:
         remarks.append(f"Read {listed(grouped)} only at the dots: the error depends on the factors of P.")
     curves = {label: (counts, errors) for label, errors in lines.items()}
-    chart = line_chart(" ".join(notes), "ranks", counts, "typical error", curves, dashed, remarks)
+    chart = line_chart(" ".join(notes), "ranks", counts, "typical error (relative)", curves, dashed, remarks)
     for trace in chart.data:
         trace.update(mode="lines+markers", marker={"color": trace["line"]["color"], "size": 7})
     return chart
 
 
-def _inputs(data: object, ranks: int) -> tuple[list[Array], str]:
-    """Return a flat array for each of at most so many ranks, and what the figure says about them."""
+def _inputs(data: object, ranks: int) -> tuple[list[Array], str, list[str]]:
+    """Return a flat array for each of at most so many ranks, a sentence about them, and remarks for the picture."""
     if data is None:
-        return list(np.random.default_rng(0).standard_normal((ranks, 512))), "Each rank has 512 normal random numbers."
+        normals = np.random.default_rng(0).standard_normal((ranks, 512))
+        return list(normals), "Each rank has 512 normal random numbers.", []
     if isinstance(data, np.ndarray) and data.shape[:1] == (ranks,):  # so there is no doubt that its rows are ranks
         data = list(data)
     layers = [layer._arrays for layer in read_layers(data, ranks, MAX_INPUTS).values()]
     formats = {array.dtype for arrays in layers for array in arrays}
-    dtype = formats.pop() if len(formats) == 1 else np.dtype(np.float64)
+    dtype = next(iter(formats)) if len(formats) == 1 else np.dtype(np.float64)
     given.room(COPIES * dtype.itemsize * sum(array.size for arrays in layers for array in arrays), "these runs")
     inputs = []
     for arrays in zip(*layers):
         parts = [np.asarray(array, dtype).reshape(-1) for array in arrays]
         inputs.append(parts[0] if len(parts) == 1 else np.concatenate(parts))
     source = "P ranks sum the first P of your inputs" + (f", with all {len(layers)} layers." if layers[1:] else ".")
+    remarks = []
     if is_short(dtype):
         source += f" Each result is rounded to their format, {short_name(dtype)}."
-    return inputs, source
+    elif short := sorted(short_name(one) for one in formats if is_short(one)):
+        remarks.append(f"Your inputs have mixed formats, so results are not rounded back to {' or '.join(short)}.")
+    return inputs, source, remarks
 
 
 def _exact_sum(inputs: list[Array]) -> Array:
