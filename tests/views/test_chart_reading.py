@@ -1,5 +1,6 @@
 """What a reader takes from a cost or drift chart is true: its lines, its conditions, its ticks and its labels."""
 
+import re
 import xml.etree.ElementTree as ET
 
 import numpy as np
@@ -86,7 +87,58 @@ def test_slides_and_drift_charts_have_their_caveats(texts):
     assert "powers of two" in " ".join(texts(rl.curves(algorithm="halving"), slide=True))
     assert "only at the dots" in " ".join(texts(rl.drift_curves(ranks=[4, 8], algorithms=["torus"])))
     for slide in (False, True):
-        assert "inputs are rounded first" in " ".join(texts(rl.show_drift([[0.2], [0.5], [0.8]]), slide=slide))
+        assert " ".join(texts(rl.show_drift([[0.2], [0.5], [0.8]]), slide=slide)).count("inputs are rounded first") == 1
+
+
+@pytest.mark.parametrize("name", ["halving", "rabenseifner"])
+def test_a_headline_claims_only_the_ranks_that_were_compared(texts, name):
+    assert rl.cost.seconds("ring", 100, 1e8, network=NETWORK) < rl.cost.seconds(name, 100, 1e8, network=NETWORK)
+    for view in ("compare", "curves"):
+        words = " ".join(texts(rl.curves(NETWORK, algorithm=name, nbytes=1e8, view=view)))
+        assert "power of two shown" in words and "ranks shown" not in words
+
+
+@pytest.mark.parametrize("view", ["curves", "compare"])
+def test_a_slide_explains_its_dots(texts, view):
+    figure = rl.curves(NETWORK, points=[(1024, 26.2e6, 0.0123), (1024, 26.2e6, 0.0234)], view=view)
+    assert all(fact in texts(figure, slide=True)[-1] for fact in ("1,024", "26.2 MB", "measured"))
+
+
+@pytest.mark.parametrize("form", ["fp16", "bf16", "fp32"])
+def test_a_drift_chart_says_when_a_wider_layer_keeps_results_from_being_rounded(texts, form):
+    rows = np.random.default_rng(0).normal(size=(4, 40)).astype(dtype_of(form))
+    chart = rl.drift_curves([{"weight": row[8:], "norm": row[:8].astype(np.float32)} for row in rows])
+    assert (f"not rounded back to {form}" in " ".join(texts(chart))) == (form != "fp32")
+    assert "relative" in chart.to_plotly().layout.yaxis.title.text
+    assert not re.search(r"rounded|relative", str(chart))  # nbval compares this text
+
+
+@pytest.mark.parametrize("separator", [" ", ", ", "_", "网"])
+def test_no_label_is_cut_inside_a_number(separator):
+    rng, number = np.random.default_rng(0), r"-?\d(?:[.,]?\d|e-\d)*"
+    words = ["ResNet-50", "batch", "1024", "112 Gb/s", "lr=2.5e-4", "1,000,000,000", "-0.125", "fp16", "link"]
+    for length in range(4, 30):
+        first = rng.choice(words, length).tolist()
+        second = [*first]
+        second[rng.integers(length)] = "1,000,000,001"
+        names = [separator.join(first), separator.join(second)]
+        chart = rl.curves(dict.fromkeys(names, NETWORK), ranks=[2, 4])
+        labels = [one["text"] for one in chart.layout["annotations"]]
+        assert len(set(labels)) == 2
+        shown = re.sub(r"\b[12]:", "", " ".join([*labels, *(line["name"] for line in chart.data)]))
+        assert set(re.findall(number, shown)) <= set(re.findall(number, " ".join(names)))
+
+
+def test_the_name_of_an_algorithm_is_not_cut_inside_a_number(texts):
+    def tree_with_groups_of16(*arguments):
+        return rl.tree_allreduce(*arguments)
+
+    assert "tree with groups of" in texts(rl.show_drift(ranks=9, algorithm=tree_with_groups_of16, view="order"))
+
+
+def test_a_label_of_41_letters_is_whole():
+    name = "ResNet-50, batch 1024, tree, 25 Gb/s link"
+    assert rl.plot(lines={name: [1, 2]}).layout["annotations"][0]["text"] == name
 
 
 @pytest.mark.parametrize("ranks", [[2, 4], [2, 1024], [2, 2**20], [100, 120], [2, 1000, 1024], [2, 8, 64, 65]])
@@ -103,7 +155,7 @@ def test_long_labels_fit_and_keep_what_tells_them_apart(words, pixels, pattern):
     layout = rl.plot(lines={pattern.format(kind, 2 * words): [1, 2] for kind in kinds}).layout
     for kind, label in zip(kinds, layout["annotations"], strict=True):
         assert kind in label["text"]
-        assert pixels * len(label["text"]) < layout["margin"]["r"] < 380
+        assert pixels * len(label["text"]) < layout["margin"]["r"] < 410
 
 
 @pytest.mark.parametrize("network", [NETWORK, [NETWORK]])

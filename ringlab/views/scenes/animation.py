@@ -12,7 +12,7 @@ from ...verdicts import BadInput, given
 from ..player.player import HOW, _still_image, loader
 from ..saving import Saveable
 from .scene import Scene
-from .svg import svg_of
+from .svg import _key_line, svg_of
 
 Data = dict[str, Any]
 
@@ -34,7 +34,10 @@ def scene_figure(name: str, scene_of: Callable[..., Scene], *menus: Menu, title:
         "kind": "scenes",
         "name": name,
         "menus": [vars(menu) for menu in menus if len(menu.choices) > 1],
-        "scenes": [{**vars(scene), "steps": [vars(step) for step in scene.steps]} for scene in scenes],
+        "scenes": [
+            {**vars(scene), "keyLine": _key_line(scene.key), "steps": [vars(step) for step in scene.steps]}
+            for scene in scenes
+        ],
     }
 
 

@@ -61,13 +61,18 @@ function fastestOf({ data, state }) {
   return totals.map((times) => times.map((seconds, k) => totals.every((other) => seconds <= TIE * other[k])));
 }
 
+function compared({ data, state }) {
+  if (data.caveat) return "power of two";
+  return state.against === "ranks" ? "number of ranks" : "size";
+}
+
 function finding({ data, state }) {
   const [{ name }, byRanks] = [data.schedules[0], state.against === "ranks"];
   if (byRanks && name === "ring") return "The bandwidth term levels off, but the latency term keeps growing";
   const [latency, bandwidth] = TERMS.map((term) => timesOf(data, state, term));
   const leads = latency.map((seconds, k) => seconds > bandwidth[k]);
   if (new Set(leads).size === 1)
-    return `The ${TERMS[+!leads[0]]} term is the larger one at every ${byRanks ? "number of ranks" : "size"} shown`;
+    return `The ${TERMS[+!leads[0]]} term is the larger one at every ${compared({ data, state })} shown`;
   return byRanks ? `The time of the ${noun(name)}` : "Small buffers pay for latency, and large ones for bandwidth";
 }
 
@@ -78,7 +83,7 @@ function comparison(view) {
       ? ["number of ranks", "with few ranks", "with many"]
       : ["size", "for small buffers", "for large ones"];
   const always = fastest.findIndex((row) => row.every(Boolean));
-  if (always >= 0) return `Neither of the others beats the ${names[always]} at any ${every} shown`;
+  if (always >= 0) return `Neither of the others beats the ${names[always]} at any ${compared(view)} shown`;
   const [first, last] = [0, -1].map((end) => fastest.findIndex((row) => row.at(end)));
   if (fastest[first].at(-1) || fastest[last][0]) return `Which algorithm is fastest depends on the ${every}`;
   return `The ${names[first]} is fastest ${few}, and the ${names[last]} ${many}`;
@@ -140,7 +145,7 @@ function formula({ data, state }, narrow, width) {
 // A line for each algorithm: its name, its formula and its time.
 function formulas({ data, state }, narrow) {
   const [{ latency, bandwidth }, x, dx] = [data.colours, narrow ? 0 : 200, narrow ? -56 : 0];
-  const gap = 14 + 8 * Math.max(...data.schedules.map(({ name }) => name.length));
+  const gap = 14 + (narrow ? 8 : 9) * Math.max(...data.schedules.map(({ name }) => name.length));
   return data.schedules.flatMap(({ name, rounds, message }, i) => {
     const look = { anchor: "start", size: narrow ? 12 : 14 };
     const words = [
@@ -221,12 +226,14 @@ function caption({ data, state }) {
   return `The ${best.name} is fastest here, because ${why}. The ${next.name} takes ${digits(next.total / best.total)} times as long.`;
 }
 
-function subtitle({ data, state }) {
+function subtitle({ data, state }, brief = false) {
   const ratios = pointsOf(data, state).map(([x, seconds]) => seconds / costOf(data, movedTo(state, x)).total);
   const spread = () => [...new Set([Math.min(...ratios), Math.max(...ratios)].map(digits))].join(" to ");
   const link = data.compare ? `; α = ${time(state.alpha)}, 1/β = ${speed(state.rate)}` : "";
   const what = !data.compare && data.schedules[0].name === "ring" ? "Ring all-reduce" : "All-reduce";
   const measured = ratios.length ? ` Dots are measured times: ${spread()} × the prediction.` : "";
+  const dots = data.compare ? " Dots are measured times." : measured;
+  if (brief) return `P = ${count(state.p)} ranks, S = ${bytes(state.size)}${link}.${dots}`;
   return `${what} on P = ${count(state.p)} ranks, buffer size S = ${bytes(state.size)}${link}.${measured}`;
 }
 
@@ -284,12 +291,12 @@ export function chartScene(view, range, width) {
   return {
     title,
     subtitle: subtitle(view),
-    key: subtitle(view),
+    key: subtitle(view, pointsOf(data, state).length > 0),
     caption: caption(view),
     description: `${title}. ${subtitle(view)} Time: ${times}.`,
     height: BOTTOM + (narrow ? 56 : 38),
     margins: [
-      [76, 128],
+      [76, Math.max(128, 9 * data.schedules[0].name.length)],
       [58, 16],
     ],
     marks,

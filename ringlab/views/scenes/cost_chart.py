@@ -73,12 +73,19 @@ class Chart:
         self.range = lowest, max(times) * 2
         self.title = self._comparison() if compare else self._finding()
 
+    def _compared(self) -> str:
+        if self.caveat:
+            return "power of two"
+        return "number of ranks" if self.by_ranks else "size"
+
     def _finding(self) -> str:
         if self.by_ranks and self.schedules[0].name == "ring":
             return "The bandwidth term levels off, but the latency term keeps growing"
-        leads, every = self.latency[0] > self.bandwidth[0], "number of ranks" if self.by_ranks else "size"
+        leads = self.latency[0] > self.bandwidth[0]
         if leads.all() or not leads.any():
-            return f"The {'latency' if leads[0] else 'bandwidth'} term is the larger one at every {every} shown"
+            return (
+                f"The {'latency' if leads[0] else 'bandwidth'} term is the larger one at every {self._compared()} shown"
+            )
         if self.by_ranks:
             return f"The time of the {noun(self.schedules[0].name)}"
         return "Small buffers pay for latency, and large ones for bandwidth"
@@ -91,7 +98,7 @@ class Chart:
             else ("size", "for small buffers", "for large ones")
         )
         if (always := fastest.all(axis=1)).any():
-            return f"Neither of the others beats the {names[always.argmax()]} at any {every} shown"
+            return f"Neither of the others beats the {names[always.argmax()]} at any {self._compared()} shown"
         first, last = fastest[:, 0].argmax(), fastest[:, -1].argmax()
         if fastest[first, -1] or fastest[last, 0]:
             return f"Which algorithm is fastest depends on the {every}"
@@ -120,11 +127,13 @@ class Chart:
         )
         marks = [*(self._formulas(at) if self.compare else self._formula(at)), *self._plot(at)]
         description = f"{self.title}. {self._subtitle(at)} Time: {times}."
-        subtitle, margins = self._subtitle(at), ((76, 128), (58, 16))
+        right = max(128, 9 * len(self.schedules[0].name))  # room for the name of a curve
+        subtitle, margins = self._subtitle(at), ((76, right), (58, 16))
         opens = at - sum(1 for stop in self.model.between if stop < self.stops[at])
-        return Scene(self.title, subtitle, description, BOTTOM + 38, margins, marks, steps, opens, key=subtitle)
+        key = self._subtitle(at, brief=bool(self.points))
+        return Scene(self.title, subtitle, description, BOTTOM + 38, margins, marks, steps, opens, key=key)
 
-    def _subtitle(self, at: int) -> str:
+    def _subtitle(self, at: int, brief: bool = False) -> str:
         model = self.model
         p, size = (self.stops[at], model.size) if self.by_ranks else (model.p, self.stops[at])
         link = f"; α = {time_text(model.alpha)}, 1/β = {size_text(model.rate)}/s" if self.compare else ""
@@ -132,6 +141,9 @@ class Chart:
         ratios = [t / self.totals[0, list(self.stops).index(x)] for x, t in self.points]
         spread = " to ".join(dict.fromkeys(_digits(end(ratios)) for end in (min, max))) if ratios else ""
         measured = f" Dots are measured times: {spread} × the prediction." if ratios else ""
+        if brief:
+            dots = " Dots are measured times." if self.compare else measured
+            return f"P = {_count(p)} ranks, S = {size_text(size)}{link}.{dots}"
         return f"{what} on P = {_count(p)} ranks, buffer size S = {size_text(size)}{link}.{measured}"
 
     def _caption(self, at: int) -> Words:
@@ -170,7 +182,7 @@ class Chart:
             yield text(60 + 880 * share, 22, sign, size=18)
 
     def _formulas(self, at: int) -> Iterator[Mark]:
-        gap, (blue, orange) = 14 + 8 * max(len(one.name) for one in self.schedules), COLOURS.values()
+        gap, (blue, orange) = 14 + 9 * max(len(one.name) for one in self.schedules), COLOURS.values()
         for i, one in enumerate(self.schedules):
             total = (time_text(self.totals[i, at]), "ink")
             words: Words = [f"{one.rounds} × (", ("α", blue), " + ", (f"β{one.message}", orange), ") = ", total]

@@ -33,7 +33,7 @@ def _scene(pair: tuple[Sums, Sums], panels: list[Histogram]) -> Scene:
     ys = np.linspace(TOP, BOTTOM, ranks)
     marks = [
         text(0, ys[rank] + 4, f"rank {rank}", dx=-6, anchor="end", colour="soft", size=12)
-        for rank in (*range(0, ranks - 1, math.ceil(ranks / 4)), ranks - 1)
+        for rank in (*range(0, ranks - 1 - ranks // 16, math.ceil(ranks / 4)), ranks - 1)  # clear of the last
     ]
     marks += [
         text(0, BASE - 30 + 14 * i, words, dx=-6, anchor="end", colour="soft", size=12)

@@ -11,11 +11,13 @@ import numpy as np
 from ...numerics._gradients import Gradients
 from ...numerics.additions import Array
 from ...wires.dtypes import format_of
+from ..figures.series import label_width
 from .drift_sums import DWARFS, Sums, Traced, colour_of_format, in_format, number, percent, rms
 from .scene import SPAN, Keys, Mark, Scene, Step, Words, dot, eased, fade_in, fade_out, lines, rect, rule, text
 
 CENTRES, HALVES = (340, 865), (340, 135)  # of the two panels
-TOP, BOTTOM, HEIGHT = 62, 330, 366  # the first and last row; the picture
+TOP, BOTTOM, HEIGHT = 62, 320, 356  # the first and last row; the picture
+RANK_COLUMN = 152  # pixels for "rank 63" and "−8.5e−10" in the font of a slide
 PITCH = 1.6  # between the positions at which ticks are looked for: about a pixel
 COLUMNS = 34  # bits in the close-up
 
@@ -110,10 +112,10 @@ def ticks_scene(ring: Traced, values: Array, form: str = "fp16", whole: Gradient
     )
     return Scene(
         title,
-        f"The inputs are rounded first, then summed along a ring of {ranks} ranks ({ring.source}).{sums[0].note()}",
+        f"One element is summed along a ring of {ranks} ranks ({ring.source}).{sums[0].note()}",
         description + sums[0].note(),
         HEIGHT,
-        ((124, 4), (74, 2)),
+        ((RANK_COLUMN, 16), (74, 2)),
         marks,
         steps,
         opens=ranks,
@@ -231,7 +233,7 @@ def _rows(walk: Walk, ys: Array) -> Iterator[Mark]:
     for rank in range(len(ys) - 1, -1, -math.ceil(len(ys) / 17)):
         y, fixed = ys[rank] + 4, f"{walk.centres[rank]:,.{max(0, 3 - len(str(int(size))))}f}".replace("-", "−")
         words = fixed if 0.1 <= size < 1e5 else number(walk.centres[rank], 2, plain=1e-2)
-        yield text(0, y, f"rank {rank}", dx=-124, anchor="start", size=12, colour="soft", only="wide")
+        yield text(0, y, f"rank {rank}", dx=-RANK_COLUMN, anchor="start", size=12, colour="soft", only="wide")
         yield text(0, y, str(rank), dx=-74, anchor="start", size=12, colour="soft", only="narrow")
         yield text(0, y, words, dx=-14, only="wide", **look)
         yield text(0, y, words, dx=-6, only="narrow", **look)
@@ -305,7 +307,9 @@ def _labels(low: Walk, high: Walk, zoom: float, steps: list[Step]) -> Iterator[M
         yield text(centre, TOP - 17, "exact sum", size=12)
     for x, words, anchor in ((0, "← too low", "start"), (2 * HALVES[0], "too high →", "end")):
         yield text(x, TOP - 17, words, anchor=anchor, colour="soft", size=12, only="wide")
-    yield text(0, 16, "can store only the ticks; inputs are rounded first", dx=48, only="wide", **soft)
+    gap = round(12 * label_width(low.form))
+    yield text(0, 16, "can store only the ticks; inputs are rounded first", dx=gap, only="wide", **soft)
+    yield text(0, 16, "inputs rounded first", dx=gap - 4, only="narrow", **soft)
     yield text(0, 30, "ticks: the numbers it has", only="narrow", **soft)
     for wide, narrow, keys in (
         ("finer ticks", "finer ticks", before),

@@ -86,7 +86,7 @@ function make(mark, toPixels, scale, width) {
 export function onSlide(scene) {
   const [left, right] = [scene.margins[0][0] + 14, 1.15 * scene.margins[0][1] + 6];
   const top = SLIDE / 2.2 - scene.height;
-  const key = { kind: "text", x: 0, y: 14 - top, words: scene.key, dx: 4 - left, anchor: "start", colour: "soft" };
+  const key = { kind: "text", x: 0, y: 14 - top, words: scene.keyLine ?? scene.key, dx: 4 - left, anchor: "start", colour: "soft" };
   const marks = [...scene.marks, key].map((mark) => ({ ...mark, size: Math.max(15, (mark.size ?? 0) + 1) }));
   return { ...scene, marks, margins: [[left, right]], top };
 }

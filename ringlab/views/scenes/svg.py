@@ -14,6 +14,7 @@ from typing import Any
 import numpy as np
 
 from ..figures._titles import FILLER, padded
+from ..figures.series import label_width
 from ..palette import FONT, NEUTRALS, TITLE_WEIGHT, shade
 from ..player.shapes import safe
 from .scene import SPAN, Mark, Scene, Words, at_time, text
@@ -21,7 +22,7 @@ from .scene import SPAN, Mark, Scene, Words, at_time, text
 WIDTH, PADDING = 880, 16
 SLIDE, SLIDE_TEXT = (825, 375), 15  # the picture for a slide, and its smallest font
 LINE, LETTERS = 20, 110  # of running text: its height, and what fits across the picture in a wide font
-TITLE_LETTERS = 76
+TITLE_LETTERS, KEY_LETTERS = 76, 106
 Part = tuple[str, str | None]
 
 
@@ -121,11 +122,18 @@ def _document(description: str, width: int, height: int, *content: str) -> str:
     return _tag("svg", paper + "".join(content), xmlns="http://www.w3.org/2000/svg", **size, font_family=FONT)
 
 
+def _key_line(key: Words) -> Words:
+    """Drop the last sentences or clauses of a plain key until it fits across a slide."""
+    while isinstance(key, str) and label_width(key) > KEY_LETTERS:
+        key = key[: max(key.rfind(". ") + 1, key.rfind(", and "))]
+    return key
+
+
 def _slide(scene: Scene, time: float) -> str:
     """The picture with larger text, under its key. `onSlide` in marks.js does the same."""
     (width, height), margins = SLIDE, scene.margins[0]
     top, left, right = height - scene.height, margins[0] + 14, 1.15 * margins[1] + 6
-    key = text(0, 14 - top, scene.key, dx=4 - left, anchor="start", colour="soft")
+    key = text(0, 14 - top, _key_line(scene.key), dx=4 - left, anchor="start", colour="soft")
     marks = [{**mark, "size": max(SLIDE_TEXT, mark.get("size", 0) + 1)} for mark in (*scene.marks, key)]
     caption = "".join(words for words, _ in _parts(scene.step_at(time).caption))
     return _document(f"{scene.description} {caption}", width, height, _picture(marks, time, left, width - right, top))

@@ -3,6 +3,7 @@
 import functools
 import re
 
+import numpy as np
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playing import opening  # noqa: F401
@@ -16,12 +17,13 @@ from ringlab.views.scenes.svg import PADDING, WIDTH
 pytestmark = pytest.mark.browser
 NETWORK = rl.Network(50e-6, 1 / 10e9)
 
-# The smallest text in pixels, the texts that leave the frame, and the pairs that overlap.
-LEGIBLE = """frame => {
+# The smallest text in pixels, the texts that leave the frame, and the pairs that overlap by over `slack` pixels.
+LEGIBLE = """(frame, slack) => {
   const edge = frame.getBoundingClientRect();
   const texts = [...frame.querySelectorAll("svg text")].map((node) => [node, node.getBoundingClientRect()])
     .filter(([, box]) => box.width);
-  const meet = (a, b) => a.left < b.right && b.left < a.right && a.top + 3 < b.bottom && b.top + 3 < a.bottom;
+  const meet = (a, b) => a.left < b.right && b.left < a.right
+    && Math.min(b.bottom - a.top, a.bottom - b.top) > (slack ?? 3);
   const scale = frame.querySelector("svg").getScreenCTM().a;
   return [
     Math.min(...texts.map(([node]) => parseFloat(getComputedStyle(node).fontSize) * scale)),
@@ -126,6 +128,31 @@ def test_it_fits_and_can_be_read(opened, view, size, theme):
     if size[0] > 375:
         found = Axe().run(page, context=".ringlab-cost, .ringlab-drift").response["violations"]
         assert [one["id"] for one in found if one["impact"] in ("serious", "critical")] == []
+
+
+def assert_legible_slide(opened, shown):
+    slide = shown._for_slide()
+    page = opened(slide)
+    assert page.locator(".stage").evaluate(LEGIBLE, 6)[1:] == [[], []]
+    key = page.locator(".picture text").last.text_content()
+    page.set_content(f'<div style="width: fit-content">{slide._svg_at(slide._frame_time(None))}</div>')
+    page.locator("text[stroke]").evaluate_all("halos => halos.forEach((halo) => halo.remove())")
+    assert page.locator("div").evaluate(LEGIBLE, 6)[1:] == [[], []]
+    assert page.locator("text").last.text_content() == key
+
+
+@pytest.mark.parametrize(("ranks", "scale", "form"), [(12, 1e-4, "fp16"), (17, 1e-10, "e5m2"), (40, 1e6, "bf16")])
+@pytest.mark.parametrize("view", VIEWS[:3])
+def test_a_slide_of_own_gradients_can_be_read(opened, view, ranks, scale, form):
+    gradients = np.random.default_rng(0).normal(0, scale, (ranks, 3000))
+    assert_legible_slide(opened, rl.show_drift({"fc.weight": gradients}, ranks, view=view, dtype=form))
+
+
+@pytest.mark.parametrize("algorithm", ["ring", "two_way_ring", "parameter_server"])
+@pytest.mark.parametrize("view", VIEWS[4:])
+def test_a_slide_of_own_measurements_can_be_read(opened, view, algorithm):
+    points = [(128, 26.2e6, 0.0123), (128, 26.2e6, 0.0234)]
+    assert_legible_slide(opened, rl.curves(NETWORK, points=points, algorithm=algorithm, view=view))
 
 
 @pytest.mark.parametrize("motion", ["no-preference", "reduce"])
