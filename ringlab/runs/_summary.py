@@ -30,6 +30,9 @@ def summarize(spec: RunSpec, probe: Provenance | None, outcome: Outcome, outputs
     remarks += never_struck(spec.wraps, probe, outcome.programs, backend_of(spec.wire).simulated)
     if spec.op == "mean" and promise_of(spec.function) == "all_gather":
         remarks.append(f'op="mean" divided the outputs by {spec.ranks}')
+    if promise_of(spec.function) == "all_gather" and spec.inputs[0].size < spec.ranks:
+        remarks.append("this phase takes whole buffers and keeps one chunk of each")
+        remarks.append('to join shards, use comm.all_gather(shard, order="rank")')
     remarks += describe_formats(spec, outcome)
     if advice := _advice(summary.assessment, spec, outcome):
         remarks.append(advice)

@@ -2,10 +2,12 @@
 
 import decimal
 import math
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
 from typing import Any
+
+import numpy as np
 
 from ._numbers import Numbers
 
@@ -20,22 +22,52 @@ class Notation:
     """One run's notation. If its inputs are short, such as 12345 or 0.25, short results are written `in_full`."""
 
     in_full: bool
+    decimals: int | None = None  # the most in any input, if all are short and have more than 16 bits
+    largest_sum: float = 0.0  # of such inputs
 
     @classmethod
     def of(cls, numbers: Numbers) -> "Notation":
         chunks = (chunk[:LISTED] for rank in numbers.ranks for chunk in rank.input)
-        return cls(all(_is_short(x) for chunk in chunks for x in chunk.real))
+        inputs = [x for chunk in chunks for x in chunk.real if math.isfinite(x)]
+        in_full = all(map(_is_short, inputs))
+        if not in_full or not inputs or inputs[0].itemsize <= 2:
+            return cls(in_full)
+        largest = max(abs(float(x)) for x in inputs)
+        return cls(True, max(map(_decimals, set(inputs))), largest * len(numbers.ranks))
 
     def text(self, x: Scalar, digits: int = DIGITS) -> str:
         """Write a recorded number."""
         value = float(x)
         if not math.isfinite(value):
             return str(value).replace("inf", "∞").replace("nan", "NaN")
+        typed = self.typed_digits(x)
+        if typed and self.decimals and x.dtype.kind == "f":
+            # Binary formats only approximate decimals: in float32, 1.0008 - 1.0005 is 0.00029993.
+            text = rounded(value, typed)
+            if abs(float(text) - value) <= self.largest_sum * float(np.finfo(x.dtype).eps):
+                return text
         if self._is_exact(value):
             return rounded(value, 13)
-        if self.in_full and x.itemsize > 2 and _has_six_digits(x):
+        if self.in_full and x.itemsize > 2 and _has_digits(x, 6):
             return rounded(value, 6)
-        return rounded(value, digits)
+        return rounded(value, max(digits, typed))
+
+    def typed_digits(self, x: Scalar) -> int:
+        """The significant digits that reach the inputs' last decimal, as far as the format has them. Or else 0."""
+        size = abs(float(x))
+        if self.decimals is None or x.itemsize <= 2 or not 0 < size < 1e9:
+            return 0
+        resolved = max(0, math.floor(-math.log10(np.spacing(x.dtype.type(size)))))
+        decimals = min(self.decimals, resolved)
+        if round(size, decimals) == 0:
+            return 0
+        return min(13, max(1, Decimal(size).adjusted() + 1 + decimals))
+
+    def quotient(self, x: Scalar, divisor: int) -> str:
+        """Write a mean with enough decimals to show any remainder: 3.0001 ÷ 3 is 1.00003, not 1."""
+        if self.decimals is None:
+            return self.text(x)
+        return replace(self, decimals=self.decimals + len(str(divisor)), largest_sum=0.0).text(x)
 
     def addition(self, a: Scalar, b: Scalar, total: Scalar) -> str:
         digits = self.digits_for(a, b, total)
@@ -52,11 +84,11 @@ class Notation:
                 return digits
         return None
 
-    def precise(self, x: Fraction, error: Fraction) -> str:
+    def precise(self, x: Fraction, error: Fraction, least: int = DIGITS) -> str:
         """Write a number with enough digits to show this error."""
-        digits = DIGITS
+        digits = max(DIGITS, least)
         if error:
-            digits = max(DIGITS, _decimal(x).adjusted() - _decimal(error).adjusted() + 1)
+            digits = max(digits, _decimal(x).adjusted() - _decimal(error).adjusted() + 1)
         if abs(x) < 1e9 and self._is_exact(float(x)):
             digits = max(digits, 13)
         return rounded(_decimal(x), digits)
@@ -87,14 +119,18 @@ def operand(text: str) -> str:
 
 def _is_short(x: Scalar) -> bool:
     value = float(x)
-    if x.itemsize <= 2 or not math.isfinite(value):
+    if x.itemsize <= 2:
         return True
     decimals = 3 if x.itemsize == 8 else 0  # large numbers in float32 have few decimals by chance
-    return (abs(value) < 1e16 and value == round(value, decimals)) or _has_six_digits(x)
+    return (abs(value) < 1e16 and value == round(value, decimals)) or _has_digits(x, 7)
 
 
-def _has_six_digits(x: Scalar) -> bool:
-    short = float(f"{float(x):.6g}")
+def _decimals(x: Scalar) -> int:
+    return len(np.format_float_positional(x).partition(".")[2])
+
+
+def _has_digits(x: Scalar, digits: int) -> bool:
+    short = float(f"{float(x):.{digits}g}")
     return x.dtype.kind == "f" and bool(type(x)(short) == x)
 
 

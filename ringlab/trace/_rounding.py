@@ -24,6 +24,10 @@ class Loss(NamedTuple):
     words: str  # what follows `exact` in a sentence
     operands: str = ""
 
+    @property
+    def overflowed(self) -> bool:
+        return self.fate == "overflowed"
+
 
 class Comparison(NamedTuple):
     """An element of a rank's output beside its exact value."""
@@ -65,24 +69,30 @@ def inexact_casts(notation: Notation, before: Array, after: Array, divisor: int 
 
 
 def _candidates(notation: Notation, stored: Array, vanished: Array) -> Iterator[tuple[int, bool]]:
-    """Yield the elements that are worth exact arithmetic, and whether even an invisible error matters in them."""
-    serious = vanished | ~np.isfinite(stored) | (stored.itemsize <= 2 or stored.dtype.kind in "iu")
+    """Yield the elements that are worth exact arithmetic, overflows first, and whether an invisible error matters."""
+    finite = np.isfinite(stored)
+    serious = vanished | ~finite | (stored.itemsize <= 2 or stored.dtype.kind in "iu")
     wanted = serious.copy()
     wanted[:LISTED] |= notation.in_full  # otherwise too few digits are shown
-    for index in np.flatnonzero(wanted):
+    for index in (*np.flatnonzero(~finite), *np.flatnonzero(wanted & finite)):
         yield int(index), bool(serious[index])
 
 
 def compare(
-    notation: Notation, inputs: Sequence[Array], outputs: Mapping[int, Array], op: str, serious: Collection[int]
+    notation: Notation,
+    inputs: Sequence[Array],
+    outputs: Mapping[int, Array],
+    op: str,
+    serious: Collection[int],
+    searched: int,
 ) -> Comparison | None:
     """Find the first inexact element in the outputs, which are given by rank, or else the first that is known.
 
-    Any error counts in the `serious` elements, and a visible one in the first element.
+    Any error counts in the `serious` elements, and a visible one in the first `searched` elements.
     """
     first = None
     for index, terms in enumerate(zip(*inputs)):
-        if (first and index not in serious) or not np.isfinite(terms).all():
+        if (first and index >= searched and index not in serious) or not np.isfinite(terms).all():
             continue
         exact = _reduced([_exact(term) for term in terms], op)
         for rank, output in outputs.items():
@@ -116,7 +126,7 @@ def _difference(exact: Fraction, stored: Any) -> str:
 
 def _loss(notation: Notation, index: int, exact: Fraction, stored: Scalar, serious: bool) -> Loss | None:
     """Describe an element's error, unless there is none, or it is neither `serious` nor visible."""
-    error = _error(exact, stored)
+    error, least = _error(exact, stored), notation.typed_digits(stored)
     if not np.isfinite(stored):
         fate, verb, text = "overflowed", "overflows", notation.text(stored)
     elif not error or not (serious or notation.shows(stored, error)):
@@ -124,8 +134,8 @@ def _loss(notation: Notation, index: int, exact: Fraction, stored: Scalar, serio
     elif stored.dtype.kind in "iu":
         fate, verb, text = "wrapped around", "wraps around", notation.precise(_exact(stored), error)
     else:
-        fate, verb, text = "rounded", "is rounded", notation.precise(_exact(stored), error)
-    return Loss(index, notation.precise(exact, error), text, fate, f"{verb} to {text} in {stored.dtype.name}")
+        fate, verb, text = "rounded", "is rounded", notation.precise(_exact(stored), error, least)
+    return Loss(index, notation.precise(exact, error, least), text, fate, f"{verb} to {text} in {stored.dtype.name}")
 
 
 def _error(exact: Fraction, stored: Scalar) -> Fraction:

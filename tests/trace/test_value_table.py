@@ -223,6 +223,19 @@ def test_a_masked_value_points_to_the_checker():
     assert "rl.check" in trace.table(values=True)
 
 
+def test_chunk_also_selects_among_messages_that_were_never_received():
+    def sends_and_fails(chunks, rank, send, recv):
+        send(chunks[rank], (rank + 1) % 3)
+        recv((rank + 1) % 3)
+
+    with pytest.raises(rl.RinglabError) as caught:
+        rl.run(sends_and_fails, ranks=3, wire="virtual")
+    trace = caught.value.trace
+    assert trace.table(values=True).count("not received") == 3
+    for chunk in range(3):
+        assert re.findall(r"chunk (\d).*not received", trace.table(chunk=chunk, values=True)) == [str(chunk)]
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("fault", ["crash", "fail", "drop"])
 def test_a_failed_run(fault):

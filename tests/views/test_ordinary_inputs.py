@@ -102,3 +102,65 @@ def test_a_maximum_is_not_called_a_sum():
     player = rl.show(rl.run("tree", inputs_of("normal", 4, 8), op="max", wire="virtual"))
     flying = player._svg_at(player._playback.starts[1] + player._playback.flight / 2)
     assert not re.search(r"\b(adds?|sum)\b", " ".join([flying, *player._playback.sentences]))
+
+
+@pytest.mark.parametrize("element", range(6))
+@pytest.mark.parametrize(("options", "frame"), [({"dtype": "fp16"}, 1), ({"wire_dtype": "fp16"}, 2)])
+def test_an_overflow_is_told_in_its_round_though_other_elements_are_rounded(element, options, frame):
+    inputs = inputs_of("normal", 3, 6).astype(np.float32)
+    inputs[:, element] = 40_000
+    run = rl.run("ring", inputs, wire="virtual", **options)
+    for follow in (None, element // 2):
+        player = rl.show(run, follow=follow)
+        assert re.search(f"element {element}: [^:]*overflows", player._playback.sentences[frame])
+    assert "∞" in texts(player, frame, "phase")[0]
+
+
+def test_an_input_that_overflows_is_told_at_the_start():
+    run = rl.run("ring", [[0.1, 0.2], [0.3, 70_000]], dtype="fp16", wire="virtual")
+    assert "70000 overflows" in rl.show(run)._playback.sentences[0]
+
+
+@pytest.mark.parametrize("ranks", [7, 8])
+@pytest.mark.parametrize("number", ["1.0001", "100.25", "10001"])
+def test_cards_keep_typed_numbers_whole(ranks, number):
+    player = rl.show(rl.run("ring", np.full((ranks, ranks), float(number)), wire="virtual"))
+    assert texts(player, 0, "number") == [number] * ranks**2
+
+
+@pytest.mark.parametrize(("chunk", "result"), [(0, "1.3"), (1, "1.5"), (2, "1.8")])
+def test_a_wrong_ring_does_not_end_on_float_noise(chunk, result):
+    def spoils_chunk_0(chunks, rank, send, recv):
+        own = chunks[0].copy()
+        rl.ring_allreduce(chunks, rank, send, recv)
+        if rank == 0:
+            chunks[0] += own
+        return chunks
+
+    run = rl.run(spoils_chunk_0, [[0.1, 0.2, 0.3], [0.4, 0.5, 0.6], [0.7, 0.8, 0.9]], wire="virtual")
+    assert texts(rl.show(run, follow=chunk), -1, "phase") == [f"result: {result}"]
+
+
+@pytest.mark.parametrize(("size", "ranges"), [(2410, []), (10, [("1.4", "1.6")])])
+def test_traffic_is_given_as_a_range_only_if_its_ends_differ(size, ranges):
+    last = rl.show(rl.run("ring", np.ones((4, size)), wire="virtual"))._playback.sentences[-1]
+    assert re.findall(r"sent (\S+) to (\S+) times", last) == ranges
+
+
+def test_the_division_of_a_later_chunk_names_its_element():
+    run = rl.run("ring", np.arange(18.0).reshape(3, 6), op="mean", wire="virtual")
+    assert "30 ÷ 3 = 10 (element 4)" in rl.show(run, follow=2)._playback.sentences[-1]
+
+
+@pytest.mark.parametrize("size", [2, 4])
+@pytest.mark.parametrize(
+    ("algorithm", "shift", "chunk"),
+    [("all_gather", 1, "(r + 1) mod 4"), (rl.algorithms.direct.direct_all_gather, 0, "r")],
+)
+def test_an_all_gather_says_what_each_rank_contributes(algorithm, shift, chunk, size):
+    inputs = np.arange(4 * size).reshape(4, size)
+    run = rl.run(algorithm, inputs, wire="virtual")
+    assert run.outputs[0].tolist() == [inputs[c - shift, c] for c in range(size)]
+    first = rl.show(run)._playback.sentences[0]
+    assert "whole buffers" in first and f"chunk {chunk}." in first
+    assert ("whole buffers" in str(run)) == (size < 4)

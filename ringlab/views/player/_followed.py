@@ -26,6 +26,7 @@ class Followed:
         self._sums: dict[int, list[Note]] = defaultdict(list)
         self._casts: dict[int, list[Note]] = defaultdict(list)
         self._running: dict[int, list[Note]] = defaultdict(list)
+        self._overflows: dict[int, list[Note]] = defaultdict(list)
         self._lost: set[int] = set()  # the elements of the notes
 
     def add_message(self, rank: int, place: int, values: Array) -> None:
@@ -48,16 +49,18 @@ class Followed:
 
     def add_sum(self, round: int, rank: int, loss: Loss) -> None:
         """Record an addition that was not exact."""
-        self._sums[round].append(self._note(loss, f"on rank {rank}"))
+        notes = self._overflows if loss.overflowed else self._sums
+        notes[round].append(self._note(loss, f"on rank {rank}"))
 
     def add_cast(self, round: int, sender: int, loss: Loss) -> None:
         """Record a message that arrived with other values than its sender had."""
-        self._casts[round].append(self._note(loss, f"in rank {sender}'s message"))
+        notes = self._overflows if loss.overflowed else self._casts
+        notes[round].append(self._note(loss, f"in rank {sender}'s message"))
 
     def notes(self) -> dict[str, Note]:
-        """Return at most one note for each round: an inexact addition, or else a cast, or else the running sum."""
+        """Return at most one note for each round: an overflow, an inexact addition, a cast or the running sum."""
         notes = {}
-        for round, ((heading, detail), *others) in (self._running | self._casts | self._sums).items():
+        for round, ((heading, detail), *others) in (self._running | self._casts | self._sums | self._overflows).items():
             if others:
                 detail += f" (1 of {1 + len(others)} in this round)"
             notes[str(round)] = heading, detail
@@ -68,13 +71,14 @@ class Followed:
         op = trace._assessment.goal(trace.op)
         ranks = complete_on(trace, self.chunk) or range(trace.ranks)
         serious = set(self._lost)
-        if trace._assessment.error:
+        if trace._wrong:
+            ranks = [rank for rank in range(trace.ranks) if rank not in ranks] or ranks
+        elif trace._assessment.error:
             serious.add(0)
-        if trace._wrong or trace._assessment.overflowed:
-            serious.update(range(len(self.numbers.ranks[0].input[self.chunk])))
+        searched = self.size if trace._wrong or trace._assessment.overflowed else 1
         inputs = [recorded.input[self.chunk] for recorded in self.numbers.ranks]
         outputs = [recorded.output[self.chunk] for recorded in self.numbers.ranks]
-        found = compare(self.notation, inputs, {rank: outputs[rank] for rank in ranks}, op, serious)
+        found = compare(self.notation, inputs, {rank: outputs[rank] for rank in ranks}, op, serious, searched)
         if found is None:
             return None
         where = ""

@@ -31,9 +31,10 @@ def division(trace: Trace, chunk: int, index: int, rank: int) -> Division:
     if not total.size or total.dtype.kind == "c" or not np.array_equal(expected, output):
         return unknown
 
-    text = Notation.of(numbers).text
-    is_rounded = output.itemsize <= 2 and text(np.float64(total[0]) / trace.ranks) != text(output[0])
-    equation = f"{text(total[0])} ÷ {trace.ranks} {'≈' if is_rounded else '='} {text(output[0])}"
+    notation = Notation.of(numbers)
+    text, mean = notation.text, notation.quotient(output[0], trace.ranks)
+    is_rounded = output.itemsize <= 2 and text(np.float64(total[0]) / trace.ranks) != mean
+    equation = f"{text(total[0])} ÷ {trace.ranks} {'≈' if is_rounded else '='} {mean}"
     where = ""
     if any((values != output).any() for values in outputs):
         where = f" (element {numbers.edges[chunk] + index})"

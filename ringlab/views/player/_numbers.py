@@ -3,7 +3,7 @@
 import functools
 import math
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 import numpy as np
@@ -51,7 +51,7 @@ class _Encoder:
         self.trace, self.numbers, self.sizes = trace, numbers, numbers.sizes
         self.adds = trace.op not in ("max", "min")
         self.landings: dict[str, list[str]] = {}
-        self.roundings: list[tuple[int, int, int, str]] = []
+        self.roundings: list[tuple[int, int, int, str, bool]] = []
         self.notation = Notation.of(numbers)
         self.followed = [Followed(numbers, chunk, self.notation) for chunk in range(len(self.sizes))]
         self._sent: dict[tuple[int, int], list[tuple[Step, list[Array]]]] = defaultdict(list)
@@ -143,6 +143,8 @@ class _Encoder:
         if not len(values):
             return self._listed(values, chunk), self._listed(values, chunk)
         text = self.notation.text(values[0])
+        if self.notation.typed_digits(values[0]) and abs(float(values[0])) < 1e6:  # 1.0001 must not read as 1
+            return text, text
         short = Notation(in_full=False).text(values[0], digits=3)
         return text, min(text, short, key=len)
 
@@ -166,10 +168,11 @@ class _Encoder:
                 old, came = before[chunk], step.parts.get(chunk, UNKNOWN)
                 now, copied = step.changes.get(chunk, old), changes.get(chunk) == terms
                 self.followed[chunk].add_message(rank, place, came)
-                lost = []
+                lost, overflowed = [], False
                 if sent and (loss := next(self._casts(chunk, came, *sent), None)):
                     self.followed[chunk].add_cast(landed, event.peer, loss)
-                    lost.append(self._loss(f"In rank {event.peer}'s message", chunk, [loss]))
+                    lost.append(self._loss(f"In rank {event.peer}'s message", chunk, loss))
+                    overflowed = loss.overflowed
                 arithmetic = ""
                 if chunk in changes:
                     arithmetic = self._arithmetic(chunk, old, came, now, copied, alone=len(changes) == 1)
@@ -181,9 +184,10 @@ class _Encoder:
                         self.followed[chunk].add_sum(landed, rank, loss)
                         loss = loss._replace(exact=f"{loss.operands} = {loss.exact}, which")
                         arithmetic = ""
-                    lost.append(self._loss(f"On rank {rank}", chunk, [loss]))
+                    lost.append(self._loss(f"On rank {rank}", chunk, loss))
+                    overflowed |= loss.overflowed
                 if lost:
-                    self.roundings.append((landed, rank, chunk, " ".join(lost)))
+                    self.roundings.append((landed, rank, chunk, " ".join(lost), overflowed))
                 listed = self._listed(came, chunk) if self.trace.ranks <= FEW else ""
                 self.landings[f"{rank} {place} {chunk}"] = [listed, arithmetic]
 
@@ -234,31 +238,41 @@ class _Encoder:
             if before != after:
                 yield Loss(index, before, after, "changed", f"arrives as {after}")  # by a compressor, say
 
-    def _loss(self, where: str, chunk: int, losses: Iterable[Loss]) -> str:
-        for loss in losses:
-            return f"{where}, element {self.numbers.edges[chunk] + loss.element}: {loss.exact} {loss.words}."
-        return ""
+    def _loss(self, where: str, chunk: int, loss: Loss) -> str:
+        return f"{where}, element {self.numbers.edges[chunk] + loss.element}: {loss.exact} {loss.words}."
+
+    def _worst_cast(self, name: str, casts: list[tuple[int, int, Array, Array]], divisor: int = 1) -> str:
+        """Describe the first overflow in (rank, chunk, before, after), or else the first rounding."""
+        first = ""
+        for rank, chunk, before, after in casts:
+            if first and np.isfinite(after).all():
+                continue
+            if loss := next(inexact_casts(self.notation, before, after, divisor), None):
+                sentence = self._loss(f"In rank {rank}'s {name}", chunk, loss)
+                if loss.overflowed:
+                    return sentence
+                first = first or sentence
+        return first
 
     def _start(self) -> str:
+        casts = []
         for rank, recorded in enumerate(self.numbers.ranks):
             for chunk, cast in enumerate(zip(recorded.input, recorded.start)):
-                if loss := self._loss(f"In rank {rank}'s input", chunk, inexact_casts(self.notation, *cast)):
-                    return loss
-        return ""
+                casts.append((rank, chunk, *cast))
+        return self._worst_cast("input", casts)
 
     def _end(self, only: int | None = None) -> str:
         for rank in range(self.trace.ranks):
             if any(self.trace._discarded(event) for event, _ in self.trace.by_rank(rank)[-1:]):
                 return f"Rank {rank} does not return the sums that it had."
         name, divisor = ("mean", self.trace.ranks) if self.trace.op == "mean" else ("output", 1)
+        casts = []
         for rank, recorded in enumerate(self.numbers.ranks):
             held = self.numbers.held(rank, self.trace.by_rank(rank), self.trace.rounds)
             for chunk, cast in enumerate(zip(held, recorded.output)):
-                if only not in (None, chunk):
-                    continue
-                if loss := self._loss(f"In rank {rank}'s {name}", chunk, inexact_casts(self.notation, *cast, divisor)):
-                    return loss
-        return ""
+                if only in (None, chunk):
+                    casts.append((rank, chunk, *cast))
+        return self._worst_cast(name, casts, divisor)
 
     def _scaling(self) -> str:
         for rank in range(self.trace.ranks):

@@ -44,6 +44,9 @@ def with_result(trace: Trace, fields: dict[str, Any]) -> dict[str, Any]:
         fields["promise"] = promise.format(goal=trace.op)
         if "wrong" not in fields and trace.provenance and not trace.missing:
             fields["kept"] = kept.format(held=held)
+            if found.promise == "all_gather" and trace._recorded is not None:  # comm.all_gather does take shards
+                numbers = fields.setdefault("numbers", {})
+                numbers["start"] = f"{_contributions(trace)} {numbers.get('start', '')}".strip()
 
     if "wrong" not in fields:
         ending.append(_error_sentence(trace))
@@ -58,6 +61,16 @@ def with_result(trace: Trace, fields: dict[str, Any]) -> dict[str, Any]:
     if any(ending):
         fields.setdefault("numbers", {})["end"] = " ".join(filter(None, ending))
     return fields
+
+
+def _contributions(trace: Trace) -> str:
+    """Which chunk of each rank an all-gather keeps, if they follow the order of the ranks."""
+    sources = [tuple(terms or ()) for terms in trace.holds(trace.rounds - 1)[0]]
+    for shift in range(trace.ranks):
+        if trace.ranks > 1 and sources == [((chunk - shift) % trace.ranks,) for chunk in range(trace.ranks)]:
+            which = f"(r + {shift}) mod {trace.ranks}" if shift else "r"
+            return f"This phase takes whole buffers: rank r contributes only chunk {which}."
+    return ""
 
 
 def _ends_unknown(trace: Trace) -> bool:

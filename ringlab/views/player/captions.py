@@ -68,13 +68,14 @@ class Captions:
         return f"{self.story(stop)} {self.rounding(stop)}".strip()
 
     def rounding(self, stop: Stop) -> str:
-        """What was rounded at this stop, on the rank that is described or else on another."""
+        """What overflowed or else was rounded at this stop, on the rank that is described or else on another."""
         numbers = self.run.numbers
         if stop.kind == "done" and self.run.succeeded and (end := self.run.followed(self.follow)["end"]):
             return str(end)
         if stop.kind != "round":
             return str({"start": numbers.get("start"), "done": numbers.get("end")}.get(stop.kind) or "")
         found = [one for one in numbers.get("roundings", ()) if one[0] == stop.round and self.follow in (None, one[2])]
+        found = [one for one in found if one[4]] or found
         found.sort(key=lambda one: self.follow is None and one[1] != self.focus)
         return str(found[0][3]) if found else ""
 
@@ -299,7 +300,7 @@ class Captions:
         each = f" × {run.moves[0].nbytes:,} =" if len({move.nbytes for move in run.moves}) == 1 else ","
         head = f"All-reduce complete: every rank holds {self.held}. In total" if run.succeeded else "Done:"
         words = f"{head} {messages}{each} {plural(sum(sent), 'byte')}."
-        if buffer and len(set(sent)) > 1:
+        if buffer and f"{min(sent) / buffer:.4g}" != f"{max(sent) / buffer:.4g}":
             spread = f"sent {min(sent) / buffer:.4g} to {max(sent) / buffer:.4g} times their buffer"
             counts = {sum(len(move.chunks) for move in run.moves if move.src == rank) for rank in range(run.ranks)}
             why = plural(len(run.empty), "empty chunk") if run.empty else "chunks of unequal size"

@@ -73,7 +73,7 @@ export interface Followed {
 export interface Numbers {
   cells?: [done: number, elements: string, first: string, short: string][][]; // the states of each rank and chunk
   landings?: Record<string, string[]>; // by "rank place chunk": what came, and the arithmetic
-  roundings?: [round: number, rank: number, chunk: number, sentence: string][];
+  roundings?: [round: number, rank: number, chunk: number, sentence: string, overflowed: boolean][];
   start?: string; // what happened to the numbers before the first message
   end?: string; // and after the last
   followed?: Followed[]; // by chunk

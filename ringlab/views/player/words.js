@@ -148,13 +148,15 @@ export function narrate(run, s, focus, aloud, follow) {
   return `${narrateStop(run, s, focus, aloud, follow)} ${roundingAt(run, run.stops[s], focus, follow) ?? ""}`.trim();
 }
 
-// What was rounded at a stop, on the rank that is described or else on another.
+// What overflowed or else was rounded at a stop, on the rank that is described or else on another.
 /** @type {(run: Run, stop: Stop, focus: number, follow?: number | null) => string | undefined} */
 function roundingAt(run, { kind, t }, focus, follow) {
   const { numbers } = run;
   const end = (succeeded(run) && numbers.followed?.[follow]?.end) || numbers.end;
   if (kind !== "round") return { start: numbers.start, done: end }[kind];
-  const found = (numbers.roundings ?? []).filter(([round, , c]) => round === t && c === (follow ?? c));
+  const all = (numbers.roundings ?? []).filter(([round, , c]) => round === t && c === (follow ?? c));
+  const overflows = all.filter((rounding) => rounding[4]);
+  const found = overflows.length ? overflows : all;
   return (found.find(([, r]) => follow == null && r === focus) ?? found[0])?.[3];
 }
 
@@ -351,8 +353,9 @@ function traffic(run, bytes) {
   const sent = sentBy(run, () => true);
   const chunks = new Array(run.P).fill(0);
   for (const m of run.moves) chunks[m.src] += m.chunks.length;
-  if (!run.buffer || new Set(sent).size === 1) return "";
+  if (!run.buffer) return "";
   const [least, most, mean] = [Math.min(...sent), Math.max(...sent), bytes / run.P].map((n) => +(n / run.buffer).toPrecision(4));
+  if (least === most) return "";
   const range = `sent ${least} to ${most} times their buffer`;
   if (new Set(chunks).size > 1) return ` Ranks ${range}.`;
   const why = run.empty.length ? `With ${plural(run.empty.length, "empty chunk")}` : "With chunks of unequal size";
