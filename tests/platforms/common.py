@@ -1,5 +1,6 @@
 """What the platform checks in this folder share."""
 
+import json
 import re
 import shutil
 import subprocess
@@ -9,6 +10,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 COMMANDS = Path(__file__).resolve().with_name("commands.py")
 UV = [sys.executable, "-m", "uv", "--quiet"]
+CHANNEL = ["--override-channels", "-c", "conda-forge"]
 TOOL_MISSING = 77  # an exit code that tests/run.py reports as "left out", except in CI
 NOT_APPLICABLE = 78  # "left out" in CI too
 
@@ -19,19 +21,21 @@ def require(*programs):
         sys.exit(TOOL_MISSING)
 
 
-def conda_python(prefix, version="*"):
-    """Return conda-forge's Python in `prefix`, installing it if needed. By default, it is the newest one."""
-    python = prefix / "bin/python3"
-    if not python.exists():
-        require("micromamba")
-        channel = ["--override-channels", "-c", "conda-forge"]
-        packages = [f"python={version}", "python-gil"]  # not the free-threaded build
-        subprocess.run(["micromamba", "create", "-qy", "-p", prefix, *channel, *packages], check=True)
-    return python
-
-
 def cached_python(version):
-    return conda_python(Path.home() / f".cache/ringlab/python{version}", version)
+    """Return conda-forge's build of a Python, such as "3.15". The first call installs it."""
+    prefix = Path.home() / f".cache/ringlab/python{version}"
+    if not (prefix / "bin/python3").exists():
+        require("micromamba")
+        subprocess.run(["micromamba", "create", "-qy", "-p", prefix, *CHANNEL, f"python={version}"], check=True)
+    return prefix / "bin/python3"
+
+
+def newest_python_version():
+    require("micromamba")
+    found = json.loads(subprocess.check_output(["micromamba", "search", "--json", *CHANNEL, "python>=3.15"]))
+    versions = [package["version"] for package in found["result"]["pkgs"]]
+    released = [version for version in versions if re.fullmatch(r"[\d.]+", version)]
+    return max(released, key=lambda version: list(map(int, version.split("."))))
 
 
 def copy_checkout(clone):

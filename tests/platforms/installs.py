@@ -19,7 +19,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from common import COMMANDS, ROOT, UV, conda_python
+from common import COMMANDS, ROOT, UV, cached_python, newest_python_version
 
 PACKAGED_LESSONS = "from ringlab.classroom.lab.copies import masters_folder; print(masters_folder())"
 TESTS = {
@@ -36,7 +36,8 @@ def uv(*arguments):
 def install(kind, version, folder, with_tests):
     """Return the Python of a new environment in `folder`."""
     if version == "newest":
-        version = conda_python(folder / "python")
+        version = cached_python(newest_python_version())
+        print(f"Using {version}", flush=True)
     uv("venv", "--allow-existing", "--python", version, folder / "venv")
     python = folder / ("venv/Scripts/python.exe" if os.name == "nt" else "venv/bin/python")
     pip = ["pip", "install", "--python", python, "--reinstall-package", "ringlab"]
