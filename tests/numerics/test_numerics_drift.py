@@ -102,9 +102,14 @@ def test_a_drift_is_a_table_and_has_parts(measured):
 
 def again(algorithms, ranks):
     saved = numerics.saved_drift()
-    dtypes = tuple(dict.fromkeys(row.dtype for row in saved.rows))
-    new = numerics.measure_drift(algorithms, dtypes, ranks, saved.n, saved.data, saved.seed)
-    for row in new.rows:
+    dtypes = tuple(dict.fromkeys(row.dtype for row in saved.rows if row.dtype != "float16"))
+    setting, draw = (ranks, saved.n, saved.data, saved.seed), drifts.DATA[saved.data]
+    rows = numerics.measure_drift(algorithms, ["float16"], *setting).rows
+    with pytest.MonkeyPatch.context() as patch:
+        # The saved inputs reached bf16 and fp8 through float32. From 0.7, ml_dtypes would round them only once.
+        patch.setitem(drifts.DATA, saved.data, lambda seed, shape: draw(seed, shape).astype(np.float32))
+        rows += numerics.measure_drift(algorithms, dtypes, *setting).rows
+    for row in rows:
         (old,) = [r for r in saved.curve(row.algorithm, row.dtype) if r.p == row.p]
         assert old.rms == pytest.approx(row.rms, rel=1e-12)
         assert old.largest == row.largest

@@ -4,6 +4,7 @@
 
 Every machine measures the same numbers: the inputs come from integers, the additions are IEEE's, and the errors are
 taken against exactly rounded sums. `tests/numerics/test_numerics_drift.py` measures parts again.
+It assumes that this script ran with ml_dtypes 0.6 or older, which rounds float64 through float32.
 """
 
 import json
