@@ -98,6 +98,14 @@ def test_a_headline_claims_only_the_ranks_that_were_compared(texts, name):
         assert "power of two shown" in words and "ranks shown" not in words
 
 
+@pytest.mark.parametrize("algorithm", ["leader", "ring"])
+def test_a_headline_with_two_winners_says_if_only_powers_of_two_were_compared(algorithm):
+    figure = rl.curves(rl.Network(20e-6, 1 / 3e9), nbytes=1e6, algorithm=algorithm, view="compare")
+    headline = str(figure).partition(".")[0]
+    assert "with many" in headline
+    assert ("powers of two" in headline) == (algorithm == "leader")
+
+
 @pytest.mark.parametrize("view", ["curves", "compare"])
 def test_a_slide_explains_its_dots(texts, view):
     figure = rl.curves(NETWORK, points=[(1024, 26.2e6, 0.0123), (1024, 26.2e6, 0.0234)], view=view)

@@ -86,7 +86,8 @@ function comparison(view) {
   if (always >= 0) return `Neither of the others beats the ${names[always]} at any ${compared(view)} shown`;
   const [first, last] = [0, -1].map((end) => fastest.findIndex((row) => row.at(end)));
   if (fastest[first].at(-1) || fastest[last][0]) return `Which algorithm is fastest depends on the ${every}`;
-  return `The ${names[first]} is fastest ${few}, and the ${names[last]} ${many}`;
+  const start = view.data.caveat ? "At powers of two, the" : "The";
+  return `${start} ${names[first]} is fastest ${few}, and the ${names[last]} ${many}`;
 }
 
 // The value of each term, below its dot and clear of the chart's other labels.

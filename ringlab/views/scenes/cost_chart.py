@@ -83,9 +83,8 @@ class Chart:
             return "The bandwidth term levels off, but the latency term keeps growing"
         leads = self.latency[0] > self.bandwidth[0]
         if leads.all() or not leads.any():
-            return (
-                f"The {'latency' if leads[0] else 'bandwidth'} term is the larger one at every {self._compared()} shown"
-            )
+            term = "latency" if leads[0] else "bandwidth"
+            return f"The {term} term is the larger one at every {self._compared()} shown"
         if self.by_ranks:
             return f"The time of the {noun(self.schedules[0].name)}"
         return "Small buffers pay for latency, and large ones for bandwidth"
@@ -102,7 +101,8 @@ class Chart:
         first, last = fastest[:, 0].argmax(), fastest[:, -1].argmax()
         if fastest[first, -1] or fastest[last, 0]:
             return f"Which algorithm is fastest depends on the {every}"
-        return f"The {names[first]} is fastest {few}, and the {names[last]} {many}"
+        start = "At powers of two, the" if self.caveat else "The"
+        return f"{start} {names[first]} is fastest {few}, and the {names[last]} {many}"
 
     def _x(self, value: Array | float) -> Array:
         return np.asarray(SPAN * np.log(value / self.stops[0]) / np.log(self.stops[-1] / self.stops[0]))
