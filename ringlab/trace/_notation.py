@@ -22,7 +22,7 @@ class Notation:
     """One run's notation. If its inputs are short, such as 12345 or 0.25, short results are written `in_full`."""
 
     in_full: bool
-    decimals: int | None = None  # the most in any input, if all are short and have more than 16 bits
+    decimals: int | None = None  # the most in any input, if all are short and the formats have over 16 bits
     largest_sum: float = 0.0  # of such inputs
 
     @classmethod
@@ -30,7 +30,8 @@ class Notation:
         chunks = (chunk[:LISTED] for rank in numbers.ranks for chunk in rank.input)
         inputs = [x for chunk in chunks for x in chunk.real if math.isfinite(x)]
         in_full = all(map(_is_short, inputs))
-        if not in_full or not inputs or inputs[0].itemsize <= 2:
+        is_narrow = any(chunk.itemsize <= 2 for rank in numbers.ranks[:1] for chunk in (*rank.input, *rank.start))
+        if not in_full or not inputs or is_narrow:
             return cls(in_full)
         largest = max(abs(float(x)) for x in inputs)
         return cls(True, max(map(_decimals, set(inputs))), largest * len(numbers.ranks))
