@@ -30,7 +30,7 @@ TORCH = [needs("torch"), pytest.mark.slow]
 def checked(folder, library, exchange):
     source = COPIES_INSTEAD_OF_ADDING.format(head=HEADS[library], exchange=exchange.replace("; ", "\n        "))
     (folder / "answer.py").write_text(source)
-    function = runpy.run_path(str(folder / "answer.py"))["f"]
+    function = runpy.run_path(str(folder / "answer.py"), run_name="__main__")["f"]
     return rl.check(getattr(rl.interop, f"from_{library}")(function), ranks=4, wire="virtual")
 
 

@@ -66,7 +66,7 @@ def check(tmp_path):
             source = source.replace(old, new)
         path = tmp_path / f"answer{next(numbers)}.py"
         path.write_text(source)
-        function = runpy.run_path(str(path))["f"]
+        function = runpy.run_path(str(path), run_name="__main__")["f"]
         if library != "plain":
             function = getattr(rl.interop, f"from_{library}")(function)
         return rl.check(function, ranks=ranks, wire="virtual", confirm=False)

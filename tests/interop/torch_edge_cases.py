@@ -275,6 +275,10 @@ def run(group, call, v="plain", w="plain", op="SUM", dtype="float32"):
             eval(f"group.{call}", names).wait()
     except (ValueError, TypeError, RuntimeError):
         return REFUSED
+    except IndexError:  # how Gloo refuses a scalar in PyTorch 2.15
+        if group.name() != "gloo":
+            raise
+        return REFUSED
     return [x.detach().to_dense().resolve_conj().resolve_neg().flatten()[:: 1 + x.numel() // 99].tolist() for x in made]
 
 

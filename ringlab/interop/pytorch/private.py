@@ -69,6 +69,12 @@ def allow_monitored_barrier() -> None:
     c10d.get_backend = functools.wraps(get_backend)(backend_name)
 
 
+def skip_flight_recorder(backend: str) -> None:
+    """PyTorch 2.15 attaches a flight recorder to other backends, which fails on a group without a C++ backend."""
+    if hasattr(c10d, "_FR_SELF_RECORDING_BACKENDS"):
+        c10d._FR_SELF_RECORDING_BACKENDS.add(backend)
+
+
 def refuse_spawn() -> None:
     """Make `torch.multiprocessing.spawn` fail in a process that has no group, because it is then starting ranks."""
     module: Any = sys.modules["torch.multiprocessing.spawn"]

@@ -90,6 +90,7 @@ def _register(world: Comm, config: TorchConfig, algorithm: Algorithm, scheduler:
         private.hide_from_compiler(cls)
     dist.Backend.register_backend(NAME, create, extended_api=True, devices=["cpu"])
     private.allow_monitored_barrier()
+    private.skip_flight_recorder(NAME)
 
 
 def _claim_name(folder: str, ranks: list[int], rank: int) -> None:
