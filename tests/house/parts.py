@@ -8,8 +8,8 @@ ROOT = Path(__file__).resolve().parents[2] / "ringlab"
 # A part imports only from itself and the parts before it. The longest matching prefix decides.
 PARTS = {
     "library": "algorithms verdicts trace wires ranks runs views.built views.palette views.player "
-    "views.saving views.saving_formats views.saving_raster views._heading views._plotly views._renderers views._repaint "
-    "views._showing",
+    "views.saving views.saving_formats views.saving_raster views._heading views._plotly views._renderers "
+    "views._repaint views._showing",
     "backends": "backends",
     "programs": "programs interop",
     "course": "classroom compression faults numerics timing training views views.player.agree views.player.live",

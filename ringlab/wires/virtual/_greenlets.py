@@ -9,9 +9,9 @@ from greenlet import greenlet
 # Before NumPy reuses a temporary array of 256 KiB or more, it inspects ten native frames with backtrace(). A new
 # greenlet has fewer, and beyond them lies overwritten memory, where the unwinder can crash. Each nested operator.call
 # adds a native frame, but nothing to Python's tracebacks.
-PADDING = [operator.call] * 10
+PADDING: list[Callable[..., object]] = [operator.call] * 10
 
 
 def padded_greenlet(run: Callable[[], object]) -> greenlet:
     """Return a greenlet that calls `run` when it is first switched to."""
-    return greenlet(functools.partial(operator.call, *PADDING, run))
+    return greenlet(functools.partial(PADDING[0], *PADDING[1:], run))
