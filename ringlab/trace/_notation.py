@@ -42,10 +42,11 @@ class Notation:
         if not math.isfinite(value):
             return str(value).replace("inf", "∞").replace("nan", "NaN")
         typed = self.typed_digits(x)
-        if typed and self.decimals and x.dtype.kind == "f":
+        if typed and self.decimals and x.dtype.kind == "f" and digits <= max(DIGITS, typed):
             # Binary formats only approximate decimals: in float32, 1.0008 - 1.0005 is 0.00029993.
             text = rounded(value, typed)
-            if abs(float(text) - value) <= self.largest_sum * float(np.finfo(x.dtype).eps):
+            noise = self.largest_sum * float(np.finfo(x.dtype).eps)
+            if abs(float(text) - value) <= min(noise, abs(value) / 10):
                 return text
         if self._is_exact(value):
             return rounded(value, 13)
@@ -64,10 +65,11 @@ class Notation:
             return 0
         return min(13, max(1, Decimal(size).adjusted() + 1 + decimals))
 
-    def quotient(self, x: Scalar, divisor: int) -> str:
-        """Write a mean with enough decimals to show any remainder: 3.0001 ÷ 3 is 1.00003, not 1."""
-        if self.decimals is None:
+    def quotient(self, total: Scalar, divisor: int, x: Scalar) -> str:
+        """Write the mean `x` with enough decimals to show any remainder: 3.0001 ÷ 3 is 1.00003, not 1."""
+        if self.decimals is None or not self.typed_digits(total):
             return self.text(x)
+        x = type(x)(float(self.text(total)) / divisor)  # without the noise that the total's text leaves out
         return replace(self, decimals=self.decimals + len(str(divisor)), largest_sum=0.0).text(x)
 
     def addition(self, a: Scalar, b: Scalar, total: Scalar) -> str:

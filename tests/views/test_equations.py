@@ -44,7 +44,7 @@ def generated(seed):
     kind, unit = pick(["positive", "signed", "close", "mixed", "random"]), Decimal(10) ** -decimals
     whole = rng.integers(1, 10**digits, shape)
     if kind == "close":
-        whole = 10 ** (digits - 1) + rng.integers(0, 9, shape)
+        whole = pick([1, 7]) * 10 ** (digits - 1) + rng.integers(0, 9, shape)
     if kind == "mixed":
         whole //= 10 ** rng.integers(0, digits, shape)
     if kind != "positive":
@@ -91,6 +91,9 @@ def test_both_sides_agree_and_typed_decimals_are_kept(seed):
         ([1.0001, 1.0002, 1.0004], "3.0007 ÷ 3 = 1.00023"),
         ([1, 1, 1.0001], "3.0001 ÷ 3 = 1.00003"),
         ([1000, 1000, 1001], "3001 ÷ 3 = 1000.3"),
+        ([1000.01, -1000], "0.01 ÷ 2 = 0.005"),
+        ([1000.01, -1000, 0], "0.01 ÷ 3 = 0.003333"),
+        ([3.4, -3.38], "0.02 ÷ 2 = 0.01"),
         ([1, 2, 7], "10 ÷ 3 = 3.333"),
     ],
 )

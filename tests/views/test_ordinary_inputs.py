@@ -128,6 +128,12 @@ def test_cards_keep_typed_numbers_whole(ranks, number):
     assert texts(player, 0, "number") == [number] * ranks**2
 
 
+def test_cards_shorten_typed_numbers_that_cannot_fit():
+    inputs = inputs_of("normal", 8, 8).round(6)
+    player = rl.show(rl.run("ring", inputs, wire="virtual"))
+    assert list(map(float, texts(player, 0, "number"))) == pytest.approx(inputs.ravel(), 5e-3)
+
+
 @pytest.mark.parametrize(("chunk", "result"), [(0, "1.3"), (1, "1.5"), (2, "1.8")])
 def test_a_wrong_ring_does_not_end_on_float_noise(chunk, result):
     def spoils_chunk_0(chunks, rank, send, recv):

@@ -32,7 +32,7 @@ def division(trace: Trace, chunk: int, index: int, rank: int) -> Division:
         return unknown
 
     notation = Notation.of(numbers)
-    text, mean = notation.text, notation.quotient(output[0], trace.ranks)
+    text, mean = notation.text, notation.quotient(total[0], trace.ranks, output[0])
     is_rounded = output.itemsize <= 2 and text(np.float64(total[0]) / trace.ranks) != mean
     equation = f"{text(total[0])} ÷ {trace.ranks} {'≈' if is_rounded else '='} {mean}"
     where = ""

@@ -143,7 +143,8 @@ class _Encoder:
         if not len(values):
             return self._listed(values, chunk), self._listed(values, chunk)
         text = self.notation.text(values[0])
-        if self.notation.typed_digits(values[0]) and abs(float(values[0])) < 1e6:  # 1.0001 must not read as 1
+        fits = len(text) <= 8 and abs(float(values[0])) < 1e6
+        if fits and self.notation.typed_digits(values[0]):  # 1.0001 must not read as 1
             return text, text
         short = Notation(in_full=False).text(values[0], digits=3)
         return text, min(text, short, key=len)
