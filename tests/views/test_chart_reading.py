@@ -9,6 +9,7 @@ import pytest
 import ringlab as rl
 from ringlab.timing.closed_forms import ALLREDUCES
 from ringlab.views.figures.figures import link_map, skyline
+from ringlab.views.figures.series import short_labels
 from ringlab.wires.dtypes import dtype_of
 
 NETWORK = rl.Network(latency=5e-6, bandwidth="100 Gb/s")
@@ -119,6 +120,13 @@ def test_a_drift_chart_says_when_a_wider_layer_keeps_results_from_being_rounded(
     assert (f"not rounded back to {form}" in " ".join(texts(chart))) == (form != "fp32")
     assert "relative" in chart.to_plotly().layout.yaxis.title.text
     assert not re.search(r"rounded|relative", str(chart))  # nbval compares this text
+
+
+def test_shortened_labels_keep_the_numbers_that_tell_them_apart():
+    names = [f"model.encoder.layers.{n}.self_attention.output_projection.weight" for n in (10, 11, 110)]
+    assert [re.findall(r"\d+", label) for label in short_labels(names)] == [["10"], ["11"], ["110"]]
+    (label,) = short_labels([",".join(str(2**k) for k in range(4, 20))])
+    assert label.startswith("16,32") and label.endswith("524288")
 
 
 @pytest.mark.parametrize("separator", [" ", ", ", "_", "网"])

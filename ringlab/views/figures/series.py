@@ -14,7 +14,7 @@ from ._titles import padded
 PALETTE = (BLUE, ORANGE, GREEN, ROSE, PURPLE, BROWN, CYAN, OLIVE)
 MAX_LABEL = 120
 _MAX_WIDTH = 46  # of a label beside a line, in letters
-_NUMBER = r"[-−]?\.?\d(?:[.,]?\d|[eE][-−+]?\d)*"
+_NUMBER = r"[-−]?\.?\d(?:\.?\d|,\d{3}(?!\d)|[eE][-−+]?\d)*"
 # A rate with its unit, a short word, or a part of a longer word.
 _WORD_OR_NUMBER = rf"{_NUMBER} [A-Za-z]+/s|(?<!\S)[!-~]{{1,14}}(?!\S)|[A-Za-z]{{1,8}}|{_NUMBER}"
 
@@ -84,6 +84,8 @@ def short_labels(names: Sequence[str]) -> list[str]:
     labels = []
     for name, label in zip(names, shortened):
         alike = [other for other, short in zip(names, shortened) if short == label]
+        if len(alike) == 1 and re.findall(r"\d+", label) != re.findall(r"\d+", name):  # it has lost a number
+            alike = [other for other in names if re.split(r"\d+", other) == re.split(r"\d+", name)]
         if len(alike) > 1:
             same = [len(set(letters)) == 1 for letters in zip_longest(*alike)]
             shared = name[: [*same, False].index(False)]
