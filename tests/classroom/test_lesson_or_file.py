@@ -272,7 +272,7 @@ def test_an_unreadable_copy_can_be_renewed_by_its_file_name(mine):
 
 
 GAPS = ["...", "p += ...", "send(..., 1)", "chunks[____] = 0", "for k in range(p): pass", "raise NotImplementedError"]
-GAPS += ["return None", "# TODO", "# YOUR CODE HERE"]
+GAPS += ["return None", "# TODO", "# YOUR CODE HERE", "x = chunks[...]", "send(chunks[0],...)", "# fill in"]
 NO_GAPS = ["chunks[0][...] = 0", "print('wait ...')", "# ranks 0, 1, ...", "if p == 1: return None"]
 
 

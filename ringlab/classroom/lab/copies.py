@@ -26,8 +26,8 @@ FIRST = "00_start_here.ipynb"  # of the course as it is shipped; a teacher may d
 _TOOLS = ("explorer.ipynb", "recipes.ipynb")  # these ask nothing, and are not lessons
 WRITTEN = ".ringlab-copies.json"  # in the learner's folder: file -> what its copy was when we wrote it
 PYTHON_VERSION = re.compile(rb'"version": "3\.[\w.+]+"')  # in a notebook's language_info
-BLANK = r"[ (=]\.\.\.|\b___+\b|NotImplemented|\bpass *(#|$)|^ {4}return None"
-GAP = re.compile(rf"""(?m)^[^#"'\n]*({BLANK})|#.*(?i:\btodo\b|code here)""")  # in a skeleton's code, or in a comment
+BLANK = r"[ (=,]\.\.\.|\w\[\.\.\.\]|\b___+\b|NotImplemented|\bpass *(#|$)|^ {4}return None"
+GAP = re.compile(rf"""(?m)^[^#"'\n]*({BLANK})|#.*(?i:\btodo\b|your code|code here|fill in)""")  # of a skeleton
 ROOT = Path(__file__).resolve().parents[3]
 PACKED = Path(__file__).resolve().with_name("lessons")  # where a wheel has them, see `packing.py`
 
