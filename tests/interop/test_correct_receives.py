@@ -41,8 +41,14 @@ def report(folder, library, exchange):
 def test_the_hints_do_not_call_a_receive_an_assignment(tmp_path):
     receive = "got = 0 * parts[j]; comm.Recv(got, left); going.wait(); parts[j][:] = got"
     where, *advice = checked(tmp_path, "mpi4py", f"{SENDS['mpi4py']}; {receive}").to_dict()["hints"]
-    assert "comm.Recv" in where and "may be correct" in where
+    assert "result" in where and "comm.Recv" not in where
     assert "assignment there" not in " ".join(advice)
+
+
+def test_a_hint_that_names_a_receive_says_that_it_may_be_correct(tmp_path):
+    receive = "got = 0 * parts[j]; comm.Recv(got, left); going.wait(); parts[j] += got"
+    where = checked(tmp_path, "mpi4py", f"{SENDS['mpi4py']}; {receive}").to_dict()["hints"][0]
+    assert "comm.Recv" in where and "may be correct" in where
 
 
 @pytest.mark.parametrize(

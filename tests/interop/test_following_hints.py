@@ -48,7 +48,7 @@ MISTAKES = {
         "(rank + 1) % p, (rank - 1) % p",
     ),
     "constant": ("+= got + 1", "only the received data", "+= got"),
-    "sender": ("got = dist.recv(", "the tensor that you pass", "dist.recv("),
+    "sender": ("got = dist.recv(", "ignore what it returns", "dist.recv("),
     "no input": ("pass", "recv[:] = send", "recv[:] = send"),
 }
 TORCH = [needs("torch"), pytest.mark.slow]

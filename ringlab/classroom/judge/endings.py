@@ -15,7 +15,7 @@ NOT_STORED = (
     "Follow each message into the result. `x[:] = y` and `x += y` change an array, but `x = y` does not.",
 )
 LOST = ("An input is missing from a sum.", f"Accumulate (+=) partial sums, and store complete ones. {NOT_STORED[1]}")
-NO_INPUT = ("No input is ever sent.", "First copy the input into the array that you add to, as in recv[:] = send.")
+NO_INPUT = ("No input is ever sent.", "Send chunks of an array that holds the input, as after recv[:] = send.")
 
 
 def unfinished(seen):

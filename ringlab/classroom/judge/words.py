@@ -139,7 +139,7 @@ FAMILIES = {
     ),
     "strange": (
         "A constant that is not part of any input was added to every element.",
-        "Add only the received data. PyTorch's recv puts it into the tensor that you pass, and returns a rank.",
+        "Add only the received data. If a receive fills a buffer that you pass, ignore what it returns.",
     ),
     "reordered": (
         "Every chunk is complete, but they are returned in the wrong order.",
