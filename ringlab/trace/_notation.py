@@ -45,7 +45,7 @@ class Notation:
         if typed and self.decimals and x.dtype.kind == "f" and digits <= max(DIGITS, typed):
             # Binary formats only approximate decimals: in float32, 1.0008 - 1.0005 is 0.00029993.
             text = rounded(value, typed)
-            noise = self.largest_sum * float(np.finfo(x.dtype).eps)
+            noise = 5 * self.largest_sum * float(np.finfo(x.dtype).eps)  # half a digit can be five ulps
             if abs(float(text) - value) <= min(noise, abs(value) / 10):
                 return text
         if self._is_exact(value):
@@ -59,8 +59,10 @@ class Notation:
         size = abs(float(x))
         if self.decimals is None or x.itemsize <= 2 or not 0 < size < 1e9:
             return 0
-        resolved = max(0, math.floor(-math.log10(np.spacing(x.dtype.type(size)))))
-        decimals = min(self.decimals, resolved)
+        decimals = self.decimals
+        if size != round(size, min(decimals, 4)):  # 100000.625 is exact in float32, though 100000.62 is not
+            resolved = math.floor(-math.log10(np.spacing(x.dtype.type(size))))
+            decimals = min(decimals, max(0, resolved))
         if round(size, decimals) == 0:
             return 0
         return min(13, max(1, Decimal(size).adjusted() + 1 + decimals))
@@ -69,7 +71,7 @@ class Notation:
         """Write the mean `x` with enough decimals to show any remainder: 3.0001 ÷ 3 is 1.00003, not 1."""
         if self.decimals is None or not self.typed_digits(total):
             return self.text(x)
-        x = type(x)(float(self.text(total)) / divisor)  # without the noise that the total's text leaves out
+        x = np.float64(self.text(total)) / divisor  # without the noise that the total's text leaves out
         return replace(self, decimals=self.decimals + len(str(divisor)), largest_sum=0.0).text(x)
 
     def addition(self, a: Scalar, b: Scalar, total: Scalar) -> str:
