@@ -59,7 +59,7 @@ def generated(seed):
     return run, dtype, unit
 
 
-@pytest.mark.parametrize("seed", range(60))
+@pytest.mark.parametrize("seed", [*range(12), *(pytest.param(n, marks=pytest.mark.slow) for n in range(12, 60))])
 def test_both_sides_agree_and_typed_decimals_are_kept(seed):
     run, dtype, unit = generated(seed)
     checked = 0
