@@ -71,8 +71,11 @@ class Notation:
         """Write the mean `x` with enough decimals to show any remainder: 3.0001 ÷ 3 is 1.00003, not 1."""
         if self.decimals is None or not self.typed_digits(total):
             return self.text(x)
-        x = np.float64(self.text(total)) / divisor  # without the noise that the total's text leaves out
-        return replace(self, decimals=self.decimals + len(str(divisor)), largest_sum=0.0).text(x)
+        digits = replace(self, decimals=self.decimals + len(str(divisor))).typed_digits(x)
+        if total.dtype == np.float32:
+            digits = min(digits, 7)
+        mean = np.float64(self.text(total)) / divisor  # without the noise that the total's text leaves out
+        return Notation(in_full=True).text(mean, max(DIGITS, digits))
 
     def addition(self, a: Scalar, b: Scalar, total: Scalar) -> str:
         digits = self.digits_for(a, b, total)

@@ -50,7 +50,8 @@ def inexact_sums(notation: Notation, old: Array, came: Array, stored: Array) -> 
             continue
         exact = _exact(a) + _exact(b)
         if loss := _loss(notation, index, exact, result, serious):
-            first, second = (notation.precise(_exact(x), _error(exact, result)) for x in (a, b))
+            error = _error(exact, result)
+            first, second = (notation.precise(_exact(x), error, notation.typed_digits(x)) for x in (a, b))
             yield loss._replace(operands=f"{first} + {operand(second)}")
 
 

@@ -103,3 +103,9 @@ def test_typed_numbers(column, equation, dtype):
     inputs = np.array([[x] * len(column) for x in column], dtype)
     said = " ".join(rl.show(rl.run("ring", inputs, op="mean", wire="virtual"), follow=0)._playback.sentences)
     assert re.search(rf"{re.escape(equation)}(?!\d)", said), said
+
+
+def test_a_rounded_mean_has_no_more_digits_than_float32():
+    run = rl.run("ring", np.float32([[1234567] * 3, [0.1234567] * 3, [1] * 3]), op="mean", wire="virtual")
+    ((*_, mean),) = equations(rl.show(run)._playback.sentences[-1])
+    assert str(mean) == f"{run.outputs[0][0]:.7g}"
