@@ -125,6 +125,9 @@ def test_a_drift_chart_says_when_a_wider_layer_keeps_results_from_being_rounded(
 def test_shortened_labels_keep_the_numbers_that_tell_them_apart():
     names = [f"model.encoder.layers.{n}.self_attention.output_projection.weight" for n in (10, 11, 110)]
     assert [re.findall(r"\d+", label) for label in short_labels(names)] == [["10"], ["11"], ["110"]]
+    runs = [(algorithm, rate) for algorithm in ("ring", "tree") for rate in ("10 Gb/s", "100 Gb/s")]
+    labels = short_labels([f"ResNet-50, {name}, batch 1024, 64 ranks, with overlap, {rate}" for name, rate in runs])
+    assert all(name in label and rate in label for (name, rate), label in zip(runs, labels))
     (label,) = short_labels([",".join(str(2**k) for k in range(4, 20))])
     assert label.startswith("16,32") and label.endswith("524288")
 

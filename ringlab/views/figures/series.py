@@ -84,8 +84,10 @@ def short_labels(names: Sequence[str]) -> list[str]:
     labels = []
     for name, label in zip(names, shortened):
         alike = [other for other, short in zip(names, shortened) if short == label]
-        if len(alike) == 1 and re.findall(r"\d+", label) != re.findall(r"\d+", name):  # it has lost a number
-            alike = [other for other in names if re.split(r"\d+", other) == re.split(r"\d+", name)]
+        numbered = [other for other in names if re.split(r"\d+", other) == re.split(r"\d+", name)]
+        kept = _numbers_in(label)
+        if len(alike) == 1 and any(_numbers_in(name) - _numbers_in(other) - kept for other in numbered):
+            alike = numbered  # the label has lost a number that tells them apart
         if len(alike) > 1:
             same = [len(set(letters)) == 1 for letters in zip_longest(*alike)]
             shared = name[: [*same, False].index(False)]
@@ -95,6 +97,10 @@ def short_labels(names: Sequence[str]) -> list[str]:
             label = _shortened(name[len(shared) :], start=f"{start.rstrip()}…")
         labels.append(label)
     return labels if len(set(labels)) == len(labels) else distinct_labels(labels)
+
+
+def _numbers_in(text: str) -> set[str]:
+    return set(re.findall(r"\d+", text))
 
 
 def _shortened(text: str, start: str = "") -> str:
