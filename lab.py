@@ -511,7 +511,8 @@ def pip_failed(said, wheels):
     if package:
         return Stop(
             "pip found no wheel (a ready-built package) of %s for this system and the Python in .venv." % package,
-            "go on without it if it is optional; or delete .venv, and start lab.py with an older Python (from 3.11).",
+            "go on without it if it is optional; or delete .venv, and start lab.py with an older Python (from 3.11)."
+            " Without a package index, use a folder of wheels: python3 lab.py --wheels DIR",
         )
     if NO_NETWORK.search(said) or "from versions: none" in said or (missing and missing.group(2)):
         return Stop(
