@@ -177,12 +177,12 @@ def _write_mp4(file: Path, frames: Iterable[list[_Patch]]) -> None:
         for number, patches in enumerate(chain(frames, [[]] * (HOLD * RATE - 1))):
             if number == 0:
                 planes = [plane.copy() for plane in _yuv(patches[0].pixels)]
-                (stream.height, stream.width), stream.pix_fmt = planes[0].shape, "yuv420p"
+                (codec.height, codec.width), codec.pix_fmt = planes[0].shape, "yuv420p"
             for left, top, pixels in patches:
                 for plane, part, step in zip(planes, _yuv(pixels), (1, 2, 2), strict=True):
                     _paste(plane, left // step, top // step, part)
             if patches:
-                packed = np.concatenate([plane.ravel() for plane in planes]).reshape(-1, stream.width)
+                packed = np.concatenate([plane.ravel() for plane in planes]).reshape(-1, codec.width)
                 frame = av.VideoFrame.from_ndarray(packed, "yuv420p")
             frame.pts = number
             container.mux(stream.encode(frame))
@@ -228,11 +228,12 @@ def _write_gif(file: Path, frames: Iterable[list[_Patch]], palette: _Palette) ->
     """A looping GIF, in which the encoder stores only what differs from the frame before."""
     with av.open(str(file), "w", options={"loop": "0", "final_delay": str(100 * HOLD)}) as container:
         stream = container.add_stream("gif", RATE)
+        codec = stream.codec_context
         for number, patches in enumerate(frames):
             if number == 0:
                 height, width = patches[0].pixels.shape[:2]
                 canvas = np.zeros((height, width), np.uint8)
-                stream.height, stream.width, stream.pix_fmt = height, width, "pal8"
+                codec.height, codec.width, codec.pix_fmt = height, width, "pal8"
             if not patches:
                 continue
             for left, top, pixels in patches:
