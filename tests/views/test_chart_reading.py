@@ -132,6 +132,22 @@ def test_shortened_labels_keep_the_numbers_that_tell_them_apart():
     assert label.startswith("16,32") and label.endswith("524288")
 
 
+@pytest.mark.parametrize("words", [("encoder", "decoder"), ("ring", "hierarchical")])
+@pytest.mark.parametrize(
+    "template",
+    [
+        "model.{}.layers.{}.self_attention.output_projection.weight",
+        "runs/{}/experiment_2026/lr_0.001_batch_{}_seed_42/metrics.csv",
+        "The {} run of the large model with {} buckets on the slow network",
+    ],
+)
+def test_labels_that_differ_in_a_word_and_a_number_keep_both(template, words):
+    pairs = [(word, number) for word in words for number in ("1", "110", "2_000_000")]
+    labels = short_labels([template.format(*pair) for pair in pairs])
+    for (word, number), label in zip(pairs, labels, strict=True):
+        assert word in label and number in re.findall(r"\d+(?:_000)*", label)
+
+
 @pytest.mark.parametrize("separator", [" ", ", ", "_", "网"])
 def test_no_label_is_cut_inside_a_number(separator):
     rng, number = np.random.default_rng(0), r"-?\d(?:[.,]?\d|e-\d)*"

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Sequence
-from itertools import zip_longest
+from collections.abc import Collection, Iterator, Sequence
+from itertools import chain
 from typing import NamedTuple
 
 from .. import palette
@@ -14,9 +14,9 @@ from ._titles import padded
 PALETTE = (BLUE, ORANGE, GREEN, ROSE, PURPLE, BROWN, CYAN, OLIVE)
 MAX_LABEL = 120
 _MAX_WIDTH = 46  # of a label beside a line, in letters
-_NUMBER = r"[-−]?\.?\d(?:\.?\d|,\d{3}(?!\d)|[eE][-−+]?\d)*"
+_NUMBER = r"[-−]?\.?\d(?:\.?\d|[,_]\d{3}(?!\d)|[eE][-−+]?\d)*"
 # A rate with its unit, a short word, or a part of a longer word.
-_WORD_OR_NUMBER = rf"{_NUMBER} [A-Za-z]+/s|(?<!\S)[!-~]{{1,14}}(?!\S)|[A-Za-z]{{1,8}}|{_NUMBER}"
+_WORD_OR_NUMBER = rf"{_NUMBER} [A-Za-z]+/s|(?<!\S)[!-~]{{1,14}}(?!\S)|[A-Za-z]{{1,12}}|{_NUMBER}"
 
 
 class Look(NamedTuple):
@@ -65,7 +65,7 @@ def distinct_labels(names: Sequence[object], taken: Collection[str] = ()) -> lis
     for name in names:
         label = " ".join(str(name).encode(errors="replace").decode().split())
         if len(label) > MAX_LABEL:
-            label = "…".join(_ends(label, MAX_LABEL // 2, whole=_NUMBER))
+            label = "…".join(_ends(label, MAX_LABEL // 2))
         labels.append(label)
     if len({*labels, *taken}) < len(labels) + len(taken):
         return [f"{i}: {label}" for i, label in enumerate(labels, 1)]
@@ -79,40 +79,37 @@ def label_width(label: str) -> float:
 
 
 def short_labels(names: Sequence[str]) -> list[str]:
-    """Shorten long names in the middle. Those that would look alike skip ahead to where they differ."""
-    shortened = [_shortened(name) for name in names]
+    """Shorten long names. If there is room, each keeps the first word in which it differs from each other name."""
     labels = []
-    for name, label in zip(names, shortened):
-        alike = [other for other, short in zip(names, shortened) if short == label]
-        numbered = [other for other in names if re.split(r"\d+", other) == re.split(r"\d+", name)]
-        kept = _numbers_in(label)
-        if len(alike) == 1 and any(_numbers_in(name) - _numbers_in(other) - kept for other in numbered):
-            alike = numbered  # the label has lost a number that tells them apart
-        if len(alike) > 1:
-            same = [len(set(letters)) == 1 for letters in zip_longest(*alike)]
-            shared = name[: [*same, False].index(False)]
-            shared = re.sub(r"[!-~]{0,8}$", "", shared)  # back to the start of the word
-            shared, _ = _ends(name, len(shared))
-            start, _ = _ends(shared, 10)
-            label = _shortened(name[len(shared) :], start=f"{start.rstrip()}…")
-        labels.append(label)
+    for name in names:
+        differences = {_first_difference(name, other) for other in names}
+        candidates = chain([name], _abridged(name, differences), _abridged(name, ()))
+        labels.append(next(label for label in candidates if label_width(label) <= _MAX_WIDTH))
     return labels if len(set(labels)) == len(labels) else distinct_labels(labels)
 
 
-def _numbers_in(text: str) -> set[str]:
-    return set(re.findall(r"\d+", text))
+def _first_difference(text: str, other: str) -> int:
+    same = [a == b for a, b in zip(text, other)]
+    return [*same, False].index(False)
 
 
-def _shortened(text: str, start: str = "") -> str:
-    label, kept = start + text, _MAX_WIDTH // 2
-    while label_width(label) > _MAX_WIDTH:
-        head, tail = _ends(text, kept)
-        label = f"{start}{head.rstrip()}…{tail.lstrip()}"
-        kept -= 1
-    return label
+def _abridged(text: str, positions: Collection[int]) -> Iterator[str]:
+    """Yield ever shorter forms of a text. Each keeps the words at `positions`, and what is near them or near an end."""
+    spans = [piece.span() for piece in re.finditer(f"{_WORD_OR_NUMBER}|.", text, re.DOTALL)]
+
+    def distance(span: tuple[int, int]) -> int:
+        start, end = span
+        if any(start <= at < end for at in positions):
+            return 0
+        return min(max(at - start, end - at) for at in (0, *positions, len(text)))
+
+    distances = [distance(span) for span in spans]
+    for reach in range(_MAX_WIDTH // 2, -1, -1):
+        pieces = [text[start:end] if far <= reach else "…" for (start, end), far in zip(spans, distances)]
+        yield re.sub(" *…[ …]*", "…", "".join(pieces))
 
 
-def _ends(text: str, letters: int, whole: str = _WORD_OR_NUMBER) -> tuple[str, str]:
+def _ends(text: str, letters: int, whole: str = _NUMBER) -> tuple[str, str]:
     """Return at most so many letters from each end of a text, without cutting a match of `whole`."""
     cuts = [0, *(piece.end() for piece in re.finditer(f"{whole}|.", text, re.DOTALL))]
     head = max(cut for cut in cuts if cut <= letters)
