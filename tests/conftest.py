@@ -19,7 +19,7 @@ try:
 except ImportError:
     raise pytest.UsageError('The tests need more packages. Install them with: pip install -e ".[quick]"') from None
 
-pytest_plugins = ["hidden_errors"]
+pytest_plugins = ["hidden_errors", "sweeps"]
 collect_ignore = [] if find_spec("playwright") else ["views/browser"]  # CI names these files, so it never skips them
 
 settings.register_profile("ringlab", deadline=None, derandomize=bool(os.environ.get("CI")), print_blob=True)

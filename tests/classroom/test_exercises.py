@@ -24,6 +24,7 @@ NO_ANSWERS = {
 }
 
 
+@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("exercise", "arguments"),

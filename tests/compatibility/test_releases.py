@@ -162,8 +162,16 @@ def test_progress_and_checkpoint(release):
     assert rl.faults.load("training")["steps"] == read("expected.json")["checkpoint steps"]
 
 
+def with_distinct_reports():
+    """The releases that wrote a report. Of those whose report and grades are identical, one stands for all."""
+    found = {}
+    for report in sorted(RELEASES.glob("*/report.json")):
+        found[report.read_bytes(), report.with_name("grades.csv").read_bytes()] = report.parent.name
+    return sorted(found.values())
+
+
 @pytest.mark.slow
-@since_d6fdc88
+@pytest.mark.parametrize("release", with_distinct_reports(), indirect=True)
 def test_a_report_gets_the_same_grade(release):
     def grade():
         with open("grades.csv", encoding="utf-8-sig") as file:
@@ -184,10 +192,18 @@ def key_paths(data, prefix=()):
             yield from key_paths(value, prefix)
 
 
+@pytest.fixture(scope="module")
+def new_files(tmp_path_factory):
+    """A folder with what `fit` and `plan` write today."""
+    folder = tmp_path_factory.mktemp("new")
+    assert main(["fit", str(rl.A100), "--json", str(folder / "new-fit-nccl.json")]) == 0
+    assert main(["plan", "--ranks", "64", "--json", str(folder / "new-plan.json")]) == 0
+    return folder
+
+
 @pytest.mark.slow
-def test_files_for_other_programs_keep_their_keys(release):
+def test_files_for_other_programs_keep_their_keys(release, new_files):
+    shutil.copytree(new_files, ".", dirs_exist_ok=True)
     rl.load("trace-virtual.json").to_perfetto("new-perfetto.json")
-    assert main(["fit", str(rl.A100), "--json", "new-fit-nccl.json"]) == 0
-    assert main(["plan", "--ranks", "64", "--json", "new-plan.json"]) == 0
     for old in filter(Path.exists, map(Path, ("perfetto.json", "fit-nccl.json", "plan.json"))):
         assert set(key_paths(read(old))) <= set(key_paths(read(f"new-{old}"))), old

@@ -233,8 +233,9 @@ def stormed(tmp_path, count, seed, *more):
 
 
 @pytest.mark.slow
-def test_two_hundred_faults(tmp_path):
-    stormed(tmp_path, 200, 11, "--start", "forkserver", "--jobs", "2")
+@pytest.mark.parametrize("count", [50, pytest.param(200, marks=pytest.mark.night)])
+def test_a_short_storm(tmp_path, count):
+    stormed(tmp_path, count, 11, "--start", "forkserver", "--jobs", "2")
 
 
 @pytest.mark.night

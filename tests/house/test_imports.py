@@ -29,9 +29,10 @@ for name in sys.argv[1:]:
 
 @pytest.mark.slow
 @pytest.mark.skipif(not hasattr(os, "fork"), reason="processes cannot fork here")
-def test_every_module_can_be_imported_first():
-    paths = [path.relative_to(ROOT.parent).with_suffix("") for path in ROOT.rglob("*.py")]
+@pytest.mark.parametrize("files", ["__init__.py", pytest.param("*.py", marks=pytest.mark.night)])
+def test_every_module_can_be_imported_first(files):
+    paths = [path.relative_to(ROOT.parent).with_suffix("") for path in ROOT.rglob(files)]
     names = [".".join(path.parts).removesuffix(".__init__") for path in paths if path.name != "__main__"]
-    assert len(names) > 300
+    assert {"ringlab.runs", "ringlab.classroom.grading"} <= set(names)
     done = subprocess.run([sys.executable, "-c", EACH_IN_A_FORK, *names], capture_output=True, text=True, timeout=900)
     assert done.stdout + done.stderr == ""

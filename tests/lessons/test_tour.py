@@ -154,6 +154,7 @@ def test_the_tree_takes_other_ranks(ranks):
     assert names["tree_run"].ranks == ranks <= names["tree_run"].outputs[0].size
 
 
+@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.NumberWarning")
 @pytest.mark.parametrize("form", ["fp16", "bf16", "fp32", "fp8"])
@@ -239,6 +240,7 @@ def test_solving_and_resetting_it_leaves_the_courses_progress_alone(tmp_path, mo
     assert ledger.read(ledger.file())["exercises"] == course
 
 
+@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("handed_in", "options", "expected"),

@@ -124,7 +124,7 @@ def sweep(ranks, count, seed):
     [
         ((3, 4, 8), 80),
         ((65,), 10),
-        pytest.param((3, 5, 12, 20, 65), 60, marks=pytest.mark.slow),
+        pytest.param((3, 5, 12, 20, 65), 60, marks=pytest.mark.night),
         pytest.param((3, 4, 8, 16, 33, 64, 65, 100), 1000, marks=pytest.mark.night),
     ],
 )

@@ -120,6 +120,7 @@ def test_other_formats_keep_their_summary(dtype):
     assert rl.run("ring", inputs, wire="virtual").words == "every rank holds the sum"
 
 
+@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.parametrize("op", ["sum", "mean", "max", "min"])
 def test_a_mistake_is_reported_exactly_if_other_inputs_reveal_it(op):

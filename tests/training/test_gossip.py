@@ -16,7 +16,7 @@ BadInput = rl.verdicts.BadInput
 
 @pytest.mark.parametrize(
     ("ranks", "rounds"),
-    [(4, 7), (8, 32), (16, 133), pytest.param(32, 536), pytest.param(64, 2149, marks=pytest.mark.slow)],
+    [(4, 7), (8, 32), (16, 133), pytest.param(32, 536), pytest.param(64, 2149, marks=pytest.mark.night)],
 )
 def test_a_ring_takes_the_rounds_that_its_spectral_gap_foretells(ranks, rounds):
     graph = rl.gossip.ring(ranks)

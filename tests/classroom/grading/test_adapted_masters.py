@@ -131,6 +131,7 @@ def graded(paths, known, name):
     return gradebook.grade(None, on_time, marks, assignment.points(known, ()), 0, Decision())
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("rounds", [1, pytest.param(12, marks=pytest.mark.night)])
 @pytest.mark.parametrize("path", sorted(ROOT.glob("notebooks/[0-9t]*.ipynb")), ids=lambda path: path.stem[:4])
 def test_a_homework_is_graded_as_what_was_handed_out(tmp_path, due, monkeypatch, path, rounds):

@@ -11,6 +11,7 @@ from playwright.sync_api import expect
 import ringlab as rl
 from ringlab.classroom.claims import CLAIMS
 from ringlab.classroom.lab import copies
+from ringlab.classroom.lab.core_path import is_core
 from ringlab.classroom.site import pages, recording
 
 pytestmark = pytest.mark.browser
@@ -93,7 +94,9 @@ def width_on_a_phone(page):
     return width
 
 
-def test_every_page_withholds_answers_plays_offline_fits_a_phone_and_is_accessible(opened, site):
+@pytest.mark.parametrize("audited", ["core", pytest.param("all", marks=pytest.mark.night)])
+def test_every_page_withholds_answers_plays_offline_fits_a_phone_and_is_accessible(opened, site, audited):
+    """Every page is played. The electives get the slow audits, axe and the phone's width, only in the weekly tier."""
     files = sorted(site.glob("*.html"))
     lessons = [path for path in copies.masters_folder().glob("*.ipynb") if path.stem != "explorer"]
     assert len(files) > len(lessons) >= 16
@@ -103,9 +106,11 @@ def test_every_page_withholds_answers_plays_offline_fits_a_phone_and_is_accessib
         for name, act in (("guesses", guess_all), ("players", play_all), ("figures", draw_all)):
             played[name] += act(page)
         assert page.locator(".cell[hidden]").count() == 0
-        page.locator("#theme").click()  # the next page remembers it, so every other one is dark
-        found[path.name] = findings(page)
-        assert width_on_a_phone(page) == 375, path.name
+        is_elective = path.name[0].isdigit() and not is_core(path.name)
+        if audited == "all" or not is_elective:
+            page.locator("#theme").click()  # the next page remembers it, so every other one is dark
+            found[path.name] = findings(page)
+            assert width_on_a_phone(page) == 375, path.name
         assert page.locator(".formula:not(:has(.katex))").all_text_contents() == [], path.name
         if path.stem in {lesson.stem for lesson in lessons}:
             assert not IMPOSSIBLE.search(page.locator("main").inner_text()), path.name
