@@ -148,6 +148,14 @@ def test_labels_that_differ_in_a_word_and_a_number_keep_both(template, words):
         assert word in label and number in re.findall(r"\d+(?:_000)*", label)
 
 
+def test_a_shortened_label_does_not_read_as_another_setting():
+    site = "Campus cluster, {} nodes, 400 Gb/s InfiniBand, {} GPUDirect RDMA"
+    label, _ = short_labels([site.format(128, "without"), site.format(16, "with")])
+    assert "128" in label and "without" in label
+    runs = [f"model=Llama-3.1-8B,lr={rate},batch_size=1024,dtype=fp16,nodes=8" for rate in ("3e-4", "0.001")]
+    assert not re.search("(?<!fp)16", " ".join(short_labels(runs)))
+
+
 @pytest.mark.parametrize("separator", [" ", ", ", "_", "网"])
 def test_no_label_is_cut_inside_a_number(separator):
     rng, number = np.random.default_rng(0), r"-?\d(?:[.,]?\d|e-\d)*"

@@ -15,8 +15,8 @@ PALETTE = (BLUE, ORANGE, GREEN, ROSE, PURPLE, BROWN, CYAN, OLIVE)
 MAX_LABEL = 120
 _MAX_WIDTH = 46  # of a label beside a line, in letters
 _NUMBER = r"[-−]?\.?\d(?:\.?\d|[,_]\d{3}(?!\d)|[eE][-−+]?\d)*"
-# A rate with its unit, a short word, or a part of a longer word.
-_WORD_OR_NUMBER = rf"{_NUMBER} [A-Za-z]+/s|(?<!\S)[!-~]{{1,14}}(?!\S)|[A-Za-z]{{1,12}}|{_NUMBER}"
+# A rate with its unit, a short word, or a part of a longer word, such as "fp16".
+_WORD_OR_NUMBER = rf"{_NUMBER} [A-Za-z]+/s|(?<!\S)[!-~]{{1,14}}(?!\S)|[A-Za-z]{{1,12}}(?:(?=\d){_NUMBER})?|{_NUMBER}"
 
 
 class Look(NamedTuple):
@@ -79,11 +79,12 @@ def label_width(label: str) -> float:
 
 
 def short_labels(names: Sequence[str]) -> list[str]:
-    """Shorten long names. If there is room, each keeps the first word in which it differs from each other name."""
+    """Shorten long names. If there is room, each keeps the first and last words in which it differs from another."""
     labels = []
     for name in names:
-        differences = {_first_difference(name, other) for other in names}
-        candidates = chain([name], _abridged(name, differences), _abridged(name, ()))
+        first = {_first_difference(name, other) for other in names}
+        last = {len(name) - 1 - _first_difference(name[::-1], other[::-1]) for other in names}
+        candidates = chain([name], _abridged(name, first | last), _abridged(name, first), _abridged(name, ()))
         labels.append(next(label for label in candidates if label_width(label) <= _MAX_WIDTH))
     return labels if len(set(labels)) == len(labels) else distinct_labels(labels)
 
