@@ -153,7 +153,9 @@ def test_a_shortened_label_does_not_read_as_another_setting():
     label, _ = short_labels([site.format(128, "without"), site.format(16, "with")])
     assert "128" in label and "without" in label
     runs = [f"model=Llama-3.1-8B,lr={rate},batch_size=1024,dtype=fp16,nodes=8" for rate in ("3e-4", "0.001")]
-    assert not re.search("(?<!fp)16", " ".join(short_labels(runs)))
+    assert not re.search(r"(?<!fp)16|…=\d", " ".join(short_labels(runs)))
+    (label,) = short_labels(["Top-k sparsification (1%) without error feedback, 8 ranks"])
+    assert ("error feedback" in label) == ("without" in label)
 
 
 @pytest.mark.parametrize("separator", [" ", ", ", "_", "网"])

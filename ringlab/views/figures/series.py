@@ -15,8 +15,9 @@ PALETTE = (BLUE, ORANGE, GREEN, ROSE, PURPLE, BROWN, CYAN, OLIVE)
 MAX_LABEL = 120
 _MAX_WIDTH = 46  # of a label beside a line, in letters
 _NUMBER = r"[-−]?\.?\d(?:\.?\d|[,_]\d{3}(?!\d)|[eE][-−+]?\d)*"
-# A rate with its unit, a short word, or a part of a longer word, such as "fp16".
-_WORD_OR_NUMBER = rf"{_NUMBER} [A-Za-z]+/s|(?<!\S)[!-~]{{1,14}}(?!\S)|[A-Za-z]{{1,12}}(?:(?=\d){_NUMBER})?|{_NUMBER}"
+# A rate with its unit, a short word, or a part of a longer word, such as "fp16" or "lr=0.1".
+_WORD_OR_NUMBER = rf"{_NUMBER} [A-Za-z]+/s|(?<!\S)[!-~]{{1,14}}(?!\S)|[A-Za-z]{{1,12}}(?:=?{_NUMBER})?|{_NUMBER}"
+_PIECE = rf"(?i:with(?:out)? |not? )?(?:{_WORD_OR_NUMBER})|."  # "no overlap" must not be cut to "overlap"
 
 
 class Look(NamedTuple):
@@ -96,7 +97,7 @@ def _first_difference(text: str, other: str) -> int:
 
 def _abridged(text: str, positions: Collection[int]) -> Iterator[str]:
     """Yield ever shorter forms of a text. Each keeps the words at `positions`, and what is near them or near an end."""
-    spans = [piece.span() for piece in re.finditer(f"{_WORD_OR_NUMBER}|.", text, re.DOTALL)]
+    spans = [piece.span() for piece in re.finditer(_PIECE, text, re.DOTALL)]
 
     def distance(span: tuple[int, int]) -> int:
         start, end = span
