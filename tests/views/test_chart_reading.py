@@ -174,6 +174,14 @@ def test_no_label_is_cut_inside_a_number(separator):
         assert set(re.findall(number, shown)) <= set(re.findall(number, " ".join(names)))
 
 
+@pytest.mark.parametrize("separator", ",_ ")
+def test_a_number_with_thousands_separators_is_whole_or_left_out(separator):
+    number = separator.join(["25", "000", "000"])
+    for before in range(30):
+        (label,) = short_labels([f"{'a ' * before}{number}{' b' * (30 - before)}"])
+        assert not re.search(r"\d", label.replace(number, ""))
+
+
 def test_the_name_of_an_algorithm_is_not_cut_inside_a_number(texts):
     def tree_with_groups_of16(*arguments):
         return rl.tree_allreduce(*arguments)

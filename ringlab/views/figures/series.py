@@ -14,9 +14,11 @@ from ._titles import padded
 PALETTE = (BLUE, ORANGE, GREEN, ROSE, PURPLE, BROWN, CYAN, OLIVE)
 MAX_LABEL = 120
 _MAX_WIDTH = 46  # of a label beside a line, in letters
-_NUMBER = r"[-−]?\.?\d(?:\.?\d|[,_]\d{3}(?!\d)|[eE][-−+]?\d)*"
+_NUMBER = r"[-−]?\.?\d(?:\.?\d|[,_ ]\d{3}(?!\d)|[eE][-−+]?\d)*"
 # A rate with its unit, a short word, or a part of a longer word, such as "fp16" or "lr=0.1".
-_WORD_OR_NUMBER = rf"{_NUMBER} [A-Za-z]+/s|(?<!\S)[!-~]{{1,14}}(?!\S)|[A-Za-z]{{1,12}}(?:=?{_NUMBER})?|{_NUMBER}"
+_WORD_OR_NUMBER = (
+    rf"{_NUMBER} [A-Za-z]+/s|(?<!\S)[!-~]{{1,14}}(?!\S|(?<=\d) \d{{3}})|[A-Za-z]{{1,12}}(?:=?{_NUMBER})?|{_NUMBER}"
+)
 _PIECE = rf"(?i:with(?:out)? |not? )?(?:{_WORD_OR_NUMBER})|."  # "no overlap" must not be cut to "overlap"
 
 
