@@ -22,7 +22,8 @@ def test_night(): pass
 
 
 def run_pytest(folder, files, *arguments):
-    for name in ("pyproject.toml", "tests/conftest.py", "tests/house/hidden_errors.py", *files):
+    plugins = ("tests/conftest.py", "tests/house/hidden_errors.py", "tests/house/sweeps.py")
+    for name in ("pyproject.toml", *plugins, *files):
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         if name in files:
             (folder / name).write_text(files[name])
@@ -46,3 +47,20 @@ def test_a_stuck_test_ends_the_run_and_is_named(tmp_path, workers):
     done = run_pytest(tmp_path, files, "-o", "faulthandler_timeout=3", "-n", workers, "--dist", "loadfile")
     assert done.returncode == 1
     assert done.stderr.count("test_stuck") == 1
+
+
+SWEEP = """import pytest
+@pytest.mark.sweep
+@pytest.mark.parametrize("n", [*range(10), pytest.param(10, marks=pytest.mark.night)])
+def test_it(n): pass
+"""
+
+
+def test_the_full_and_weekly_tiers_together_run_each_case_of_a_sweep_once(tmp_path):
+    def cases(marks, *named):
+        done = run_pytest(tmp_path, {"tests/test_a.py": SWEEP}, "--collect-only", "-m", marks, *named)
+        return [int(n) for n in re.findall(r"test_it\[(\d+)\]", done.stdout)]
+
+    full, weekly = cases("not night"), cases("night")
+    assert len(full) == 4 and sorted(full + weekly) == list(range(11))
+    assert cases("not night", "tests/test_a.py") == list(range(10))
