@@ -507,33 +507,26 @@ def pip_failed(said, wheels):
             "The folder of wheels has no %s for this system and Python." % (missing.group(1) or missing.group(2)),
             "make it again with this Python version, on the same system: python3 lab.py wheels DIR",
         )
-    package = without_wheel(said)
-    if package:
+    no_wheel = "no wheel (a ready-built package) of %s for this system and the Python in .venv."
+    other_python = "do without it if it is optional; or try an older Python (from 3.11) in a new copy of this folder."
+    connect = "check the connection and run lab.py again; or use a folder of wheels: python3 lab.py --wheels DIR"
+    sources = re.findall(r"([\w.-]+)-\d[\w.]*\.tar\.gz", said)
+    if sources and re.search("BackendUnavailable|subprocess-exited-with-error", said):
+        return Stop("pip found " + no_wheel % ", ".join(sorted(set(sources))), other_python)
+    package = re.split(r"[^\w.-]", missing.group(1) or missing.group(2))[0] if missing else ""
+    if NO_NETWORK.search(said) or package == "setuptools":  # its wheel fits every Python
         return Stop(
-            "pip found no wheel (a ready-built package) of %s for this system and the Python in .venv." % package,
-            "go on without it if it is optional; or delete .venv, and start lab.py with an older Python (from 3.11)."
-            " Without a package index, use a folder of wheels: python3 lab.py --wheels DIR",
+            "The packages could not be fetched: there is no network, or the package index does not answer.", connect
         )
-    if NO_NETWORK.search(said) or "from versions: none" in said or (missing and missing.group(2)):
+    if package:  # pip prints the same for an index that refuses, for a login page and for a missing wheel
         return Stop(
-            "The packages could not be fetched: there is no network, or the package index does not answer.",
-            "connect and run lab.py again; or set up from a folder of wheels: python3 lab.py --wheels DIR",
+            "Either the package index does not answer (the network may need a login), or it has " + no_wheel % package,
+            connect + "\n        If the index does answer, " + other_python,
         )
     return Stop(
         "pip could not install the packages: %s" % last_line(said),
         "look into %s for the whole story; to start afresh, delete .venv." % os.path.join(".venv", "pip.log"),
     )
-
-
-def without_wheel(said):
-    """The package that pip could not build from source or could not find, or "" if it failed for another reason."""
-    sources = re.findall(r"([\w.-]+)-\d[\w.]*\.tar\.gz", said)
-    if sources and re.search("BackendUnavailable|subprocess-exited-with-error", said):
-        return ", ".join(sorted(set(sources)))
-    missing = re.search(r"(?:No matching distribution found for|\(constraint\)) ([\w.-]+)", said)
-    if not missing or NO_NETWORK.search(said) or missing.group(1) == "setuptools":  # its wheel fits every Python
-        return ""
-    return missing.group(1)
 
 
 def last_line(said):

@@ -3,6 +3,7 @@
 import ast
 import collections
 import errno
+import http.server
 import importlib.util
 import json
 import os
@@ -254,6 +255,36 @@ def test_what_pip_says_becomes_one_sentence(lab, said, what, todo):
     stop = lab.pip_failed(PIP_SAYS[said], None)
     assert what in stop.what
     assert todo in stop.todo
+    assert ("index" in stop.what) == ("network" in what or said.startswith("no wheel"))
+    assert "delete" not in stop.todo.partition(";")[0]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("status", [200, 403, 404, 503])
+def test_an_index_that_lists_nothing_is_named_before_a_missing_wheel(lab, tmp_path, status):
+    """Real pip asks an index that shows a login page or refuses. It prints what it prints for a missing wheel."""
+    if not importlib.util.find_spec("pip") and not os.environ.get("CI"):
+        pytest.skip("uv's environments have no pip")
+
+    class Index(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            self.send_response(status)
+            self.send_header("Content-Type", "text/html")
+            self.end_headers()
+            self.wfile.write(b"<html>Please log in</html>")
+
+    environment = {name: value for name, value in os.environ.items() if not name.startswith("PIP_")}
+    environment |= {"PIP_CONFIG_FILE": os.devnull, "no_proxy": "127.0.0.1"}
+    with http.server.HTTPServer(("127.0.0.1", 0), Index) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        pip = [sys.executable, "-m", "pip", "--disable-pip-version-check", "--no-cache-dir", "--retries", "0"]
+        pip += ["download", "-i", f"http://127.0.0.1:{server.server_port}/", "-c", "constraints.txt", "x"]
+        done = subprocess.run(pip, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=120)
+        server.shutdown()
+    stop = lab.pip_failed(done.stdout + done.stderr, None)
+    assert stop.what.index("index") < stop.what.index("no wheel") < stop.what.index(" x ")
+    assert stop.todo.index("connection") < stop.todo.index("older Python")
+    assert "delete" not in stop.todo
 
 
 def test_pips_hint_about_long_paths_is_passed_on(lab):
