@@ -44,9 +44,17 @@ def after(answer, *cells):
     return names
 
 
-def test_it_takes_at_most_72_minutes():
+def test_it_takes_at_most_73_minutes():
     times = runpy.run_path(str(NOTEBOOKS.parent / "tools" / "lesson_times.py"))
-    assert sum(times["minutes_by_section"](TOUR).values()) <= 72
+    assert sum(times["minutes_by_section"](TOUR).values()) <= 73
+
+
+def test_what_it_says_of_the_range_of_fp16_is_true():
+    largest = np.finfo(np.float16).max
+    assert f"{largest:,.0f}" in CELLS["drift-end"]
+    with pytest.warns(rl.Overflow):
+        assert np.isinf(rl.run("ring", [[65504.0]] * 2, dtype="fp16", wire="virtual").outputs[0][0])
+    assert np.float16(1e-8) == 0 < np.float16(1024 * 1e-8), "loss scaling saves a tiny gradient"
 
 
 @pytest.mark.slow
