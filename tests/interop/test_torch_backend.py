@@ -448,3 +448,12 @@ def test_torchrun_takes_a_real_command_line_and_ends_as_python_does(tmp_path, mo
     if not importlib.import_module("torch").cuda.is_available():
         assert main([*words.split(), "gpu"]) == 1
         assert "ringlab runs on the CPU" in capfd.readouterr().err
+
+
+def test_the_backend_asks_for_no_flight_recorder(monkeypatch):
+    """PyTorch 2.15 lists the backends that need none. 2.13 has no such list, so this test supplies one."""
+    from ringlab.interop.pytorch import private
+
+    monkeypatch.setattr(private.c10d, "_FR_SELF_RECORDING_BACKENDS", listed := {"gloo"}, raising=False)
+    private.skip_flight_recorder("ringlab")
+    assert listed == {"gloo", "ringlab"}

@@ -1,10 +1,13 @@
 """Ranks in greenlets survive NumPy's look at the native stack. Whether they could crash depends on Python's build."""
 
+import functools
+import operator
 import subprocess
 import sys
 import traceback
 
 import pytest
+from greenlet import getcurrent, greenlet
 
 from ringlab.wires.virtual._greenlets import padded_greenlet
 
@@ -48,3 +51,15 @@ def test_the_padding_is_in_no_traceback():
         return [frame.name for frame in traceback.extract_stack()]
 
     assert padded_greenlet(rank).switch() == ["rank"]
+
+
+def test_the_padding_is_as_deep_as_the_ten_native_frames_that_numpy_inspects():
+    def pause():
+        getcurrent().parent.switch()
+
+    def stack_bytes(task):
+        task.switch()
+        return task._stack_saved
+
+    nested = [stack_bytes(greenlet(functools.partial(*[operator.call] * depth, pause))) for depth in (9, 10)]
+    assert nested[0] < nested[1] <= stack_bytes(padded_greenlet(pause))
