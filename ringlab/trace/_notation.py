@@ -2,6 +2,8 @@
 
 import decimal
 import math
+import re
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
@@ -13,6 +15,7 @@ from ._numbers import Numbers
 
 DIGITS = 4  # significant digits, unless more are needed
 LISTED = 8  # elements of a chunk that can be on screen
+NUMBER = r"[-+]?(?:\d[\d.]*(?:e[-+]?\d+)?|inf|nan|NaN)"
 
 Scalar = Any  # of NumPy or of ml_dtypes, which share no numeric base class
 
@@ -23,7 +26,6 @@ class Notation:
 
     in_full: bool
     decimals: int | None = None  # the most in any input, if all are short and the formats have over 16 bits
-    largest_sum: float = 0.0  # of such inputs
 
     @classmethod
     def of(cls, numbers: Numbers) -> "Notation":
@@ -33,24 +35,17 @@ class Notation:
         is_narrow = any(chunk.itemsize <= 2 for rank in numbers.ranks[:1] for chunk in (*rank.input, *rank.start))
         if not in_full or not inputs or is_narrow:
             return cls(in_full)
-        largest = max(abs(float(x)) for x in inputs)
-        return cls(True, max(map(_decimals, set(inputs))), largest * len(numbers.ranks))
+        return cls(True, max(map(_decimals, set(inputs))))
 
     def text(self, x: Scalar, digits: int = DIGITS) -> str:
-        """Write a recorded number."""
+        """Write a recorded number, correctly rounded to at least this many significant digits."""
         value = float(x)
         if not math.isfinite(value):
             return str(value).replace("inf", "∞").replace("nan", "NaN")
-        typed = self.typed_digits(x)
-        if typed and self.decimals and x.dtype.kind == "f" and digits <= max(DIGITS, typed):
-            # Binary formats only approximate decimals: in float32, 1.0008 - 1.0005 is 0.00029993.
-            text = rounded(value, typed)
-            noise = 5 * self.largest_sum * float(np.finfo(x.dtype).eps)  # half a digit can be five ulps
-            if abs(float(text) - value) <= min(noise, abs(value) / 10):
-                return text
         if self._is_exact(value):
             return rounded(value, 13)
-        if self.in_full and x.itemsize > 2 and _has_digits(x, 6):
+        typed = self.typed_digits(x)
+        if not typed and self.in_full and x.itemsize > 2 and _has_digits(x, 6):
             return rounded(value, 6)
         return rounded(value, max(digits, typed))
 
@@ -59,38 +54,30 @@ class Notation:
         size = abs(float(x))
         if self.decimals is None or x.itemsize <= 2 or not 0 < size < 1e9:
             return 0
-        decimals = self.decimals
-        if size != round(size, min(decimals, 4)):  # 100000.625 is exact in float32, though 100000.62 is not
-            resolved = math.floor(-math.log10(np.spacing(x.dtype.type(size))))
-            decimals = min(decimals, max(0, resolved))
-        if round(size, decimals) == 0:
-            return 0
-        return min(13, max(1, Decimal(size).adjusted() + 1 + decimals))
+        resolved = math.floor(-math.log10(np.spacing(x.dtype.type(size))))
+        decimals = min(self.decimals, max(0, resolved))
+        return min(13, max(0, Decimal(size).adjusted() + 1 + decimals))
 
-    def quotient(self, total: Scalar, divisor: int, x: Scalar) -> str:
-        """Write the mean `x` with enough decimals to show any remainder: 3.0001 ÷ 3 is 1.00003, not 1."""
-        if self.decimals is None or not self.typed_digits(total):
-            return self.text(x)
-        digits = replace(self, decimals=self.decimals + len(str(divisor))).typed_digits(x)
-        if total.dtype == np.float32:
-            digits = min(digits, 7)
-        mean = np.float64(self.text(total)) / divisor  # without the noise that the total's text leaves out
-        return Notation(in_full=True).text(mean, max(DIGITS, digits))
+    def division(self, total: Scalar, divisor: int, mean: Scalar) -> str:
+        """Write a mean with enough decimals to show any remainder: 3.0001 ÷ 3 is about 1.00003, not 1."""
+        finer = self if self.decimals is None else replace(self, decimals=self.decimals + len(str(divisor)))
+        dividend, result = self.text(total), finer.text(mean)
+        return f"{dividend} ÷ {divisor} {sign([result] * divisor, dividend)} {result}"
 
     def addition(self, a: Scalar, b: Scalar, total: Scalar) -> str:
         digits = self.digits_for(a, b, total)
-        first, second, result = (self.text(x, digits or DIGITS) for x in (a, b, total))
-        return f"{first} + {operand(second)} {'=' if digits else '≈'} {result}"
+        first, second, result = (self.text(x, digits) for x in (a, b, total))
+        return f"{first} + {operand(second)} {sign([first, second], result)} {result}"
 
-    def digits_for(self, a: Scalar, b: Scalar, total: Scalar, least: int = DIGITS) -> int | None:
-        """The digits with which no operand seems to vanish or to cancel the other. None if they are too many."""
+    def digits_for(self, a: Scalar, b: Scalar, total: Scalar, least: int = DIGITS) -> int:
+        """The digits with which no operand seems to vanish or to cancel the other, or `least` if they are too many."""
         for digits in range(least, 9):
             first, second, result = (self.text(x, digits) for x in (a, b, total))
             vanishes = result in (first, second) and total not in (a, b)
             cancels = (first == f"-{second}" or second == f"-{first}") and total != 0
             if not (vanishes or cancels) or math.isnan(total):
                 return digits
-        return None
+        return least
 
     def precise(self, x: Fraction, error: Fraction, least: int = DIGITS) -> str:
         """Write a number with enough digits to show this error."""
@@ -119,6 +106,31 @@ def rounded(x: float | Decimal, digits: int) -> str:
     if -3 <= value.adjusted() < digits:
         return f"{value:f}"
     return f"{value:e}".replace("+", "")
+
+
+def padded(x: Fraction, text: str, like: str) -> str:
+    """Give the text of `x` at least as many decimals as the finite number `like` has, even if they are zeros."""
+    if int(Decimal(text).as_tuple().exponent) <= int(Decimal(like).as_tuple().exponent):
+        return text
+    value = decimal.Context(decimal.MAX_PREC).quantize(_decimal(x), Decimal(like))
+    return format(value, "e" if "e" in like else "f").replace("+", "")
+
+
+def sign(terms: Sequence[str], result: str, op: str = "sum") -> str:
+    """Return "=" if the written terms give exactly the written result, in every element, and otherwise "≈"."""
+    combine = {"max": max, "min": min}.get(op, sum)
+    with decimal.localcontext(decimal.Context(decimal.MAX_PREC, traps=[])):
+        for shown, *operands in zip(*map(_read, [result, *terms])):
+            is_undefined = shown.is_nan() and not all(x.is_finite() for x in operands)
+            if combine(operands) != shown and not is_undefined:
+                return "≈"
+    return "="
+
+
+def _read(text: str) -> list[Decimal]:
+    """The numbers in a text. A complex number is two."""
+    text = re.sub(rf"(?<=[\[ ])(?={NUMBER}j)", "0 ", text)  # NumPy omits a real part of 0
+    return list(map(Decimal, re.findall(NUMBER, text.replace("∞", "inf"))))
 
 
 def operand(text: str) -> str:

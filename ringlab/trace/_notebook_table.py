@@ -7,7 +7,7 @@ import numpy as np
 
 from ._array_text import _float, array_texts
 from ._arrivals import Arrival
-from ._notation import DIGITS, Notation
+from ._notation import DIGITS, Notation, sign
 from ._numbers import Sample
 from ._rounding import inexact_sums
 from ._value_table import WIDTH as PLAIN_WIDTH
@@ -35,7 +35,7 @@ class NotebookTable(ValueTable):
             digits = 3  # so that both elements fit
         if len(samples) == 3 and self._op in ("sum", "mean") and all(one.head.dtype.kind == "f" for one in samples):
             for old, came, new in zip(*(sample.head[:1] for sample in samples)):
-                digits = self._notation.digits_for(old, came, new, digits) or digits
+                digits = self._notation.digits_for(old, came, new, digits)
         if not self._notation.in_full:
             self._used.add("digits")
         write = functools.partial(self._number, digits)
@@ -43,6 +43,9 @@ class NotebookTable(ValueTable):
         if self._notation.in_full and "..." not in "".join(whole):  # a small example wraps rather than lose elements
             return whole
         return array_texts(samples, WIDTH, write)
+
+    def _sign(self, old: str, came: str, new: str) -> str:
+        return sign([old, came], new, self._op)
 
     def _loss(self, arrival: Arrival) -> str:
         losses = inexact_sums(self._notation, arrival.before.head, arrival.message.head, arrival.after.head)

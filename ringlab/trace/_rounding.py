@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from ._notation import LISTED, Notation, Scalar, operand, rounded
+from ._notation import LISTED, Notation, Scalar, operand, padded, rounded, sign
 from ._numbers import Array
 
 
@@ -23,6 +23,7 @@ class Loss(NamedTuple):
     fate: str  # such as "rounded"
     words: str  # what follows `exact` in a sentence
     operands: str = ""
+    sign: str = "="  # between the operands and `exact`
 
     @property
     def overflowed(self) -> bool:
@@ -52,7 +53,8 @@ def inexact_sums(notation: Notation, old: Array, came: Array, stored: Array) -> 
         if loss := _loss(notation, index, exact, result, serious):
             error = _error(exact, result)
             first, second = (notation.precise(_exact(x), error, notation.typed_digits(x)) for x in (a, b))
-            yield loss._replace(operands=f"{first} + {operand(second)}")
+            total = padded(exact, loss.exact, loss.stored) if loss.fate == "rounded" else loss.exact
+            yield loss._replace(exact=total, operands=f"{first} + {operand(second)}", sign=sign([first, second], total))
 
 
 def inexact_casts(notation: Notation, before: Array, after: Array, divisor: int = 1) -> Iterator[Loss]:

@@ -117,6 +117,9 @@ class ValueTable:
     def _loss(self, arrival: Arrival) -> str:
         return arrival.loss
 
+    def _sign(self, old: str, came: str, new: str) -> str:
+        return "="
+
     def _step(self, rank: int, place: int | None) -> Step | None:
         if self._numbers is None or place is None or rank >= len(self._numbers.ranks):
             return None
@@ -153,14 +156,14 @@ class ValueTable:
     def _arithmetic(self, arrival: Arrival) -> str:
         old, came, new = self._texts([arrival.before, arrival.message, arrival.after])
         if arrival.action == "reduce" and self._op in ("max", "min"):
-            return f"{self._op}({old}, {came}) = {new}"
+            return f"{self._op}({old}, {came}) {self._sign(old, came, new)} {new}"
         self._used |= {arrival.action, arrival.loss}
         if arrival.action == "copy":
             return f"{came} replaces {old}"
         if arrival.action == "reduce":
             if "." in f"{old}{came}{new}".replace("...", ""):
                 self._used.add("digits")
-            return f"{old} + {came} = {new}"
+            return f"{old} + {came} {self._sign(old, came, new)} {new}"
         if "?" in (old, came, new):
             self._used.add("masked")
         return f"had {old}, got {came}, now {new}"

@@ -11,7 +11,7 @@ import ringlab as rl
 pytestmark = pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.NumberWarning")
 
 NUMBER = r"-?\d+(?:\.\d+)?(?:e-?\d+)?"
-ADDITION = re.compile(rf"\[?({NUMBER})(?:, [^\]:]*\])? \+ [(\[]?({NUMBER})(?:\)|, [^\]:]*\])? = \[?({NUMBER})")
+ADDITION = re.compile(rf"\[?({NUMBER})(?:, [^\]:]*\])? \+ [(\[]?({NUMBER})(?:\)|, [^\]:]*\])? [=≈] \[?({NUMBER})")
 DIVISION = re.compile(rf"({NUMBER}) ÷ (\d+) [=≈] ({NUMBER})")
 KINDS = {
     "decimals": lambda rng, shape: rng.integers(1, 100, shape) / 10,
@@ -119,6 +119,11 @@ def test_an_overflow_is_told_in_its_round_though_other_elements_are_rounded(elem
 def test_an_input_that_overflows_is_told_at_the_start():
     run = rl.run("ring", [[0.1, 0.2], [0.3, 70_000]], dtype="fp16", wire="virtual")
     assert "70000 overflows" in rl.show(run)._playback.sentences[0]
+
+
+def test_an_overflow_beside_a_finite_element_is_told_before_a_rounding():
+    run = rl.run("ring", [[0.1, 0.2, 1, 1], [1, 1, 1, 70_000]], dtype="fp16", wire="virtual")
+    assert "In rank 1's input, element 3: 70000 overflows" in rl.show(run)._playback.sentences[0]
 
 
 @pytest.mark.parametrize("ranks", [7, 8])

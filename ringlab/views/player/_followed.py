@@ -103,7 +103,7 @@ class Followed:
         detail = f"{loss.fate} {where}"
         if self.size > 1:
             detail = f"{self._element(loss.element)}, {detail}"
-        elif 0 < len(loss.operands) <= LONGEST_OPERANDS:
+        elif loss.sign == "=" and 0 < len(loss.operands) <= LONGEST_OPERANDS:
             detail = f"{loss.operands}, {detail}"
         return f"{loss.exact} → {loss.stored}", detail
 

@@ -31,10 +31,7 @@ def division(trace: Trace, chunk: int, index: int, rank: int) -> Division:
     if not total.size or total.dtype.kind == "c" or not np.array_equal(expected, output):
         return unknown
 
-    notation = Notation.of(numbers)
-    text, mean = notation.text, notation.quotient(total[0], trace.ranks, output[0])
-    is_rounded = output.itemsize <= 2 and text(np.float64(total[0]) / trace.ranks) != mean
-    equation = f"{text(total[0])} ÷ {trace.ranks} {'≈' if is_rounded else '='} {mean}"
+    equation = Notation.of(numbers).division(total[0], trace.ranks, output[0])
     where = ""
     if any((values != output).any() for values in outputs):
         where = f" (element {numbers.edges[chunk] + index})"

@@ -9,7 +9,7 @@ from typing import Any
 import numpy as np
 
 from ...algorithms.chunks import REDUCE
-from ...trace._notation import LISTED, Notation
+from ...trace._notation import LISTED, Notation, sign
 from ...trace._numbers import UNKNOWN, Array, Numbers, Step, same_bits
 from ...trace._rounding import Loss, inexact_casts, inexact_sums
 from ._followed import Followed
@@ -183,7 +183,7 @@ class _Encoder:
                 if added and (loss := next(inexact_sums(self.notation, old, came, now), None)):
                     if loss.element == 0 or self.sizes[chunk] <= LISTED or loss.fate != "rounded":  # show this one
                         self.followed[chunk].add_sum(landed, rank, loss)
-                        loss = loss._replace(exact=f"{loss.operands} = {loss.exact}, which")
+                        loss = loss._replace(exact=f"{loss.operands} {loss.sign} {loss.exact}, which")
                         arithmetic = ""
                     lost.append(self._loss(f"On rank {rank}", chunk, loss))
                     overflowed |= loss.overflowed
@@ -217,10 +217,10 @@ class _Encoder:
         if copied:
             return f"{came} replaces {old}" if came != old else ""
         if not self.adds:
-            return f"{self.trace.op}({old}, {came}) = {now}"
+            return f"{self.trace.op}({old}, {came}) {sign([old, came], now, self.trace.op)} {now}"
         if now in (old, came):  # too few digits are shown to see the change
             return ""
-        return f"{old} + {came} = {now}"
+        return f"{old} + {came} {sign([old, came], now)} {now}"
 
     def _casts(self, chunk: int, came: Array, sent: Step, held: list[Array]) -> Iterator[Loss]:
         offered = sent.parts.get(chunk, UNKNOWN)
