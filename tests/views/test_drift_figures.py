@@ -214,3 +214,12 @@ def test_a_learners_function_is_followed_and_checked_on_real_processes():
     assert own.split()[2:] == ["mine", *ring.split()[3:]]
     with pytest.raises(BadInput, match="rescaled"):
         rl.show_drift(values, algorithm=rescaled)
+
+
+@pytest.mark.parametrize("scale", [1e-6, 1e-4, 1, 1e3])
+@pytest.mark.parametrize("dtype", ["fp16", "bf16"])
+def test_the_two_errors_have_one_notation(scale, dtype):
+    shown = rl.show_drift(np.random.default_rng(7).normal(0, scale, (8, 64)), dtype=dtype, view="rounding")
+    words = " ".join(mark.get("words", "") for mark in marks(shown))
+    low, high = re.findall(r"(\d\S*) too (?:low|high)", words)
+    assert ("e" in low) == ("e" in high)

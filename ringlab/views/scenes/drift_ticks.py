@@ -52,6 +52,11 @@ class Walk:
         return bool(abs(self.converted) > DWARFS * abs(self.errors[-1]))
 
     @property
+    def error(self) -> float:
+        """The error that the figure names."""
+        return self.converted if self.spoilt else float(self.errors[-1])
+
+    @property
     def centres(self) -> Array:
         """The sums that are drawn as exact."""
         return self.original if self.spoilt else self.exact
@@ -108,7 +113,7 @@ def ticks_scene(ring: Traced, values: Array, form: str = "fp16", whole: Gradient
     marks += [*_panel(low, 0, unit, 1, ys, steps), *_panel(high, 1, unit / zoom, zoom, ys, steps)]
     marks += [*_labels(low, high, zoom, steps), *_example(low, unit, ys, steps)]
     description = f"One element is summed on a ring of {ranks} ranks ({ring.source}). " + " ".join(
-        f"Result in {walk.form}: {_outcome(walk)}." for walk in (low, high)
+        f"Result in {walk.form}: {_outcome(walk, low, high)}." for walk in (low, high)
     )
     return Scene(
         title,
@@ -153,15 +158,17 @@ def _limit(form: str) -> str:
     return f"the largest {form} number is {number(format_of(form).largest, 5)}"
 
 
-def _outcome(walk: Walk) -> str:
+def _outcome(walk: Walk, *compared: Walk) -> str:
+    """How a sum ends. Its error has an exponent if any of the compared errors needs one."""
     if walk.finite < len(walk.errors):
         return "overflow"
     if not walk.inputs.any():
         return "underflow"
-    if walk.spoilt:
-        return f"inputs {number(abs(walk.converted), plain=1e-3)} too {'high' if walk.converted > 0 else 'low'}"
-    error = float(walk.errors[-1])
-    return f"{number(abs(error))} too {'high' if error > 0 else 'low'}" if error else "exact"
+    if not walk.error:
+        return "exact"
+    has_exponent = any("e" in number(one.error, plain=1e-3 if one.spoilt else 1e-9) for one in compared)
+    size = number(abs(walk.error), plain=1 if has_exponent else 1e-9)
+    return f"{'inputs ' * walk.spoilt}{size} too {'high' if walk.error > 0 else 'low'}"
 
 
 def _steps(low: Walk, high: Walk, zoom: float, summary: str) -> list[Step]:
@@ -319,8 +326,8 @@ def _labels(low: Walk, high: Walk, zoom: float, steps: list[Step]) -> Iterator[M
         yield text(left, 30, narrow, only="narrow", keys=keys, **soft)
     for walk, centre, edge, anchor in zip((low, high), CENTRES, (0, SPAN), ("start", "end"), strict=True):
         look = {"colour": colour_of_format(walk.form), **result}
-        yield text(centre, BOTTOM + 30, _outcome(walk), size=14, only="wide", **look)
-        yield text(edge, BOTTOM + 30, _outcome(walk), size=12, anchor=anchor, only="narrow", **look)
+        yield text(centre, BOTTOM + 30, _outcome(walk, low, high), size=14, only="wide", **look)
+        yield text(edge, BOTTOM + 30, _outcome(walk, low, high), size=12, anchor=anchor, only="narrow", **look)
 
 
 def _motion(xs: Array, ys: Array, steps: list[Step]) -> tuple[Keys, Keys, Keys]:
