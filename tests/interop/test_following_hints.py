@@ -137,3 +137,98 @@ def test_the_methods_of_a_group_are_refused_as_unsupported(check, call, is_group
     verdict = check("torch", ("dist.get_world_size()", call))
     assert verdict.verdict == "EXCEPTION"
     assert ("not supported" in verdict.lines[0]) == is_group
+
+
+def named_rounds(verdict):
+    return {int(number) for number in re.findall(r"round (\d+)", verdict.to_dict()["hints"][0])}
+
+
+def columns(verdict):
+    return re.findall(r"(?m)^  ((?:round|pass) [\d, ]+):(.*)", str(verdict))
+
+
+def lines(text):
+    return text.replace("; ", "\n        ")
+
+
+POSTS = "got = 0 * parts[i]; jobs = [comm.Irecv(got, source), comm.Isend(out, to)]"
+WAITS = "for job in jobs:;     job.Wait()"
+IN_TURNS = "if rank % 2 == 0: {0}; got = {1}; if rank % 2: {0}"
+SET_UP = ("    to, source =", "    for c in range(p):\n        size = len(parts[c])\n    to, source =")
+
+
+@pytest.mark.parametrize("library", ["plain", "mpi4py"])
+@pytest.mark.parametrize(
+    ("right", "wrong", "round"),
+    [
+        ("parts[i] +=", "parts[rank + k + 1] +=", 0),
+        ("parts[i][:] =", "parts[i + 1][:] =", 3),
+        ("parts[(rank - k) % p]", "parts[(rank - k) % p if k < 2 else p]", 2),
+        ("parts[i][:] = got", "raise SystemExit", 3),
+        ("return parts", "return part", 5),
+    ],
+)
+def test_a_rank_that_stops_has_one_round(check, library, right, wrong, round):
+    verdict = check(library, (right, wrong))
+    assert (verdict.round, named_rounds(verdict), columns(verdict)[-1][0]) == (round, {round}, f"round {round}")
+
+
+def test_an_error_after_a_receive_has_no_round_if_the_table_has_none(check):
+    phases = "for first in (0, p - 1):\n      for k in range(first, first + p - 1):"
+    verdict = check("mpi4py", ("for k in range(2 * p - 2):", phases), ("parts[i] +=", "parts[rank + k + 1] +="))
+    assert (verdict.verdict, verdict.round, named_rounds(verdict)) == ("EXCEPTION", None, set())
+
+
+@pytest.mark.parametrize(
+    ("library", "send", "recv"),
+    [("plain", "send(out, to)", "recv(source)"), ("mpi4py", "comm.send(out, to)", "comm.recv(source=source)")],
+)
+def test_ranks_that_take_turns_have_one_round(check, library, send, recv):
+    verdict = check(library, (EXCHANGES[library], lines(IN_TURNS.format(send, recv))), ("[:] = got", " += got"))
+    assert (verdict.round, named_rounds(verdict)) == (3, {3})
+
+
+@pytest.mark.parametrize("ranks", [3, 5])
+def test_a_sum_that_is_not_kept_is_dated_by_its_message(check, ranks):
+    verdict = check("mpi4py", ("parts[i] += got", "got += parts[i]"), ranks=ranks)
+    assert (verdict.round, named_rounds(verdict)) == (0, {0})
+    assert "round 0" in dict(columns(verdict))
+
+
+def test_a_table_gives_up_a_loop_without_messages_first(check):
+    verdict = check("mpi4py", SET_UP, ("parts[i] +=", "parts[i][:] ="))
+    assert [label for label, _ in columns(verdict)] == [f"round {k}" for k in range(6)]
+
+
+@pytest.mark.parametrize("ranks", [4, 8])
+def test_a_loop_of_waits_stays_in_the_column_of_its_round(check, ranks):
+    waits = (EXCHANGES["mpi4py"], lines(f"{POSTS}; {WAITS}"))
+    verdict = check("mpi4py", waits, ("parts[i][:] = got", "got[:] = parts[i]"), ranks=ranks)
+    labels = [label for label, _ in columns(verdict)]
+    assert named_rounds(verdict) == {ranks - 1}
+    assert f"round {ranks - 1}" in labels and len(set(labels)) == len(labels) == 6
+
+
+def test_a_ring_that_reads_its_buffer_early_passes_once_it_waits(check):
+    early = (EXCHANGES["mpi4py"], lines(POSTS)), ("[:] = got", lines(f"[:] = got; {WAITS}"))
+    assert ["wait" in hint for hint in check("mpi4py", *early).to_dict()["hints"][1:]] == [False, True]
+    assert check("mpi4py", (EXCHANGES["mpi4py"], lines(f"{POSTS}; {WAITS}"))).passed
+
+
+@pytest.mark.parametrize(
+    "edits",
+    [
+        [("parts[i] +=", "parts[i][:] =")],
+        [(EXCHANGES["mpi4py"], lines(f"{POSTS}; {WAITS}")), ("[:] = got", " += got")],
+    ],
+    ids=["blocking", "nothing lost"],
+)
+def test_other_rings_are_not_reminded_to_wait(check, edits):
+    assert "wait" not in check("mpi4py", *edits).to_dict()["hints"][-1]
+
+
+@pytest.mark.parametrize(("wrong", "advice"), [("got += parts[i]", "x[:] += y"), ("parts[i] += got", "x[i][:]")])
+def test_the_advice_to_add_works_on_a_tuple(check, wrong, advice):
+    as_tuple = ("np.array_split(recv, p)", "tuple(np.array_split(recv, p))")
+    assert advice in check("mpi4py", as_tuple, ("parts[i] += got", wrong)).to_dict()["hints"][-1]
+    assert check("mpi4py", as_tuple, ("parts[i] += got", "parts[i][:] += got")).passed

@@ -30,6 +30,8 @@ def in_plain_words(
     if "truth value of an" in message and "array" in message:
         plain = "a whole array is used as a condition, but each of its elements has a truth value of its own"
         return plain, "Test for None with `is`, for emptiness with `size`, and the values with `any()` or `all()`."
+    if "'tuple' object does not support item assignment" in message and kinds[:1] == ["tuple"]:
+        return "", "A tuple's items cannot be replaced. To change an array in it, write `x[i][:]` instead of `x[i]`."
     if reason == NOT_PLAIN:
         return "", "Send one array, such as a single chunk."
     if isinstance(node, ast.Call) and code_of(node.func) in ("send", "recv") and kinds[0] == "function":

@@ -2,6 +2,7 @@
 
 import ast
 import copy
+import re
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
@@ -17,6 +18,7 @@ MAX_ROWS = 24
 MAX_CODE = 120  # characters of a source line
 MAX_CELL = 120
 MAX_ARRAY = 46
+LOOP_OF_WAITS = r"for .*:(\s+if .*:)?\s+[\w\[\]]+\.[wW]ait\(\)"  # it stays in the column of its round
 Place = tuple[str, int]  # file and line
 
 
@@ -96,6 +98,11 @@ def build_table(execution: Execution, wrong: Step, marked: bool, guilty: Place |
         nested = [note["kind"] for step in rank.steps if len(step.all_loops) > 1 for note in step.notes]
         if unit == "round" and "send" in nested:  # the outer loop may count phases
             unit = "pass"
+        messages = {step for step in rank.steps if step.communicates and (step.notes or step.callees)}
+        idle = [one for one in columns[:-1] if messages.isdisjoint(one.steps)][: max(0, len(columns) - MAX_COLUMNS)]
+        if idle and messages and style.unit == "round" and rank.finished and not marked:
+            columns = [column for column in columns if column not in idle]
+            remarks.append("The table leaves out columns without messages.")
         moment = _ends_at(wrong, rank)
         for number, column in enumerate(columns):
             column.label = (style.label and style.label(column.steps)) or _label(column.steps, rank, unit)
@@ -213,10 +220,11 @@ def _columns(
         again = any(one.node is step.node or _is_other_call(one, step) for one in current.steps)
         if again and step is not wrong and _is_formula(step.frame):  # show one call per column
             continue
-        if again or _starts_a_pass(step, current.steps):
+        waits = len(step.all_loops) > 1 and re.fullmatch(LOOP_OF_WAITS, ast.unparse(step.all_loops[-1][0].node))
+        if not waits and (again or _starts_a_pass(step, current.steps)):
             columns.append(current := Column())
         cell = Cell(subject, harmless(text or "runs", MAX_CELL), step is wrong)
-        if earlier := current.cells.get(place):  # several statements on one line
+        if (earlier := current.cells.get(place)) and (earlier.wrong or not waits):  # several statements on one line
             both = f"{earlier.text}, {f'{subject} {cell.text}'.strip()}"
             cell = Cell(earlier.subject, harmless(both, 2 * MAX_CELL), earlier.wrong or cell.wrong)
         current.cells[place] = cell

@@ -24,7 +24,7 @@ from .._feedback.execution import Execution, Rank, Step
 from .._feedback.explain import Attempt
 from .._feedback.phrases import in_a_list
 from .._feedback.repeat import Repeat, repeat
-from .._feedback.report import Lead
+from .._feedback.report import Lead, Report
 from .._feedback.table import Style
 from . import _wrong_steps, data, faults, ringlike
 from ._events import is_renumbered
@@ -36,6 +36,7 @@ from .finding import Finding
 from .seen import ELEMENTS, Seen
 
 MAX_DIGITS = 8  # with more ranks, the powers of ten are too long to read
+WAIT = " Also check that you wait for each non-blocking receive before you read its buffer."
 LEGEND = "An array whose elements are all equal is shown as one number."
 
 
@@ -64,6 +65,7 @@ class FailingCase:
     def __init__(self, judged: Any, ranks: int, finding: Finding) -> None:
         self.judged, self.ranks, self.finding, self.seen = judged, ranks, finding, judged.seen.get(ranks)
         self.plain = not hasattr(judged.function, "homework")  # which has neither `chunks` nor our `send` and `recv`
+        self.reminder = ""  # follows the last hint
         if self.seen and finding.step and (paired := _in_turns(self.seen)):
             self.seen, self.finding = paired, diagnose(paired, judged.what, judged.shift) or finding
             if not self.plain and self.finding is not finding and self.finding.verdict == "WRONG_RESULT":
@@ -82,8 +84,10 @@ class FailingCase:
         return int(self.finding.step.rank if self.finding.step else self.finding.rank or 0)
 
     def attempt(self, lines: list[str]) -> Attempt:
-        judged, finding = self.judged, self.finding
+        judged, finding, round = self.judged, self.finding, (self.finding.step or self.finding).round
         style = Style(label=self.label, show=_brief) if self.plain else Style()
+        if not self.plain and round is not None and finding.verdict in ("WRONG_RESULT", "UNREAD"):  # as the hint counts
+            style = Style(label=lambda steps: self.label([step for step in steps if len(step.all_loops) < 2]))
         return Attempt(
             _job,
             [(judged.function, buffers, judged.op) for buffers in self.inputs],
@@ -98,7 +102,7 @@ class FailingCase:
             confirm=self._confirm,
             example=self._example(self.inputs[0], finding, None) if finding.buffers is None else None,
             unit="round",
-            style=replace(style, in_wrong_round=lambda step: self.label([step]) == f"round {finding.round}"),
+            style=replace(style, in_wrong_round=lambda step: self.label([step]) == f"round {round}"),
             legend=LEGEND * self.plain,
             lines=lines,
             lead=lead_of(self.ranks, finding),
@@ -112,8 +116,22 @@ class FailingCase:
         rounds = [programs[rank][event].round for rank, event in events if programs and event < len(programs[rank])]
         return f"round {rounds[0]}" if rounds else ""
 
+    def as_shown(self, report: Report) -> Finding:
+        """Return the finding. That of a rank that stops gets the round in which the table has its last step."""
+        finding, stops = self.finding, self.finding.verdict in ("EXCEPTION", "EXITED", "DEADLOCK")
+        for column in report.table.columns if stops and report.table else ():
+            last = [step for step in column.steps if step is step.frame.root.steps[-1]]
+            if last and column.label.startswith("round") and column.label != f"round {finding.round}":
+                where = f"Rank {last[0].rank} stops {'in' if last[0].loops else 'after'} {column.label}."
+                return finding._replace(round=int(column.label[6:]), where=finding.where if finding.size else where)
+        return finding
+
     def _confirm(self, number: int, again: Repeat) -> dict[str, Any] | None:
         finding, buffers, results, fields = self.finding, self.inputs[number], again.value, {}
+        if finding.verdict == "WRONG_RESULT" and self.seen and (steps := again.execution and again.execution.steps):
+            names = {getattr(node, "attr", getattr(node, "id", "")) for one in steps for node in one.parts}
+            has_all = all(weight > 1e-6 for mine in self.seen.weights for chunk in mine or () for weight in chunk)
+            self.reminder = WAIT if names & {"irecv", "Irecv"} and not has_all else ""
         for rank in again.execution.ranks.values() if again.execution and self.seen and not finding.buffers else ():
             made = [(note["kind"], note["peer"]) for _, note in rank.events("send", "recv") if "value" in note]
             judged = [(step.kind, step.peer) for step in self.seen.programs[rank.number]]

@@ -137,7 +137,7 @@ def _turn(seen, rank, chunk):
 def _by_fault(seen, what, shift, fault, wrong, text=None):
     """The Finding of one fault: in the words of the ring where it is one, else of any algorithm."""
     rank, round, chunk, step, extra = fault.rank, fault.round, fault.slot, fault.step, ""
-    text = text or _agreeing(seen, what, wrong, fault) or _symptom(seen, what, fault)
+    text = text or _agreeing(seen, what, wrong, fault)
     mistake = ringlike.mistake(seen, fault, what) if fault.kind not in ("scrambled", "strange") else None
     if mistake is not None and None not in (round, mistake.step) and mistake.step.round > round:
         mistake = None  # what went wrong before it has another cause
@@ -157,9 +157,11 @@ def _by_fault(seen, what, shift, fault, wrong, text=None):
     ):
         family, step = "ignored", ignored
         extra = f"rank {step.rank} receives rank {fault.whose}'s c{chunk} and does not keep it"
+        if round not in (None, step.round):
+            text, rank, round = text or f"{extra}, in round {step.round}", step.rank, step.round
     else:
         family, extra = _never_family(seen, fault) if fault.kind == "never" else (fault.kind, "")
-    where = _where(step, fault, extra)
+    text, where = text or _symptom(seen, what, fault), _where(step, fault, extra)
     return Finding("WRONG_RESULT", family, text, rank, round, chunk, line=_line(step), where=where, step=step)
 
 

@@ -12,9 +12,9 @@ from .words import since
 OPEN_BLANK = ("Ellipsis", "ellipsis")
 NOT_STORED = (
     "No message reaches the result: the array that a rank is given to fill, or a single array that it returns.",
-    "Follow each message into the result. `x[:] = y` and `x += y` change an array, but `x = y` does not.",
+    "Follow each message into the result. `x[:] = y` and `x[:] += y` change an array, but `x = y` does not.",
 )
-LOST = ("An input is missing from a sum.", f"Accumulate (+=) partial sums, and store complete ones. {NOT_STORED[1]}")
+LOST = ("An input is missing from a sum.", f"Accumulate partial sums, and store complete ones. {NOT_STORED[1]}")
 NO_INPUT = ("No input is ever sent.", "Send chunks of an array that holds the input, as after recv[:] = send.")
 
 
@@ -141,6 +141,8 @@ def _raised(seen):
     line = line_in_own_file(frames)
     place, round = moment(seen, round_of(seen, rank))
     where = f"Rank {rank} stops {place}."
+    if (steps := seen.programs[rank]) and "recv" in (steps[0].kind, steps[-1].kind):  # a new round may have begun
+        place, round, where = f"after round {steps[-1].round}", None, f"Look at where rank {rank} stops."
     common = {"rank": rank, "round": round, "line": line, "where": where}
     if ended["kind"] == "exit":
         return Finding("EXITED", "exited", f"{place} rank {rank} exited with code {ended['code']}", **common)

@@ -62,13 +62,12 @@ def tell(judged, record=False):
     finding = judgement = judged.findings[ranks]
     if record and (excess := _extra_rounds(judged, wrong)):
         ranks, finding = judged.sizes[0], excess
-    report, told = replace(_as_found(judged, ranks, finding), printed=printed), finding
+    report, told, reminder = replace(_as_found(judged, ranks, finding), printed=printed), finding, ""
     if record and finding.family not in UNRECORDED and (finding.verdict != "NOT_WRITTEN" or _has_calls(judged)):
         case = _explanation.FailingCase(judged, ranks, finding)
-        explained, told = (
-            explain(case.attempt(_as_found(judged, ranks, case.finding).lines[: 1 if case.plain else None]), printed),
-            case.finding,
-        )
+        attempt = case.attempt(_as_found(judged, ranks, case.finding).lines[: 1 if case.plain else None])
+        explained = explain(attempt, printed)
+        told, reminder = case.as_shown(explained), case.reminder
         if finding.verdict == "NOT_WRITTEN" and not (
             explained.account and explained.account.focus.wrong_step and explained.account.why
         ):
@@ -84,13 +83,13 @@ def tell(judged, record=False):
     is_stub = finding.family.startswith("not_written") and not report.table and len(report.lines) == 1
     lines = [*report.paragraphs(), *[LINE] * (not is_stub and finding.family != "adapter")]
     return Verdict(
-        finding=judgement if finding.verdict == "OVER_BOUND" else finding,
+        finding=judgement if finding.verdict == "OVER_BOUND" else finding._replace(round=told.round),
         ranks=ranks,
         lines=lines,
         report=report if report.details() else None,
         replays=_has_replay(judged.seen.get(ranks), finding),
         details=finding.details,
-        hints=_hints(judged, told, report.account),
+        hints=_hints(judged, told, report.account, reminder),
         trace=_trace(judged, ranks, finding, report.account),
         **common,
     )
@@ -153,13 +152,13 @@ def _place(finding, account):
     return step.frame.file, account.guilty or step.line * bool(account.focus.wrong_step or account.source)
 
 
-def _hints(judged, finding, account):
+def _hints(judged, finding, account, reminder):
     """The hints of the recorded run, or else the family's. Those prescribe a change only to a line that needs one."""
     file, line = _place(finding, account)
     quoted = source_line(judged.function, line, file)
     where, why, fix = hints(for_hints(finding), quoted)
     if account is None or not account.sentences:
-        return where, why, fix
+        return where, why, fix + reminder
     unproven = finding.verdict == "WRONG_RESULT" and account.focus.wrong_step and not account.guilty
     why, fix = account.why or why, account.fix or (FOLLOW if unproven else fix)
     if not account.focus.wrong_step and account.why:
@@ -172,7 +171,7 @@ def _hints(judged, finding, account):
             else "Look at l"
         )
         where = start + quoted[1:]
-    return where, why.replace("`", ""), fix.replace("`", "")
+    return where, why.replace("`", ""), fix.replace("`", "") + reminder
 
 
 def own_lines(function, finding):

@@ -96,7 +96,7 @@ class Verdict:
         display({"text/html": html}, raw=True)
         show(self)
         if status == "failed" and self.trace is not None and self.verdict != "OVER_BOUND" and self._replays:
-            display({"text/html": replay(self.trace, self.round)}, raw=True)
+            display({"text/html": replay(self.trace, (self.trace.failure or {}).get("round"))}, raw=True)
 
     def full(self):
         """Return the report as text, with the details of any exception or deadlock."""
