@@ -232,3 +232,9 @@ def test_the_advice_to_add_works_on_a_tuple(check, wrong, advice):
     as_tuple = ("np.array_split(recv, p)", "tuple(np.array_split(recv, p))")
     assert advice in check("mpi4py", as_tuple, ("parts[i] += got", wrong)).to_dict()["hints"][-1]
     assert check("mpi4py", as_tuple, ("parts[i] += got", "parts[i][:] += got")).passed
+
+
+def test_an_error_in_the_loop_of_a_helper_is_in_its_round(check):
+    helper = ("def f(parts", "def f(*arguments):\n    return ring(*arguments)\ndef ring(parts")
+    verdict = check("plain", helper, ("parts[i] +=", "parts[rank + k + 1] +="))
+    assert verdict.round == 0 and "in round 0" in verdict.to_dict()["hints"][0]

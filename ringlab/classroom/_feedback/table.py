@@ -98,10 +98,9 @@ def build_table(execution: Execution, wrong: Step, marked: bool, guilty: Place |
         nested = [note["kind"] for step in rank.steps if len(step.all_loops) > 1 for note in step.notes]
         if unit == "round" and "send" in nested:  # the outer loop may count phases
             unit = "pass"
-        messages = {step for step in rank.steps if step.communicates and (step.notes or step.callees)}
-        idle = [one for one in columns[:-1] if messages.isdisjoint(one.steps)][: max(0, len(columns) - MAX_COLUMNS)]
-        if idle and messages and style.unit == "round" and rank.finished and not marked:
-            columns = [column for column in columns if column not in idle]
+        idle = [one for one in columns[:-1] if not any(s.communicates and (s.notes or s.callees) for s in one.steps)]
+        if idle and len(columns) > MAX_COLUMNS and style.unit == "round" and rank.events("send") and not marked:
+            columns = [column for column in columns if column not in idle[: len(columns) - MAX_COLUMNS]]
             remarks.append("The table leaves out columns without messages.")
         moment = _ends_at(wrong, rank)
         for number, column in enumerate(columns):

@@ -116,15 +116,15 @@ class FailingCase:
         rounds = [programs[rank][event].round for rank, event in events if programs and event < len(programs[rank])]
         return f"round {rounds[0]}" if rounds else ""
 
-    def as_shown(self, report: Report) -> Finding:
-        """Return the finding. That of a rank that stops gets the round in which the table has its last step."""
-        finding, stops = self.finding, self.finding.verdict in ("EXCEPTION", "EXITED", "DEADLOCK")
-        for column in report.table.columns if stops and report.table else ():
-            last = [step for step in column.steps if step is step.frame.root.steps[-1]]
-            if last and column.label.startswith("round") and column.label != f"round {finding.round}":
-                where = f"Rank {last[0].rank} stops {'in' if last[0].loops else 'after'} {column.label}."
-                return finding._replace(round=int(column.label[6:]), where=finding.where if finding.size else where)
-        return finding
+    def at_stop(self, report: Report) -> Finding:
+        """Return the finding of a rank that stops, with the round of the column that has its last step."""
+        for column in reversed(report.table.columns) if report.table else ():
+            last = [step for step in column.steps if step is step.frame.steps[-1] and not step.frame.returned]
+            round = int(column.label.split()[1]) if column.label.startswith("round") else None
+            if last and round != self.finding.round and (round is not None or (last[0].error and last[0].all_loops)):
+                where = f"Rank {last[0].rank} stops {'in' if last[0].all_loops else 'after'} {column.label}."
+                return self.finding._replace(round=round, where=self.finding.where if self.finding.size else where)
+        return self.finding
 
     def _confirm(self, number: int, again: Repeat) -> dict[str, Any] | None:
         finding, buffers, results, fields = self.finding, self.inputs[number], again.value, {}

@@ -141,8 +141,8 @@ def _raised(seen):
     line = line_in_own_file(frames)
     place, round = moment(seen, round_of(seen, rank))
     where = f"Rank {rank} stops {place}."
-    if (steps := seen.programs[rank]) and "recv" in (steps[0].kind, steps[-1].kind):  # a new round may have begun
-        place, round, where = f"after round {steps[-1].round}", None, f"Look at where rank {rank} stops."
+    if round and round > seen.programs[rank][-1].round:  # after a receive, the next round need not have begun
+        place, round, where = f"after round {round - 1}", None, f"Look at where rank {rank} stops."
     common = {"rank": rank, "round": round, "line": line, "where": where}
     if ended["kind"] == "exit":
         return Finding("EXITED", "exited", f"{place} rank {rank} exited with code {ended['code']}", **common)

@@ -67,14 +67,14 @@ def tell(judged, record=False):
         case = _explanation.FailingCase(judged, ranks, finding)
         attempt = case.attempt(_as_found(judged, ranks, case.finding).lines[: 1 if case.plain else None])
         explained = explain(attempt, printed)
-        told, reminder = case.as_shown(explained), case.reminder
+        told = case.at_stop(explained) if finding.verdict in ("EXCEPTION", "EXITED", "DEADLOCK") else case.finding
         if finding.verdict == "NOT_WRITTEN" and not (
             explained.account and explained.account.focus.wrong_step and explained.account.why
         ):
             explained = replace(report, printed=explained.printed)
         elif not explained.table and told is finding and case.plain:
             explained = replace(explained, lines=[*report.lines, *explained.lines[1:]])
-        report = replace(explained, fix="")
+        report, reminder = replace(explained, fix=""), case.reminder
         finding = told if told.result_only else finding
     more = filter(None, [_which(judged), judged.assumption and f"note: {judged.assumption}"])
     report = replace(report, lines=[*report.lines, *more, *_no_credit(judged)])
