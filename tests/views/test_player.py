@@ -221,11 +221,12 @@ def without_numbers(trace):
     return Trace.from_dict(trace.to_dict() | {"numbers": None})
 
 
-def test_numbers_that_json_lacks_and_inputs_without_numbers_are_no_error():
+@pytest.mark.parametrize("value", [float("nan"), float("inf"), None, 1j, 0.1, 2.0**24])
+def test_the_player_adds_up_only_small_whole_numbers_itself(value):
     trace = without_numbers(traced(rl.ring_allreduce, 2))
-    trace.values = [[float("nan"), float("inf")], [0.5, None]]
-    assert encode(trace)["values"] == [["NaN", "Infinity"], [0.5, None]]
-    trace.values = [[1j, 2.0], [1.0, 1.0]]
+    trace.values = [[-3.0, 2.0], [1.0, 1.0]]
+    assert encode(trace)["values"] == [[-3, 2], 1]
+    trace.values[0][0] = value
     assert encode(trace)["values"] is None
 
 
@@ -247,7 +248,7 @@ def doubled(chunks, rank, send, recv):
         (rl.bugs.mixed_numbering, [1.0, 10.0, 100.0], True),
         (halved, [1.0, 10.0, 100.0], False),  # 55.5, not 111
         ("ring", [1e16, -1e16, 1.0], False),  # 1, 0 and 0
-        ("ring", [np.nan, np.inf, 1.0], True),
+        ("ring", [np.nan, np.inf, 1.0], False),
         ("ring", np.array([100, 100, 100], np.int8), False),  # 44
     ],
 )

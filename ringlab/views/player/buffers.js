@@ -42,7 +42,7 @@ export function makeBuffers(run, plan, layers) {
 
   function numbersOf(scene, r, c, terms) {
     if (!rows.value) return "";
-    if (!run.numbers.cells) return numberText(valueIn(run, terms, c), 1e7);
+    if (!run.numbers.cells) return numberText(valueIn(run, terms, c));
     return recordedText(run, r, c, scene.rounds?.[r] ?? scene.done, rows);
   }
 

@@ -250,7 +250,7 @@ class Captions:
             return ""
         if recorded:
             return self.run.landed(move, move.landing[3][0][0])[1]
-        old, came, now = (self.run.value(terms, move.landing[3][0][0], 1e9) for terms in (before, message, after))
+        old, came, now = (self.run.value(terms, move.landing[3][0][0]) for terms in (before, message, after))
         if (self.adds and (now == old or (sign == "+" and now == came))) or len(old + came) > 17:
             return ""
         if sign == "=":

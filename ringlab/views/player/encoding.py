@@ -1,7 +1,5 @@
 """The trace as plain data for the player: messages, and what each changed on its receiver."""
 
-import math
-
 from ...algorithms.chunks import bounds
 from ._numbers import FEW, MASKED, encode_numbers
 from ._result import with_result
@@ -186,22 +184,14 @@ def _pair_messages(trace, number, times):
 
 
 def _values(values):
-    """Per rank one number when all its chunks begin alike, else one per chunk; numbers that JSON lacks as text.
+    """Per rank one number when all its chunks begin alike, else one per chunk.
 
-    None when nothing is known or the inputs are no real numbers; None for the value of an empty chunk.
+    The player adds them itself, so this is None unless they are small whole numbers, whose sums are exact.
     """
-    if values is None or any(isinstance(x, complex | str) for row in values for x in row):
+    flat = [x for row in values or () for x in row]
+    if not flat or not all(isinstance(x, int | float) and abs(x) <= 1e6 and x % 1 == 0 for x in flat):
         return None
-
-    def plain(x):
-        if x is None:
-            return None
-        x = float(x)
-        if not math.isfinite(x):
-            return {"nan": "NaN", "inf": "Infinity", "-inf": "-Infinity"}[str(x)]
-        return int(x) if x.is_integer() and abs(x) < 2**53 else x
-
-    rows = [[plain(x) for x in row] for row in values]
+    rows = [list(map(int, row)) for row in values]
     return [row[0] if len(set(row)) == 1 else row for row in rows]
 
 

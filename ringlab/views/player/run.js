@@ -133,19 +133,11 @@ export const carriedText = (run, m, follow) => run.numbers.followed?.[follow]?.c
 export function valueIn(run, terms, c) {
   if (!run.values || !terms?.ranks.length) return null;
   const inputs = terms.ranks.map((r) => (Array.isArray(run.values[r]) ? run.values[r][c] : run.values[r]));
-  if (inputs.includes(null)) return null; // an empty chunk
-  const numbers = inputs.map(Number);
-  if (!adds(run)) return Math[run.op](...numbers);
-  return numbers.reduce((sum, x, i) => sum + terms.counts[terms.ranks[i]] * x, 0);
+  if (!adds(run)) return Math[run.op](...inputs);
+  return inputs.reduce((sum, x, i) => sum + terms.counts[terms.ranks[i]] * x, 0);
 }
 
-/** @type {(x: number | null, longest?: number) => string} */
-export function numberText(x, longest = 1e9) {
-  if (x == null) return "?";
-  const size = Math.abs(x);
-  if (!Number.isFinite(x) || (Number.isInteger(x) && size < longest)) return String(x).replace("Infinity", "∞");
-  return size < 1e-3 || size >= 1e6 ? x.toExponential(1).replace("e+", "e") : String(Number(x.toPrecision(4)));
-}
+export const numberText = (x) => String(x ?? "?");
 
 // "c2"; of an algorithm that works on half chunks "c2a" and "c2b".
 /** @type {(run: Run, c: number) => string} */

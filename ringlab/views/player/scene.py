@@ -132,20 +132,12 @@ class Replay:
         notes: dict[str, tuple[str, str]] = self.followed(chunk)["notes"]
         return notes.get(str(stop.round) if stop.kind == "round" else stop.kind)
 
-    def value(self, terms: Terms, chunk: int, longest: float = 1e7) -> str:
+    def value(self, terms: Terms, chunk: int) -> str:
         """The number in a chunk with these terms, for digits and for traces without recorded numbers."""
         inputs = [self.data["values"][rank] for rank in terms.counts.elements()]
         inputs = [x[chunk] if isinstance(x, list) else x for x in inputs]
-        if not inputs or None in inputs:
-            return "?"
-        numbers = [float(x) for x in inputs]
-        x = {"max": max(numbers), "min": min(numbers)}.get(self.data["op"], sum(numbers, 0.0))
-        if any(map(math.isnan, (*numbers, x))) or math.isinf(x):
-            return "∞" if x == math.inf else "-∞" if x == -math.inf else "NaN"
-        if x.is_integer() and abs(x) < longest:
-            return str(int(x))
-        digits, exponent = f"{x:.1e}".split("e")
-        return f"{float(f'{x:.4g}'):g}" if 1e-3 <= abs(x) < 1e6 else f"{digits}e{int(exponent)}"
+        combine = {"max": max, "min": min}.get(self.data["op"], sum)
+        return str(combine(inputs)) if inputs else "?"
 
 
 def _read_terms(text: str, ranks: int) -> Terms:

@@ -105,7 +105,7 @@ export interface Run {
   empty: number[]; // chunks without elements
   colour?: string; // of a run beside another
   timed: boolean;
-  values: (number | string | null | (number | string | null)[])[] | null;
+  values: (number | number[])[] | null;
   numbers: Numbers;
   masked?: string; // what to say if some sums are not known
   unseen?: string[]; // "rank place" of the receives whose effect is not known

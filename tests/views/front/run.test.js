@@ -36,7 +36,7 @@ test("a value is the sum of its terms, or their largest", () => {
   const terms = run.holds[1][5 + 2]; // rank 2, chunk 1: ranks 1 and 2
   assert.equal(valueIn(run, terms, 1), 110);
   assert.equal(valueIn({ ...run, op: "max" }, terms, 1), 100);
-  assert.equal(valueIn({ ...run, values: [1, [10, null, 10], 100] }, terms, 1), null);
+  assert.equal(valueIn({ ...run, values: [1, [10, 20, 10], 100] }, terms, 1), 120);
 });
 
 test("in flight a chunk is still as it was; at rest the change has its sign", () => {
@@ -58,9 +58,9 @@ test("in real time a message that nobody asked for yet queues", () => {
   assert.deepEqual(sceneAtTime(run, 18).rounds, [0, 1, 1]);
 });
 
-test("numbers are short and chunks have names", () => {
-  const numbers = [0.5, 12.34567, 1234567.8, 0.0001, NaN, null];
-  assert.deepEqual(numbers.map((x) => numberText(x)), ["0.5", "12.35", "1.2e6", "1.0e-4", "NaN", "?"]);
+test("numbers are written in full and chunks have names", () => {
+  const numbers = [0, -12, 1234567, null];
+  assert.deepEqual(numbers.map((x) => numberText(x)), ["0", "-12", "1234567", "?"]);
   const halves = { ...readRun(data()), C: 6 };
   assert.deepEqual([0, 5].map((c) => chunkName(halves, c)), ["c0a", "c2b"]);
 });
