@@ -143,6 +143,22 @@ def test_greek_and_arrows_are_drawn_without_the_systems_fonts(tmp_path, monkeypa
 
 
 @media
+def test_a_new_process_draws_text_without_the_systems_fonts(tmp_path):
+    """resvg-py reads the system's fonts once for each process, so an earlier test may have loaded them."""
+    (tmp_path / "fonts.conf").write_text(f"<fontconfig><dir>{tmp_path}</dir></fontconfig>")
+    hidden = [name for name in ("resvg", "resvg_py") if sys.modules.get(name, True) is None]
+    script = f"""if True:
+        import sys
+        sys.modules.update(dict.fromkeys({hidden}))
+        from ringlab.views.saving_raster import Rasterizer
+        svg = '<svg xmlns="http://www.w3.org/2000/svg" width="24" height="24"><text y="18">%s</text></svg>'
+        assert Rasterizer(24).png(svg % "a") != Rasterizer(24).png(svg % "b")
+    """
+    environment = os.environ | {"FONTCONFIG_FILE": str(tmp_path / "fonts.conf")}
+    subprocess.run([sys.executable, "-c", script], env=environment, check=True, timeout=120)
+
+
+@media
 def test_any_thread_can_save(tmp_path):
     Square().save(tmp_path / "a.png", width=160)
     with ThreadPoolExecutor(1) as pool:
