@@ -1,15 +1,20 @@
 """What a reader takes from a cost or drift chart is true: its lines, its conditions, its ticks and its labels."""
 
+import html
 import re
 import xml.etree.ElementTree as ET
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
 
 import ringlab as rl
 from ringlab.timing.closed_forms import ALLREDUCES
+from ringlab.views.figures import learning
 from ringlab.views.figures.figures import link_map, skyline
-from ringlab.views.figures.series import short_labels
+from ringlab.views.figures.plot import HEIGHT
+from ringlab.views.figures.series import distinct_labels
+from ringlab.views.palette import ALGORITHMS
 from ringlab.wires.dtypes import dtype_of
 
 NETWORK = rl.Network(latency=5e-6, bandwidth="100 Gb/s")
@@ -122,63 +127,89 @@ def test_a_drift_chart_says_when_a_wider_layer_keeps_results_from_being_rounded(
     assert not re.search(r"rounded|relative", str(chart))  # nbval compares this text
 
 
-def test_shortened_labels_keep_the_numbers_that_tell_them_apart():
-    names = [f"model.encoder.layers.{n}.self_attention.output_projection.weight" for n in (10, 11, 110)]
-    assert [re.findall(r"\d+", label) for label in short_labels(names)] == [["10"], ["11"], ["110"]]
-    runs = [(algorithm, rate) for algorithm in ("ring", "tree") for rate in ("10 Gb/s", "100 Gb/s")]
-    labels = short_labels([f"ResNet-50, {name}, batch 1024, 64 ranks, with overlap, {rate}" for name, rate in runs])
-    assert all(name in label and rate in label for (name, rate), label in zip(runs, labels))
-    (label,) = short_labels([",".join(str(2**k) for k in range(4, 20))])
-    assert label.startswith("16,32") and label.endswith("524288")
+LONG_NAMES = [
+    "model.encoder.layers.{}.self_attention.output_projection.weight (fp16)",
+    "ResNet-50, batch 256, ring in fp16 without loss scaling, on the campus cluster, with {}00 MB buckets",
+    "W" * 119 + "{}",
+    "我们的集群十万兆以太网" * 3 + "{}",
+    "<b>bold</b> & $x^2$ <br> &c; " * 3 + "{}",
+]
+CHARTS = {
+    "lines": lambda names: rl.plot(lines=dict.fromkeys(names, (1, 2, 3)), vlines={"limit": 1}),
+    "points": lambda names: rl.plot(lines={names[0]: [1, 2]}, points=dict.fromkeys(names, (1, 2))),
+    "panels": lambda names: rl.plot(lines=dict.fromkeys(names, (1, 2, 3)), panels=names[-2:]),
+    "networks": lambda names: rl.curves(dict.fromkeys(names, NETWORK), ranks=[2, 4], title="Ours"),
+    "training": lambda names: learning.curves([SimpleNamespace(losses=[2, 1], accuracies=[0, 1])] * len(names), names),
+}
 
 
-@pytest.mark.parametrize("words", [("encoder", "decoder"), ("ring", "hierarchical")])
-@pytest.mark.parametrize(
-    "template",
-    [
-        "model.{}.layers.{}.self_attention.output_projection.weight",
-        "runs/{}/experiment_2026/lr_0.001_batch_{}_seed_42/metrics.csv",
-        "The {} run of the large model with {} buckets on the slow network",
-    ],
-)
-def test_labels_that_differ_in_a_word_and_a_number_keep_both(template, words):
-    pairs = [(word, number) for word in words for number in ("1", "110", "2_000_000")]
-    labels = short_labels([template.format(*pair) for pair in pairs])
-    for (word, number), label in zip(pairs, labels, strict=True):
-        assert word in label and number in re.findall(r"\d+(?:_000)*", label)
+def without_spaces(text):
+    return "".join(text.split())
 
 
-def test_a_shortened_label_does_not_read_as_another_setting():
-    site = "Campus cluster, {} nodes, 400 Gb/s InfiniBand, {} GPUDirect RDMA"
-    label, _ = short_labels([site.format(128, "without"), site.format(16, "with")])
-    assert "128" in label and "without" in label
-    runs = [f"model=Llama-3.1-8B,lr={rate},batch_size=1024,dtype=fp16,nodes=8" for rate in ("3e-4", "0.001")]
-    assert not re.search(r"(?<!fp)16|…=\d", " ".join(short_labels(runs)))
-    (label,) = short_labels(["Top-k sparsification (1%) without error feedback, 8 ranks"])
-    assert ("error feedback" in label) == ("without" in label)
+@pytest.mark.parametrize("template", LONG_NAMES, ids=range(len(LONG_NAMES)))
+@pytest.mark.parametrize("kind", CHARTS)
+def test_a_legend_has_long_names_whole_and_tells_eight_apart(texts, kind, template):
+    names = ["fp16", *map(template.format, range(7))]
+    chart = CHARTS[kind](names)
+    assert not chart.layout.get("annotations")
+    for traces in (chart.data, chart.to_plotly().to_dict()["data"]):
+        entries = [trace for trace in traces if trace.get("showlegend", True)]
+        shown = [html.unescape(entry["name"].replace("<br>", "")) for entry in entries]
+        assert list(map(without_spaces, shown)) == list(map(without_spaces, names))
+        assert len({entry["line"]["color"] for entry in entries}) == len(names)
+    assert without_spaces("".join(names)) in without_spaces("".join(texts(chart)))
+
+
+@pytest.mark.parametrize(("letter", "pixels"), [("x", 7.7), ("W", 12.9), ("m", 12.7), ("网", 13)])  # at 13 px
+def test_a_legend_fits_the_narrowest_chart_and_leaves_the_plot_its_height(letter, pixels):
+    chart = rl.plot(lines={letter * (120 - i): [1, 2] for i in range(12)})
+    rows = [row for trace in chart.data for row in trace["name"].split("<br>")]
+    assert 45 + pixels * max(map(len, rows)) < 620
+    assert chart.layout["height"] - 20 * len(rows) >= max(HEIGHT, 20 * len(rows))
+
+
+@pytest.mark.parametrize("panels", [[], ["short"]])
+def test_a_legend_keeps_the_notes(texts, panels):
+    chart = rl.plot(lines={"x" * 50 + "\nthe first": [1, 2], "short\n<second>": [2, 1]}, panels=panels)
+    assert texts(chart)[1:5] == ["x" * 50, "the first", "short", "<second>"]
+    assert [trace.hovertext for trace in chart.to_plotly().data] == ["the first", "&lt;second&gt;"]
+
+
+def test_a_legend_keeps_the_courses_colours_if_they_tell_the_lines_apart():
+    chart = rl.curves({"x" * 120: NETWORK, "old": "10 GbE"}, algorithms=["ring", "tree"])
+    assert [trace["line"]["color"] for trace in chart.data] == [ALGORITHMS["ring"]] * 2 + [ALGORITHMS["tree"]] * 2
+    assert [trace["name"].count("x") for trace in chart.data] == [120, 0, 120, 0]
+
+
+@pytest.mark.parametrize(("panels", "headings"), [(2, 2), (4, 0)])
+def test_a_heading_that_is_wider_than_its_panel_moves_to_the_legend(panels, headings):
+    names = [letter * 30 for letter in "abcd"]
+    chart = rl.plot(lines=dict.fromkeys(names, (1, 2)), panels=names[:panels])
+    assert len(chart.layout["annotations"]) == headings
 
 
 @pytest.mark.parametrize("separator", [" ", ", ", "_", "网"])
 def test_no_label_is_cut_inside_a_number(separator):
     rng, number = np.random.default_rng(0), r"-?\d(?:[.,]?\d|e-\d)*"
     words = ["ResNet-50", "batch", "1024", "112 Gb/s", "lr=2.5e-4", "1,000,000,000", "-0.125", "fp16", "link"]
-    for length in range(4, 30):
+    for length in range(12, 30):
         first = rng.choice(words, length).tolist()
         second = [*first]
         second[rng.integers(length)] = "1,000,000,001"
         names = [separator.join(first), separator.join(second)]
         chart = rl.curves(dict.fromkeys(names, NETWORK), ranks=[2, 4])
-        labels = [one["text"] for one in chart.layout["annotations"]]
+        labels = [line.legendgroup for line in chart.to_plotly().data]
         assert len(set(labels)) == 2
-        shown = re.sub(r"\b[12]:", "", " ".join([*labels, *(line["name"] for line in chart.data)]))
+        shown = re.sub(r"\b[12]:", "", " ".join(labels))
         assert set(re.findall(number, shown)) <= set(re.findall(number, " ".join(names)))
 
 
 @pytest.mark.parametrize("separator", ",_ ")
 def test_a_number_with_thousands_separators_is_whole_or_left_out(separator):
     number = separator.join(["25", "000", "000"])
-    for before in range(30):
-        (label,) = short_labels([f"{'a ' * before}{number}{' b' * (30 - before)}"])
+    for before in range(60):
+        (label,) = distinct_labels([f"{'a ' * before}{number}{' b' * (60 - before)}"])
         assert not re.search(r"\d", label.replace(number, ""))
 
 
@@ -199,16 +230,6 @@ def test_the_ticks_are_several_whole_numbers_with_room_between_them(ranks):
     ticks = np.array(rl.curves([NETWORK], ranks=ranks).layout["xaxis"]["tickvals"])
     assert len(ticks) >= 3 and not (ticks % 1).any()
     assert np.diff(np.log(ticks)).min() > np.log(ranks[-1] / ranks[0]) / 20
-
-
-@pytest.mark.parametrize(("words", "pixels"), [("cluster in the basement ", 7), ("我们的集群十万兆以太网", 13)])
-@pytest.mark.parametrize("pattern", ["{0}{1}{1}", "{1}{0} {1}", "{1}{1}{0}"])
-def test_long_labels_fit_and_keep_what_tells_them_apart(words, pixels, pattern):
-    kinds = ["EDR", "HDR", "NDR"]
-    layout = rl.plot(lines={pattern.format(kind, 2 * words): [1, 2] for kind in kinds}).layout
-    for kind, label in zip(kinds, layout["annotations"], strict=True):
-        assert kind in label["text"]
-        assert pixels * len(label["text"]) < layout["margin"]["r"] < 410
 
 
 @pytest.mark.parametrize("network", [NETWORK, [NETWORK]])

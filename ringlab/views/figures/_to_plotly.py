@@ -24,7 +24,8 @@ def converted(data: Sequence[Spec], layout: Spec) -> go.Figure:
     figure.update_layout(
         height=layout["height"] + room, margin_t=2 * room, title_pad_t=1.4 * layout["title"]["pad"]["t"]
     )
-    return figure.update_layout(legend={"yref": "paper", "y": 1.02, "yanchor": "bottom"})
+    above = {"yref": "paper", "y": 1.02, "yanchor": "bottom"}
+    return figure.update_layout(legend={} if "valign" in layout["legend"] else above)  # long names stay below
 
 
 def _without(spec: Spec, defaults: Spec) -> Spec:

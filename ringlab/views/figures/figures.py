@@ -33,8 +33,8 @@ from .axes import set_ticks, shown
 from .escaping import escape_labels
 from .escaping import literal as literal
 from .panels import TURNS
-from .picture import heading, picture
-from .series import looks
+from .picture import ROW, heading, legend_of, picture
+from .series import legend_text, looks, too_long
 
 if TYPE_CHECKING:
     import plotly.graph_objects as go
@@ -69,6 +69,17 @@ class Figure(Static):
         # From the container's top and not from the axes': plotly then makes room for as many rows as the legend has.
         layout["legend"] = {**LEGEND, "y": round(1 - top / layout["height"], 4)}
         layout["margin"]["t"] = top + 10
+        if too_long(unescape(str(trace["name"])) for trace in legend_of(data, layout)):
+            self._list_names({})
+
+    def _list_names(self, notes: dict[str, str]) -> None:
+        """Make the legend a list of whole names and their notes."""
+        self.layout |= {"showlegend": True, "legend": {**LEGEND, **LIST}, "hoverlabel": {"namelength": -1}}
+        height = ROW
+        for trace in legend_of(self.data, self.layout):
+            trace["name"] = legend_text(unescape(str(trace["name"])), notes.get(trace["name"], ""))
+            height += ROW * (1 + trace["name"].count("<br>"))
+        self.layout["height"] = height + max(height, self.layout["height"])  # Plotly gives a legend half at most
 
     def to_plotly(self) -> "go.Figure":
         """Return the chart as an ordinary Plotly figure, with zoom, hover and automatic ticks."""
@@ -139,6 +150,7 @@ def _needs_one_output():
 
 
 LEGEND = {"orientation": "h", "x": 0, "yref": "container", "yanchor": "top", "traceorder": "normal"}
+LIST = {"xref": "container", "y": 0, "yanchor": "bottom", "valign": "top"}
 
 
 def layout(title, x, y, **more):

@@ -5,6 +5,7 @@ bytes depend on the figure only. Of a figure with a slider it shows the state th
 """
 
 from html import escape, unescape
+from itertools import zip_longest
 
 from ..palette import FONT, NEUTRALS, TITLE_SIZE, TITLE_WEIGHT, shade
 from ._titles import SUBTITLE_LINE, TITLE_LINE, in_lines
@@ -75,7 +76,8 @@ class _Picture:
         self.height = layout["height"] - (SLIDER if "sliders" in layout else 0)
         self.stacked = layout.get("barmode") in ("stack", "relative")
         self.names = self._names()
-        _, rows = legend_rows([name for name, _ in self.names], WIDTH - 40)
+        room = 0 if "valign" in layout["legend"] else WIDTH - 40  # long names stand in one column
+        self.columns, rows = legend_rows([name for name, _ in self.names], room)
         used = list(dict.fromkeys((axis_of(trace, "x"), axis_of(trace, "y")) for trace in data))
         self.header, self.below_header = _header(layout)
         self.top, self.bottom = self.below_header + 14 + ROW * rows, self.height - 48
@@ -88,8 +90,10 @@ class _Picture:
         self.pairs = [(self.scales[x], self.scales[y]) for x, y in used]
 
     def _names(self):
-        """(name, SVG at 0, 0) of every entry of the legend; a heat map with named colours has one for each."""
-        found = [(trace["name"], self._sample(trace)) for trace in legend_of(self.data, self.layout)]
+        """(name, SVG at 0, 0) of every row of the legend; a heat map with named colours has one for each."""
+        found: list[tuple[str, str]] = []
+        for trace in legend_of(self.data, self.layout):
+            found += zip_longest(trace["name"].split("<br>"), [self._sample(trace)], fillvalue="")
         for trace in self.data:
             names = trace.get("colorbar", {}).get("ticktext", ())
             colours = [colour for _, colour in trace.get("colorscale", ())][::2]
@@ -172,10 +176,9 @@ class _Picture:
         return f'<svg y="{top:.1f}" width="{WIDTH}" height="{high}" viewBox="0 {top:.1f} {WIDTH} {high}">{drawn}</svg>'
 
     def _legend(self):
-        each, _ = legend_rows([name for name, _ in self.names], WIDTH - 40)
-        wide, parts = (WIDTH - 40) / each, []
+        wide, parts = (WIDTH - 40) / self.columns, []
         for i, (name, sample) in enumerate(self.names):
-            x, y = 20 + i % each * min(wide, 250), self.below_header + 22 + ROW * (i // each)
+            x, y = 20 + i % self.columns * min(wide, 250), self.below_header + 22 + ROW * (i // self.columns)
             parts.append(f'<g transform="translate({x:g} {y})">{sample}{label(34, 4, name)}</g>')
         return "".join(parts)
 

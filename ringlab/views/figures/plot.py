@@ -16,8 +16,8 @@ from . import figures
 from ._titles import in_lines
 from .escaping import literal
 from .figures import INK, Figure
+from .series import MAX_BESIDE, Look, label_width, looks, too_long
 from .series import PALETTE as PALETTE
-from .series import Look, label_width, looks, short_labels
 from .ticks import UNITS, linear_ticks, log_ticks
 
 if TYPE_CHECKING:
@@ -65,8 +65,9 @@ class Plot(Figure):
         notes = {literal(one.name): literal(one._note) for one in self.series if one._note}
         named = {None}
         for trace in figure.data:
-            trace.update(legendgroup=trace.name, showlegend=trace.name not in named, hovertext=notes.get(trace.name))
-            named.add(trace.name)
+            name = trace.legendgroup or trace.name
+            trace.update(legendgroup=name, showlegend=name not in named, hovertext=notes.get(name))
+            named.add(name)
         return figure
 
     def in_words(self) -> str:
@@ -102,6 +103,7 @@ def plot(
 
     Values that an axis cannot show (NaN, infinity, zero or less on a logarithmic axis) leave a gap. A series whose
     name mentions an algorithm, a number format or a phase of a step gets the colour that it has throughout the course.
+    If a name is long, a legend names all series, and up to eight of them differ in colour or are `dashed`.
 
     Parameters
     ----------
@@ -133,7 +135,7 @@ def plot(
         A sentence on what the figure shows, added to its text alternative.
     panels
         Up to four names of series, each drawn in a small panel of its own on the same scales. The other series are
-        repeated in grey in every panel.
+        repeated in every panel, in grey unless names are so long that the legend replaces the headings.
 
     Returns
     -------
@@ -161,7 +163,9 @@ def plot(
     logx, logy = given.truth("logx", logx), given.truth("logy", logy)
     notes = {literal(one.name): one._note for one in series if one._note}
     dashes = {str(name).partition("\n")[0] for name in ([dashed] if isinstance(dashed, str) else dashed)}
-    look = dict(zip(names, looks(names, dashes), strict=True))
+    own = _panel_names(panels, names)
+    listed = too_long(names) or too_long(own, 2 * MAX_BESIDE / max(1, len(own)))
+    look = dict(zip(names, looks(names, dashes, listed), strict=True))
     data = [_trace(one, names.index(one.name), look[one.name], one.name in dashes, logx, logy) for one in series]
     spots = {label: _spot(at) for label, at in _mapping(vlines, "vlines").items()}
     markers = {k: x for k, (x, ys, _) in spots.items() if _drawable(x, logx) and all(_drawable(y, logy) for y in ys)}
@@ -174,24 +178,23 @@ def plot(
     yaxis = _axis(ylabel, logy, yunit, shown, padding if ylim is None else 0)
     axes = f"{ylabel or 'y'} against {xlabel or 'x'}"
     layout = figures.layout(str(title or axes), xaxis, yaxis, showlegend=False, height=HEIGHT)
-    verticals = [_vertical(label, *spots[label], row, xaxis, yaxis) for row, label in enumerate(markers)]
-    if own := _panel_names(panels, names):
-        data = _in_panels(data + verticals, layout, own, notes)
-    else:
+    data += [_vertical(label, *spots[label], row, xaxis, yaxis) for row, label in enumerate(markers)]
+    if own:
+        data = _in_panels(data, layout, list(map(literal, own)), notes, listed)
+    elif not listed:
         wrapped = {name: in_lines(note, _NOTE_LETTERS) for name, note in notes.items()}
         layout["annotations"] = _end_labels(data, xaxis, yaxis, wrapped)
-        labels = dict(zip(map(literal, names), short_labels(names)))
-        for annotation in layout["annotations"]:
-            if annotation["text"] in labels:
-                annotation["text"] = literal(labels[annotation["text"]])
-        letters = max(map(label_width, labels.values()))
         widths = [_NOTE_LETTER_WIDTH * len(line) for note in wrapped.values() for line in note]
-        layout["margin"]["r"] = round(LEADER + 10 + max([LETTER_WIDTH * letters, *widths]))
-        data += verticals
+        layout["margin"]["r"] = round(LEADER + 10 + max([LETTER_WIDTH * max(map(label_width, names)), *widths]))
 
     heading = f"{title} ({axes})".replace("\n", ". ") if title else axes
     figure = Plot(f"Figure: {heading}. Series: {'; '.join(names)}. {alt}".strip(), data, layout)
     figure.series = series
+    if listed:
+        first = {trace["name"]: trace for trace in reversed(data) if trace.get("name")}
+        for trace in data:
+            trace.update(legendgroup=trace.get("name"), showlegend=first.get(trace.get("name")) is trace)
+        figure._list_names(notes)
     if xticks is not None:
         figure._xticks = xaxis["tickvals"]
     figure._has_ylim = ylim is not None
@@ -202,17 +205,17 @@ def _panel_names(panels: Sequence[Any], names: list[str]) -> list[str]:
     chosen = [str(name).partition("\n")[0] for name in panels] if isinstance(panels, (list, tuple)) else None
     if chosen is None or len(chosen) > 4 or not set(chosen) <= set(names):
         raise BadInput(f"panels must list at most four names of series, not {given.shown(panels)}.")
-    return [literal(name) for name in dict.fromkeys(chosen)]
+    return list(dict.fromkeys(chosen))
 
 
-def _in_panels(data: list[Spec], layout: Spec, names: list[str], notes: Mapping[str, str]) -> list[Spec]:
+def _in_panels(data: list[Spec], layout: Spec, names: list[str], notes: Mapping[str, str], listed: bool) -> list[Spec]:
     """Give each of `names` an x axis and a heading in `layout`, and return the traces of all panels."""
     xaxis, (low, high), drawn = layout["xaxis"], layout["yaxis"]["range"], []
     wrapped = {name: in_lines(notes.get(name, ""), 2 * _NOTE_LETTERS // len(names)) for name in names}
-    rows = max(map(len, wrapped.values()))
+    rows = 0 if listed else max(map(len, wrapped.values()))
     top = high + (0.12 + 0.09 * rows) * (high - low)  # room for the headings
     layout["yaxis"]["range"] = [low, top]
-    layout |= {"annotations": [], "showlegend": True, "height": HEIGHT - 40 + _NOTE_HEIGHT * rows}
+    layout |= {"annotations": [], "showlegend": not listed, "height": HEIGHT - 40 + _NOTE_HEIGHT * rows}
     for i, name in enumerate(names):
         number, width = str(i + 1) if i else "", 1.05 / len(names)
         axis = {**xaxis, "anchor": "y", "domain": [round(i * width, 4), round((i + 1) * width - 0.05, 4)]}
@@ -224,8 +227,10 @@ def _in_panels(data: list[Spec], layout: Spec, names: list[str], notes: Mapping[
         own = [{**trace, "showlegend": False} for trace in data if trace.get("name") == name]
         for trace in own:
             trace.get("marker", {}).update(size=5, symbol="circle")  # a panel has less room
-        shared = [_grey(trace, not i) for trace in data if trace.get("name") not in names]
+        shared = [trace if listed else _grey(trace, not i) for trace in data if trace.get("name") not in names]
         drawn += [{**trace, "xaxis": f"x{number}"} for trace in shared + own]
+        if listed:
+            continue
         place = {"xref": f"x{number}", "x": sum(xaxis["range"]) / 2, "y": top - 0.06 * (high - low)}
         font = {"color": own[0]["line"]["color"], "weight": TITLE_WEIGHT}
         layout["annotations"].append({**place, "text": name, "showarrow": False, "font": font})
@@ -239,9 +244,9 @@ def _note(lines: list[str], place: Spec, below: float) -> list[Spec]:
     return [{**look, "text": literal(text), "yshift": -below - _NOTE_HEIGHT * i} for i, text in enumerate(lines, 1)]
 
 
-def _grey(trace: Spec, in_legend: bool) -> Spec:
+def _grey(trace: Spec, listed: bool) -> Spec:
     parts: Spec = {key: {**trace[key], "color": INK} for key in ("line", "marker") if key in trace}
-    return {**trace, **parts, "showlegend": in_legend and "name" in trace}
+    return {**trace, **parts, "showlegend": listed and "name" in trace}
 
 
 def _mapping(value: Mapping[Any, Any] | None, what: str) -> Mapping[Any, Any]:
@@ -330,7 +335,7 @@ def _end_labels(data: list[Spec], xaxis: Spec, yaxis: Spec, notes: Mapping[str, 
     for trace in data:
         drawn = [(_place(a, xaxis), _place(b, yaxis)) for a, b in zip(trace["x"], trace["y"]) if None not in (a, b)]
         end = max((p for p in reversed(drawn) if 0 <= _share(p[1], yaxis) <= 1), key=lambda p: p[0], default=None)
-        name = trace["name"]
+        name = trace.get("name")
         if end and name and (name not in labels or end[0] > labels[name]["x"]):
             leader = {"arrowcolor": trace["line"]["color"], "arrowhead": 0, "arrowwidth": 1.6, "standoff": 4}
             labels[name] = {"x": end[0], "y": end[1], "text": name, "xanchor": "left", "ax": LEADER, **leader}

@@ -3,23 +3,18 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Sequence
-from itertools import chain
+from collections.abc import Collection, Iterable, Sequence
 from typing import NamedTuple
 
 from .. import palette
 from ..palette import BLUE, BROWN, CYAN, GREEN, OLIVE, ORANGE, PURPLE, ROSE
-from ._titles import padded
+from ._titles import in_lines, padded
+from .escaping import literal
 
 PALETTE = (BLUE, ORANGE, GREEN, ROSE, PURPLE, BROWN, CYAN, OLIVE)
 MAX_LABEL = 120
-_MAX_WIDTH = 46  # of a label beside a line, in letters
+MAX_BESIDE, _MAX_IN_LEGEND = 46, 68  # letters of a label beside a line, and of a row of a legend
 _NUMBER = r"[-−]?\.?\d(?:\.?\d|[,_ ]\d{3}(?!\d)|[eE][-−+]?\d)*"
-# A rate with its unit, a short word, or a part of a longer word, such as "fp16" or "lr=0.1".
-_WORD_OR_NUMBER = (
-    rf"{_NUMBER} [A-Za-z]+/s|(?<!\S)[!-~]{{1,14}}(?!\S|(?<=\d) \d{{3}})|[A-Za-z]{{1,12}}(?:=?{_NUMBER})?|{_NUMBER}"
-)
-_PIECE = rf"(?i:with(?:out)? |not? )?(?:{_WORD_OR_NUMBER})|."  # "no overlap" must not be cut to "overlap"
 
 
 class Look(NamedTuple):
@@ -44,10 +39,11 @@ def _named(name: str) -> list[str]:
     return [colour for colour in found if colour]
 
 
-def looks(names: Sequence[str], dashed: Collection[str] = ()) -> list[Look]:
+def looks(names: Sequence[str], dashed: Collection[str] = (), listed: bool = False) -> list[Look]:
     """Return a look for each name. `dashed` names the series that already differ from the others by their line.
 
     Names such as "ring, fp16" take the colour of their first or their last term, whichever tells more of them apart.
+    If they are `listed` in a legend, as long names are, and two would look alike, colours go by position instead.
 
     >>> [look.colour for look in looks(["loss", "ring"])] == [BLUE, palette.ALGORITHMS["ring"]]
     True
@@ -59,6 +55,8 @@ def looks(names: Sequence[str], dashed: Collection[str] = ()) -> list[Look]:
     drawn: list[tuple[str, bool]] = []
     for i, (name, colour) in enumerate(zip(names, known)):
         drawn.append((colour or spare[known[:i].count(None) % len(spare)], name in dashed))
+    if len(set(drawn)) < len(drawn) and (listed or too_long(names)):
+        return [Look(PALETTE[i % len(PALETTE)], i // len(PALETTE)) for i in range(len(names))]
     return [Look(one[0], drawn[:i].count(one)) for i, one in enumerate(drawn)]
 
 
@@ -81,36 +79,15 @@ def label_width(label: str) -> float:
     return len(padded(label)) + 0.15 * broad + 0.5 * sum(map(label.count, "mwMW%+"))
 
 
-def short_labels(names: Sequence[str]) -> list[str]:
-    """Shorten long names. If there is room, each keeps the first and last words in which it differs from another."""
-    labels = []
-    for name in names:
-        first = {_first_difference(name, other) for other in names}
-        last = {len(name) - 1 - _first_difference(name[::-1], other[::-1]) for other in names}
-        candidates = chain([name], _abridged(name, first | last), _abridged(name, first), _abridged(name, ()))
-        labels.append(next(label for label in candidates if label_width(label) <= _MAX_WIDTH))
-    return labels if len(set(labels)) == len(labels) else distinct_labels(labels)
+def too_long(names: Iterable[str], letters: float = MAX_BESIDE) -> bool:
+    return any(label_width(name) > letters for name in names)
 
 
-def _first_difference(text: str, other: str) -> int:
-    same = [a == b for a, b in zip(text, other)]
-    return [*same, False].index(False)
-
-
-def _abridged(text: str, positions: Collection[int]) -> Iterator[str]:
-    """Yield ever shorter forms of a text. Each keeps the words at `positions`, and what is near them or near an end."""
-    spans = [piece.span() for piece in re.finditer(_PIECE, text, re.DOTALL)]
-
-    def distance(span: tuple[int, int]) -> int:
-        start, end = span
-        if any(start <= at < end for at in positions):
-            return 0
-        return min(max(at - start, end - at) for at in (0, *positions, len(text)))
-
-    distances = [distance(span) for span in spans]
-    for reach in range(_MAX_WIDTH // 2, -1, -1):
-        pieces = [text[start:end] if far <= reach else "…" for (start, end), far in zip(spans, distances)]
-        yield re.sub(" *…[ …]*", "…", "".join(pieces))
+def legend_text(name: str, note: str = "") -> str:
+    """Return a name and the note below it as Plotly's markup, in rows that fit across a chart."""
+    ways = ([*in_lines(name, letters), *in_lines(note, letters)] for letters in range(_MAX_IN_LEGEND, 0, -4))
+    rows = next(way for way in ways if not too_long(way, _MAX_IN_LEGEND))
+    return "<br>".join(map(literal, rows))
 
 
 def _ends(text: str, letters: int, whole: str = _NUMBER) -> tuple[str, str]:

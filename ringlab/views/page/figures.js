@@ -19,9 +19,9 @@ function cells({ text }) {
   return AXIS + text[0].length * (SMALL * longest + 4);
 }
 
-// What a figure needs, in pixels: where a phone is narrower, it is scrolled. Panels and timelines need more.
-function least(data, { xaxis }) {
-  const isWide = xaxis?.domain?.[1] < 0.9 || data.some((trace) => trace.base && trace.text);
+// What a figure needs, in pixels: where a phone is narrower, it is scrolled. Panels, timelines and long names need more.
+function least(data, { xaxis, legend }) {
+  const isWide = xaxis?.domain?.[1] < 0.9 || legend?.valign || data.some((trace) => trace.base && trace.text);
   return Math.min(880, Math.max(...data.map(cells), isWide ? 640 : 0));
 }
 

@@ -6,6 +6,7 @@ import pytest
 from playing import opening  # noqa: F401
 from test_figures_access import outputs
 
+import ringlab as rl
 from ringlab.views.figures.figures import MIME
 
 pytestmark = pytest.mark.browser
@@ -50,6 +51,16 @@ def test_every_text_of_a_figure_has_room(page):
     for width in (NARROW, LAPTOP, 1000):
         crowded = {where: page.evaluate(CROWDED, [figure, width]) for where, figure in figures}
         assert (width, {where: found for where, found in crowded.items() if found}) == (width, {})
+
+
+def test_long_names_have_room_in_their_legend(page):
+    names = ["x" * 120, "W" * 120, "m" * 120, "<b>$5</b> & more " * 7, "short\nwith a note"]
+    for panels in ([], names[:3]):
+        chart = rl.plot(lines=dict.fromkeys(names, (1, 2, 3)), xlabel="ranks", panels=panels)
+        for width in (NARROW, 1400):
+            assert page.evaluate(CROWDED, [chart._repr_mimebundle_()[MIME], width]) == []
+    page.evaluate("figure => Plotly.newPlot(document.querySelector('main'), figure)", chart._repr_mimebundle_()[MIME])
+    assert page.locator(".legendtext").count() == len(names)
 
 
 def test_no_chart_of_any_lesson_fixes_a_width_that_a_laptop_lacks():
