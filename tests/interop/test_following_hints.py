@@ -238,3 +238,21 @@ def test_an_error_in_the_loop_of_a_helper_is_in_its_round(check):
     helper = ("def f(parts", "def f(*arguments):\n    return ring(*arguments)\ndef ring(parts")
     verdict = check("plain", helper, ("parts[i] +=", "parts[rank + k + 1] +="))
     assert verdict.round == 0 and "in round 0" in verdict.to_dict()["hints"][0]
+
+
+def test_no_round_is_named_if_the_table_marks_an_earlier_one(tmp_path):
+    (tmp_path / "star.py").write_text("""def f(send, recv, comm):
+    recv[:] = send
+    if comm.rank:
+        recv[:] = comm.sendrecv(recv, 0, source=0)
+        return
+    for peer in range(1, comm.size):
+        got = comm.recv(source=peer)
+        got += recv
+    for peer in range(1, comm.size):
+        comm.send(recv, peer)
+""")
+    star = rl.interop.from_mpi4py(runpy.run_path(str(tmp_path / "star.py"), run_name="__main__")["f"])
+    verdict = rl.check(star, ranks=4, wire="virtual", confirm=False)
+    assert "see above" in dict(columns(verdict))["round 0"]
+    assert {verdict.round, *named_rounds(verdict)} <= {0, None}

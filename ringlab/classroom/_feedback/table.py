@@ -51,6 +51,7 @@ class Table:
     columns: list[Column]
     guilty: Place | None
     remarks: list[str]
+    stop: Step | None = None  # at which the rank raises, or waits for ever
 
 
 def _narrow(value: Any) -> str:
@@ -131,7 +132,7 @@ def build_table(execution: Execution, wrong: Step, marked: bool, guilty: Place |
         top = max(0, min(middle - MAX_ROWS // 2, len(rows) - MAX_ROWS))
         remarks.append(f"{len(rows) - MAX_ROWS} more lines of code are not shown.")
         rows = {place: rows[place] for place in places[top : top + MAX_ROWS]}
-    return Table(title, rows, kept, guilty, remarks)
+    return Table(title, rows, kept, guilty, remarks, rank.steps[-1] if rank.end == "blocked" else rank.failing)
 
 
 def _ends_at(step: Step, rank: Rank) -> tuple[int, int]:

@@ -24,8 +24,8 @@ from .._feedback.execution import Execution, Rank, Step
 from .._feedback.explain import Attempt
 from .._feedback.phrases import in_a_list
 from .._feedback.repeat import Repeat, repeat
-from .._feedback.report import Lead, Report
-from .._feedback.table import Style
+from .._feedback.report import Lead
+from .._feedback.table import Style, Table
 from . import _wrong_steps, data, faults, ringlike
 from ._events import is_renumbered
 from ._result_only import SCALED, plainly
@@ -116,13 +116,15 @@ class FailingCase:
         rounds = [programs[rank][event].round for rank, event in events if programs and event < len(programs[rank])]
         return f"round {rounds[0]}" if rounds else ""
 
-    def at_stop(self, report: Report) -> Finding:
-        """Return the finding of a rank that stops, with the round of the column that has its last step."""
-        for column in reversed(report.table.columns) if report.table else ():
-            last = [step for step in column.steps if step is step.frame.steps[-1] and not step.frame.returned]
+    def as_shown(self, table: Table) -> Finding:
+        """Return the finding with the round in which the table has its rank stop, or none if it marks another round."""
+        for column in table.columns if self.finding.verdict not in ("STALL", "OVER_BOUND", "NOT_WRITTEN") else ():
             round = int(column.label.split()[1]) if column.label.startswith("round") else None
-            if last and round != self.finding.round and (round is not None or (last[0].error and last[0].all_loops)):
-                where = f"Rank {last[0].rank} stops {'in' if last[0].all_loops else 'after'} {column.label}."
+            if self.finding.step and column.wrong and round not in (None, self.finding.step.round):
+                return self.finding._replace(round=None, step=None, line=0)
+            stop = table.stop if table.stop in column.steps else None
+            if stop and round != self.finding.round and (round is not None or (stop.error and stop.all_loops)):
+                where = f"Rank {stop.rank} stops {'in' if stop.all_loops else 'after'} {column.label}."
                 return self.finding._replace(round=round, where=self.finding.where if self.finding.size else where)
         return self.finding
 

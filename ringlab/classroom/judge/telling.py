@@ -67,7 +67,7 @@ def tell(judged, record=False):
         case = _explanation.FailingCase(judged, ranks, finding)
         attempt = case.attempt(_as_found(judged, ranks, case.finding).lines[: 1 if case.plain else None])
         explained = explain(attempt, printed)
-        told = case.at_stop(explained) if finding.verdict in ("EXCEPTION", "EXITED", "DEADLOCK") else case.finding
+        told = case.as_shown(explained.table) if explained.table else case.finding
         if finding.verdict == "NOT_WRITTEN" and not (
             explained.account and explained.account.focus.wrong_step and explained.account.why
         ):
@@ -90,7 +90,7 @@ def tell(judged, record=False):
         replays=_has_replay(judged.seen.get(ranks), finding),
         details=finding.details,
         hints=_hints(judged, told, report.account, reminder),
-        trace=_trace(judged, ranks, finding, report.account),
+        trace=_trace(judged, ranks, finding if finding.step or finding.size else told, report.account),
         **common,
     )
 
@@ -165,12 +165,9 @@ def _hints(judged, finding, account, reminder):
         where = f"Look at what rank {account.focus.step.rank} returns."
     if quoted and line != finding.line:
         same_round = finding.step and any(one.line == finding.line for one in account.focus.step.inputs())
-        start = (
-            f"Look at round {finding.step.round} on rank {finding.step.rank}. L"
-            if same_round and not account.source
-            else "Look at l"
-        )
-        where = start + quoted[1:]
+        where = f"Look at {quoted}"
+        if same_round and not account.source:
+            where = f"Look at round {finding.step.round} on rank {finding.step.rank}. L{quoted[1:]}"
     return where, why.replace("`", ""), fix.replace("`", "") + reminder
 
 
