@@ -256,3 +256,14 @@ def test_no_round_is_named_if_the_table_marks_an_earlier_one(tmp_path):
     verdict = rl.check(star, ranks=4, wire="virtual", confirm=False)
     assert "see above" in dict(columns(verdict))["round 0"]
     assert {verdict.round, *named_rounds(verdict)} <= {0, None}
+
+
+def test_an_error_after_a_receive_keeps_its_round_without_a_table():
+    def ring(parts, rank, send, recv):
+        for k in range(len(parts) - 1):
+            send(parts[(rank + k) % len(parts)], (rank - 1) % len(parts))
+            got = recv((rank + 1) % len(parts))
+            parts[rank + k + 1] += got
+
+    verdict = rl.check(ring, ranks=4, wire="virtual", seed=0)
+    assert (verdict.rank, verdict.round, named_rounds(verdict)) == (3, 0, {0})

@@ -117,13 +117,13 @@ class FailingCase:
         return f"round {rounds[0]}" if rounds else ""
 
     def as_shown(self, table: Table) -> Finding:
-        """Return the finding with the round in which the table has its rank stop, or none if it marks another round."""
+        """Return the finding with the round where its rank stops. Homework loses its round if another is marked."""
+        raises_in_a_pass = (stop := table.stop) and stop.error and any(loop.passes for loop, _ in stop.all_loops)
         for column in table.columns if self.finding.verdict not in ("STALL", "OVER_BOUND", "NOT_WRITTEN") else ():
             round = int(column.label.split()[1]) if column.label.startswith("round") else None
-            if self.finding.step and column.wrong and round not in (None, self.finding.step.round):
+            if not self.plain and self.finding.step and column.wrong and round not in (None, self.finding.step.round):
                 return self.finding._replace(round=None, step=None, line=0)
-            stop = table.stop if table.stop in column.steps else None
-            if stop and round != self.finding.round and (round is not None or (stop.error and stop.all_loops)):
+            if stop and stop in column.steps and (raises_in_a_pass or round not in (None, self.finding.round)):
                 where = f"Rank {stop.rank} stops {'in' if stop.all_loops else 'after'} {column.label}."
                 return self.finding._replace(round=round, where=self.finding.where if self.finding.size else where)
         return self.finding

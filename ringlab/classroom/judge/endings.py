@@ -140,9 +140,9 @@ def _raised(seen):
     rank, frames = ended["rank"], own_frames(ended["stack"])
     line = line_in_own_file(frames)
     place, round = moment(seen, round_of(seen, rank))
-    where = f"Rank {rank} stops {place}."
     if round and round > seen.programs[rank][-1].round:  # after a receive, the next round need not have begun
-        place, round, where = f"after round {round - 1}", None, f"Look at where rank {rank} stops."
+        place, round = f"after round {round - 1}", round - 1
+    where = f"Rank {rank} stops {place}."
     common = {"rank": rank, "round": round, "line": line, "where": where}
     if ended["kind"] == "exit":
         return Finding("EXITED", "exited", f"{place} rank {rank} exited with code {ended['code']}", **common)
