@@ -203,3 +203,10 @@ def test_a_rounded_mean_has_no_more_digits_than_float32():
     run = rl.run("ring", np.float32([[1234567] * 3, [0.1234567] * 3, [1] * 3]), op="mean", wire="virtual")
     ((*_, mean, _),) = checked_equations(rl.show(run)._playback.sentences[-1])
     assert mean == f"{run.outputs[0][0]:.7g}"
+
+
+@pytest.mark.parametrize("seed", [seed for seed in range(108) if seed % 36 < KINDS.index("random")])
+def test_typed_decimals_keep_their_places_in_float64(seed):
+    run = generated(seed)
+    equations = checked_equations(f"{encode(run.trace)} {table_text(run.trace)}")
+    assert {sign for _, operator, _, sign, *_ in equations if operator == "+"} == {"="}
