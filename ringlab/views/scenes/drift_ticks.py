@@ -112,8 +112,9 @@ def ticks_scene(ring: Traced, values: Array, form: str = "fp16", whole: Gradient
     marks = [*_rows(low if low.finite == ranks and low.inputs.any() else high, ys)]
     marks += [*_panel(low, 0, unit, 1, ys, steps), *_panel(high, 1, unit / zoom, zoom, ys, steps)]
     marks += [*_labels(low, high, zoom, steps), *_example(low, unit, ys, steps)]
+    # Saved notebooks compare this text under nbval, so each error keeps its own notation here.
     description = f"One element is summed on a ring of {ranks} ranks ({ring.source}). " + " ".join(
-        f"Result in {walk.form}: {_outcome(walk, low, high)}." for walk in (low, high)
+        f"Result in {walk.form}: {_outcome(walk, walk)}." for walk in (low, high)
     )
     return Scene(
         title,
