@@ -7,6 +7,7 @@ from typing import Any
 
 from ..ranks.serialization.namespaces import named
 from ..trace.source import name_of
+from ..verdicts._signature import signature_of
 
 MPI_NAMES = frozenset({"Get_rank", "Get_size", "COMM_WORLD", "Isend", "Sendrecv"})
 TORCH_NAMES = frozenset({"get_rank", "get_world_size", "isend", "irecv", "batch_isend_irecv", "dist", "distributed"})
@@ -15,7 +16,7 @@ TORCH_NAMES = frozenset({"get_rank", "get_world_size", "isend", "irecv", "batch_
 def adapter_advice(function: Callable[..., Any]) -> str:
     """Return a sentence that names the adapter for `function`, or "" if it does not seem to need one."""
     try:
-        signature = inspect.signature(function)
+        signature = signature_of(function)
     except (TypeError, ValueError):
         return ""
     parameters = list(signature.parameters)

@@ -1,10 +1,9 @@
 """A learner's program on real ranks, for an exercise that is not an all-reduce: what it returned, and what it sent."""
 
-import inspect
-
 from ...programs.launch import launch
 from ...ranks.supervision.reports import UNCHANGED
 from ...verdicts import RinglabError
+from ...verdicts._signature import signature_of
 from .._feedback.report import Lead
 from ._failure import NOT_RIGHT, Diagnosis, exception_of, line_of
 from ._feedback import Attempt, point_to, program_job, register
@@ -59,7 +58,7 @@ def two(answer):
 def takes(function, *names):
     """None, or the Outcome of a function that cannot be called with as many arguments."""
     try:
-        inspect.signature(function).bind(*names)
+        signature_of(function).bind(*names)
     except ValueError:  # code in C, which does not tell
         return None
     except TypeError:

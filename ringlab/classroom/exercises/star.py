@@ -13,6 +13,7 @@ import numpy as np
 
 from ...algorithms import parameter_server_allreduce
 from ...runs.run import run
+from ...verdicts._signature import signature_of
 from ._cases import split
 from ._failure import Diagnosis
 from .case_checks import _example_of, _is_close, check_cases, is_vector, returned, returned_but
@@ -80,7 +81,7 @@ def check(door, questions=None):
 
 def _takes_nbytes(function):
     """Whether this is `star_bytes(p, nbytes)`, which the earliest copies of lesson 02 ask for."""
-    return inspect.isfunction(function) and list(inspect.signature(function).parameters)[1:] == ["nbytes"]
+    return inspect.isfunction(function) and list(signature_of(function).parameters)[1:] == ["nbytes"]
 
 
 def _check_star_bytes(star_bytes):

@@ -21,6 +21,7 @@ from ...interop.homework.adapter import Adapter
 from ...ranks.serialization.shipping import ship
 from ...runs.run import run
 from ...verdicts import BadInput, RinglabError
+from ...verdicts._signature import signature_of
 from . import lockdown
 from .honest import CALLS, Doubt
 
@@ -233,7 +234,7 @@ def _location(function: Any) -> tuple[int, int]:
 
 def _describe(function: Any) -> dict[str, Any]:
     try:
-        found = inspect.signature(function, follow_wrapped=False).parameters.values()
+        found = signature_of(function, follow_wrapped=False).parameters.values()
         parameters = [(one.name, one.kind.name, one.default is not one.empty) for one in found]
     except (TypeError, ValueError):
         parameters = None

@@ -11,6 +11,7 @@ import numpy as np
 
 from ...trace.source import name_of
 from ...verdicts import BadInput
+from ...verdicts._signature import signature_of
 from ...wires.tensors import to_numpy, to_tensor
 from ._usage import usage_in
 from .mailbox import Array
@@ -59,7 +60,7 @@ class Homework:
         self.library, self.function = library, function
         self._positional, self._keywords, self.unfilled, self.guesses = _roles(library, function)
         fixed = library != "torch" or "op" in getattr(function, "keywords", ())
-        self._op = None if fixed else inspect.signature(function).parameters.get("op")
+        self._op = None if fixed else signature_of(function).parameters.get("op")
         self.in_place = "output" not in (*self._positional, *self._keywords.values())
 
     def caveat(self) -> str:
@@ -103,7 +104,7 @@ def _roles(library: str, function: Callable[..., Any]) -> tuple[list[str], dict[
         "fix further arguments with functools.partial"
     )
     try:
-        parameters = list(inspect.signature(function).parameters.values())
+        parameters = list(signature_of(function).parameters.values())
     except (TypeError, ValueError):
         raise BadInput(f"the signature of {name_of(function)} cannot be read", advice) from None
     names, usage = [one.name for one in parameters], usage_in(function)

@@ -14,7 +14,7 @@ from ...verdicts import BadInput
 from ...verdicts._reasons import NESTED_RANKS, UNSENDABLE, with_reason
 from ...verdicts.units import in_mib
 from ...verdicts.wording import with_article
-from . import namespaces
+from . import _hints, namespaces
 
 LOOKED_AT = 100_000  # objects; who hides a lock behind more is told its type only
 
@@ -87,7 +87,8 @@ def uses_ipython(function: types.FunctionType, name: str) -> bool:
 def found_by_name(thing):
     """Whether a function or class is what its module has under its name."""
     found = sys.modules.get(getattr(thing, "__module__", None) or "")
-    for part in thing.__qualname__.split("."):  # a wrapper by `functools.wraps` bears another's name, and is not it
+    name = getattr(thing, "__qualname__", None) or thing.__name__
+    for part in name.split("."):  # a wrapper by `functools.wraps` bears another's name, and is not it
         found = getattr(found, part, None)
     return found is thing
 
@@ -157,6 +158,7 @@ def _variables(function):
     defaults = function.__defaults__ or ()
     names = function.__code__.co_varnames[: function.__code__.co_argcount]
     held += zip(names[len(names) - len(defaults) :], defaults, strict=True)
+    held.append((f"{function.__name__}.__annotations__", _hints.evaluable(function).__annotations__))
     return [*held, *(function.__kwdefaults__ or {}).items()]
 
 

@@ -17,7 +17,7 @@ from ...trace import source
 from ...trace._source_text import as_typed
 from ...verdicts import BadInput, machine
 from ..worker.traces_left import file_of, is_learners
-from . import arrivals, cargo, namespaces
+from . import _hints, arrivals, cargo, namespaces
 from .harmless import is_harmless, is_listed
 
 HEAVIEST = 16 * 2**20  # bytes of an algorithm, whose data belongs in its inputs
@@ -156,6 +156,8 @@ class _Pickler(cloudpickle.Pickler):
             return _code(as_typed(thing, self._code_by_file))
         if kind is functools._lru_cache_wrapper and not self._found(thing):
             return arrivals.cached, (thing.__wrapped__, *thing.cache_parameters().values())
+        if hint := _hints.reduced(thing, self._found):
+            return hint
         if isinstance(thing, CODE):
             self._foreign = self._foreign or not _is_ours(thing)
             self._borrowed = self._borrowed or self._is_borrowed(thing)
@@ -173,6 +175,7 @@ class _Pickler(cloudpickle.Pickler):
                     cargo.check_notebook(thing)
                     self._modules.look(thing)
                     self._share_variables(thing)
+                    thing = _hints.evaluable(thing)
                     if cargo.uses_ipython(thing, "display"):
                         return self._printing(thing)
         return super().reducer_override(thing)

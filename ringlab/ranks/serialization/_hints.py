@@ -1,0 +1,63 @@
+"""Annotations on their way to the ranks. Python evaluates some late, and pickles others by a name that ranks lack."""
+
+import functools
+import sys
+import types
+import typing
+from collections.abc import Callable
+from typing import Any
+
+ALIAS = getattr(typing, "TypeAliasType", None)  # what the `type` statement makes
+BY_NAME = (ALIAS, typing.NewType, typing.ParamSpec, typing.TypeVarTuple)
+
+
+def reduced(thing: Any, found: Callable[[object], bool]) -> tuple[Any, ...] | None:
+    """Reduce a part of an annotation, or return None if cloudpickle can. `found` says whether ranks import a thing."""
+    kind = type(thing)
+    if kind in BY_NAME and not found(thing):
+        if kind is ALIAS:
+            return _alias, (thing.__name__, [one.__name__ for one in thing.__type_params__], _holder(thing))
+        return kind, (thing.__name__, thing.__supertype__) if kind is typing.NewType else (thing.__name__,)
+    if kind is typing.TypeVar and not _evaluated(lambda: (thing.__bound__, thing.__constraints__), None):
+        return kind, (thing.__name__,)
+    if kind in (typing.ParamSpecArgs, typing.ParamSpecKwargs):
+        return kind, (thing.__origin__,)
+    if sys.version_info >= (3, 14):  # these two hold a whole namespace, of which only the annotations are needed
+        if kind is typing.ForwardRef and thing.__globals__ is not None:
+            return _constant, (_evaluated(thing.evaluate, thing.__forward_arg__),)
+        if kind is types.FunctionType and thing.__code__.co_name == "__annotate__":
+            return functools.partial, (_constant, _evaluated(lambda: thing(1), {}))
+    return None
+
+
+def evaluable(function: types.FunctionType) -> types.FunctionType:
+    """Return the function, or a copy without annotations if one fails, as when only a type checker imports it."""
+    if _evaluated(lambda: function.__annotations__, None) is not None:
+        return function
+    copy = types.FunctionType(function.__code__, function.__globals__, closure=function.__closure__)
+    for name in ("__module__", "__name__", "__qualname__", "__doc__", "__defaults__", "__kwdefaults__", "__dict__"):
+        setattr(copy, name, getattr(function, name))
+    return copy
+
+
+def _evaluated(evaluate: Callable[[], object], otherwise: object) -> object:
+    try:
+        return evaluate()
+    except Exception:
+        return otherwise
+
+
+def _constant(value: object, *ignored: object) -> object:
+    return value
+
+
+@functools.lru_cache(256)  # pickle must meet the same list again if the alias contains itself
+def _holder(alias: Any) -> list[object]:
+    return [_evaluated(lambda: alias.__value__, Any)]
+
+
+def _alias(name: str, parameters: list[str], holder: list[object]) -> object:
+    variables: dict[str, object] = {"__name__": "__main__", "_holder": holder}
+    brackets = f"[{', '.join(parameters)}]" if parameters else ""
+    exec(f"type {name}{brackets} = _holder[0]", variables)  # nosec B102: only this statement makes a lazy alias
+    return variables[name]
