@@ -267,3 +267,9 @@ def test_an_error_after_a_receive_keeps_its_round_without_a_table():
 
     verdict = rl.check(ring, ranks=4, wire="virtual", seed=0)
     assert (verdict.rank, verdict.round, named_rounds(verdict)) == (3, 0, {0})
+
+
+def test_messages_posted_by_the_header_of_a_loop_of_waits_have_rounds(check):
+    posts = "got = 0 * parts[i]; for job in [comm.Irecv(got, source), comm.Isend(out, to)]:;     job.Wait()"
+    verdict = check("mpi4py", (EXCHANGES["mpi4py"], lines(posts)), ("parts[i][:] = got", "got[:] = parts[i]"))
+    assert [label for label, _ in columns(verdict)] == [f"round {k}" for k in range(6)]

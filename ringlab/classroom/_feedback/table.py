@@ -96,8 +96,8 @@ def build_table(execution: Execution, wrong: Step, marked: bool, guilty: Place |
         title, columns, at, most = "What your code did", list(by_rank.values()), list(by_rank).index(rank.number), 4
     else:
         unit = "pass" if style.label and rank.finished else style.unit  # a column without messages is no round
-        nested = [note["kind"] for step in rank.steps if len(step.all_loops) > 1 for note in step.notes]
-        if unit == "round" and "send" in nested:  # the outer loop may count phases
+        nested = [note["kind"] for s in rank.steps if len(s.all_loops) > 1 + bool(s.entered) for note in s.notes]
+        if unit == "round" and "send" in nested:  # the outer loop may count phases; a header is outside its loop
             unit = "pass"
         idle = [one for one in columns[:-1] if not any(s.communicates and (s.notes or s.callees) for s in one.steps)]
         if idle and len(columns) > MAX_COLUMNS and style.unit == "round" and rank.events("send") and not marked:

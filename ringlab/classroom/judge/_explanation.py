@@ -87,7 +87,7 @@ class FailingCase:
         judged, finding, round = self.judged, self.finding, (self.finding.step or self.finding).round
         style = Style(label=self.label, show=_brief) if self.plain else Style()
         if not self.plain and round is not None and finding.verdict in ("WRONG_RESULT", "UNREAD"):  # as the hint counts
-            style = Style(label=lambda steps: self.label([step for step in steps if len(step.all_loops) < 2]))
+            style = Style(label=lambda steps: self.label([s for s in steps if len(s.all_loops) < 2 + bool(s.entered)]))
         return Attempt(
             _job,
             [(judged.function, buffers, judged.op) for buffers in self.inputs],
