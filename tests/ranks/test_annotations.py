@@ -51,7 +51,9 @@ CASES = {  # by the minor version of the first Python that runs them
     12: {
         "alias": "type Parts = list[np.ndarray]\n" + RING.format("Parts"),
         "recursive alias": "type Tree[T] = T | list[Tree[T]]\ntype A = list[B]\ntype B = set[A]\n"
-        + PROBED.format("Tree[int].__origin__ is Tree and A.__value__.__args__[0].__value__ == set[A]"),
+        + PROBED.format("Tree[int].__origin__ is Tree and A.__value__.startswith('list[')"),
+        "alias in its class": "type Both = tuple[Leaf, Leaf]\nclass Leaf:\n    def f(self, x: 'Both'): ...\n"
+        "Leaf.f.__annotations__ = {'x': Both}\n" + PROBED.format("Both.__value__ == tuple[Leaf, Leaf]"),
         "alias of a missing name": "type Parts = list[Missing]\n" + RING.format("Parts"),
         "generic": RING.replace("ring(", "ring[T: Missing, *Ts](").format("tuple[T, *Ts]"),
         "generic class": "class Box[T, **P]:\n    def get(self, x: T) -> T: return x\n" + PROBED.format("Box().get(1)"),

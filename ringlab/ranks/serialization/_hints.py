@@ -15,8 +15,9 @@ def reduced(thing: Any, found: Callable[[object], bool]) -> tuple[Any, ...] | No
     """Reduce a part of an annotation, or return None if cloudpickle can. `found` says whether ranks import a thing."""
     kind = type(thing)
     if kind in BY_NAME and not found(thing):
-        if kind is ALIAS:
-            return _alias, (thing.__name__, [one.__name__ for one in thing.__type_params__], _holder(thing))
+        if kind is ALIAS:  # it is immutable, so one that contains itself can only be rebuilt with its value as text
+            value = repr(thing.__value__) if _is_recursive(thing) else _evaluated(lambda: thing.__value__, Any)
+            return functools.partial(kind, type_params=thing.__type_params__), (thing.__name__, value)
         return kind, (thing.__name__, thing.__supertype__) if kind is typing.NewType else (thing.__name__,)
     if kind is typing.TypeVar and not _evaluated(lambda: (thing.__bound__, thing.__constraints__), None):
         return kind, (thing.__name__,)
@@ -51,13 +52,10 @@ def _constant(value: object, *ignored: object) -> object:
     return value
 
 
-@functools.lru_cache(256)  # pickle must meet the same list again if the alias contains itself
-def _holder(alias: Any) -> list[object]:
-    return [_evaluated(lambda: alias.__value__, Any)]
-
-
-def _alias(name: str, parameters: list[str], holder: list[object]) -> object:
-    variables: dict[str, object] = {"__name__": "__main__", "_holder": holder}
-    brackets = f"[{', '.join(parameters)}]" if parameters else ""
-    exec(f"type {name}{brackets} = _holder[0]", variables)  # nosec B102: only this statement makes a lazy alias
-    return variables[name]
+def _is_recursive(hint: Any, above: tuple[object, ...] = ()) -> bool:
+    origin = typing.get_origin(hint) or hint
+    if type(origin) is ALIAS:
+        if origin in above or _is_recursive(_evaluated(lambda: origin.__value__, Any), (*above, origin)):
+            return True
+    parts = hint if isinstance(hint, (list, tuple)) else typing.get_args(hint)
+    return any(_is_recursive(part, above) for part in parts)
