@@ -11,7 +11,6 @@ from ..ranks.backend import backend_of
 from ..ranks.reduction import check_array, promoted
 from ..trace import source
 from ..verdicts import BadInput, Mismatch, given
-from ..verdicts._signature import signature_of
 from ..verdicts.wording import listed, plural, with_article
 from ..wires.dtypes import dtype_of, is_float
 from ..wires.tensors import to_numpy
@@ -99,7 +98,7 @@ def check_call(function, count, takes):
     if source.is_builtin(function):
         return
     try:
-        signature = signature_of(function, follow_wrapped=False)
+        signature = source.signature_of(function, follow_wrapped=False)
     except (TypeError, ValueError):  # code in C does not tell
         return
     try:

@@ -6,8 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from ..ranks.serialization.namespaces import named
-from ..trace.source import name_of
-from ..verdicts._signature import signature_of
+from ..trace.source import name_of, signature_of
 
 MPI_NAMES = frozenset({"Get_rank", "Get_size", "COMM_WORLD", "Isend", "Sendrecv"})
 TORCH_NAMES = frozenset({"get_rank", "get_world_size", "isend", "irecv", "batch_isend_irecv", "dist", "distributed"})

@@ -23,6 +23,9 @@ _home: str | None = None
 _record_site = None  # writes a new site to the record of this rank, while a program runs
 _site_keys: dict[tuple[str, str], int] = {}
 
+# Annotations stay text (annotationlib.Format.STRING), since they may name what only a type checker imports.
+signature_of = functools.partial(inspect.signature, **{"annotation_format": 4} if sys.version_info >= (3, 14) else {})
+
 
 def lines_in(function):
     """Until called with None, take lines from the file of `function`: a helper elsewhere counts where it is called."""

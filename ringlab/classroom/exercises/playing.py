@@ -2,8 +2,8 @@
 
 from ...programs.launch import launch
 from ...ranks.supervision.reports import UNCHANGED
+from ...trace.source import signature_of
 from ...verdicts import RinglabError
-from ...verdicts._signature import signature_of
 from .._feedback.report import Lead
 from ._failure import NOT_RIGHT, Diagnosis, exception_of, line_of
 from ._feedback import Attempt, point_to, program_job, register

@@ -13,7 +13,7 @@ import numpy as np
 
 from ...algorithms import parameter_server_allreduce
 from ...runs.run import run
-from ...verdicts._signature import signature_of
+from ...trace.source import signature_of
 from ._cases import split
 from ._failure import Diagnosis
 from .case_checks import _example_of, _is_close, check_cases, is_vector, returned, returned_but

@@ -20,8 +20,8 @@ from ...interop.homework import mpi_api
 from ...interop.homework.adapter import Adapter
 from ...ranks.serialization.shipping import ship
 from ...runs.run import run
+from ...trace.source import signature_of
 from ...verdicts import BadInput, RinglabError
-from ...verdicts._signature import signature_of
 from . import lockdown
 from .honest import CALLS, Doubt
 

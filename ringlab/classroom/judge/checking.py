@@ -15,7 +15,6 @@ from ...runs.tracer import trace_provenance
 from ...runs.warm import single_world
 from ...trace import source
 from ...verdicts import BadInput, RankExited, RankKilled, RinglabError, given
-from ...verdicts._signature import signature_of
 from ...verdicts.door import door
 from .._feedback.repeat import capturing_prints
 from ..exercises._failure import line_of
@@ -376,7 +375,7 @@ def signature_finding(function, name):
     if advice := adapter_advice(function):
         return Finding("EXCEPTION", "adapter", advice, where="Look at how the function is passed to the check.")
     try:
-        signature = signature_of(function)
+        signature = source.signature_of(function)
     except (TypeError, ValueError):
         return None
     try:

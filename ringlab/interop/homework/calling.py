@@ -9,9 +9,8 @@ from typing import Any
 
 import numpy as np
 
-from ...trace.source import name_of
+from ...trace.source import name_of, signature_of
 from ...verdicts import BadInput
-from ...verdicts._signature import signature_of
 from ...wires.tensors import to_numpy, to_tensor
 from ._usage import usage_in
 from .mailbox import Array
