@@ -1,6 +1,7 @@
 """What every test shares: hypothesis without deadlines (a machine may be busy), and how ranks are started."""
 
 import base64
+import functools
 import gc
 import os
 import re
@@ -8,6 +9,7 @@ import signal
 import sys
 from collections import Counter
 from importlib.util import find_spec
+from pathlib import Path
 
 import pytest
 
@@ -19,7 +21,7 @@ try:
 except ImportError:
     raise pytest.UsageError('The tests need more packages. Install them with: pip install -e ".[quick]"') from None
 
-pytest_plugins = ["hidden_errors", "sweeps"]
+pytest_plugins = ["hidden_errors"]
 collect_ignore = [] if find_spec("playwright") else ["views/browser"]  # CI names these files, so it never skips them
 
 settings.register_profile("ringlab", deadline=None, derandomize=bool(os.environ.get("CI")), print_blob=True)
@@ -88,6 +90,20 @@ def interrupts_are_heard():
     yield
     left = signal.signal(signal.SIGINT, signal.default_int_handler)
     assert left is signal.default_int_handler
+
+
+@pytest.fixture(scope="session", autouse=True)
+def shipped_lessons_are_parsed_once():
+    """Every `ringlab grade` parses the whole course, which takes seconds. Other notebooks are parsed each time."""
+    asked = sys.modules.get("ringlab.classroom.grading.asked")
+    if asked is None:
+        yield
+        return
+    parse, course = asked.lesson, Path(__file__).resolve().parents[1] / "notebooks"
+    remembered = functools.cache(parse)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(asked, "lesson", lambda path: remembered(path) if path.parent == course else parse(path))
+        yield
 
 
 @pytest.fixture

@@ -61,7 +61,7 @@ WITH_BROWSER = sorted(  # to collect only these files
     if b"mark.browser" in path.read_bytes()
 )
 # These use one core each, so they run one after the other beside the rest and fill the time that the tests wait.
-# Those without deadlines come first, since the tests that are most sensitive to load run first too.
+# Those without deadlines come first.
 BACKGROUND = [
     Part("ruff", ["-m", "ruff", "check", "."]),
     Part("format", ["-m", "ruff", "format", "--check", "."]),
@@ -78,15 +78,20 @@ BACKGROUND = [
     Part("macos", ["tests/platforms/macos.py", "smoke"], linux_only=True),
     Part("wine", ["tests/platforms/wine.py", "smoke"], linux_only=True),
 ]
+# The full tier runs the quick tier once, as the README's command on Python 3.15 if it can. The other parts omit it.
+ON_3_15 = Part("python-3.15", ["tests/platforms/readme.py", "3.15"], linux_only=True)
+CAN_RUN_3_15 = sys.platform == "linux" and (os.environ.get("CI") or shutil.which("micromamba"))
+UNIT = ["--no-loadscope-reorder", "-p", "tests.house.without_quick", "-m", "not browser and not night"]
 FULL = [
     *BACKGROUND,
-    Part("unit", [*PYTEST, *TWO, "--no-loadscope-reorder", SLOWEST, "-m", "not browser and not night"]),
+    *([ON_3_15] if CAN_RUN_3_15 else QUICK),
+    Part("unit", [*PYTEST, *TWO, SLOWEST, *UNIT]),
     Part("browser", [*PYTEST, "-n", "2", "--dist", "worksteal", SLOWEST, "-m", "browser and not night", *WITH_BROWSER]),
-    Part("lessons", [*NBVAL, SLOWEST, "notebooks"]),
-    Part("python-3.15", ["tests/platforms/readme.py", "3.15"], linux_only=True),
+    Part("lessons", [*NBVAL, SLOWEST, "notebooks", *(f"--ignore={path}" for path in (*CORE, *UNNUMBERED))]),
 ]
 NIGHT = [
     *FULL,
+    *(part for part in QUICK if part not in FULL),
     Part("git", GIT),
     Part("lowest", [*LOWEST, "--run", "commands", "lessons"]),
     Part("newest", [*WHEEL, "--python", "newest", "--run", "quick", "lessons", "tour"], linux_only=True),
@@ -98,7 +103,7 @@ NIGHT = [
     Part("slurm", ["tests/platforms/slurm.py"], linux_only=True),
     Part("night", [*PYTEST, "-m", "night", "-o", "faulthandler_timeout=7200"]),
 ]
-PARTS = {part.name: part for part in [*QUICK, *NIGHT]}
+PARTS = {part.name: part for part in [*QUICK, ON_3_15, *NIGHT]}
 
 
 def main(argv):

@@ -17,7 +17,14 @@ def inputs_of(ranks, size):
 
 
 @pytest.mark.parametrize("name", rl.ALGORITHMS)
-@pytest.mark.parametrize("ranks", [*range(1, 9), *(pytest.param(p, marks=pytest.mark.slow) for p in range(9, 17))])
+@pytest.mark.parametrize(
+    "ranks",
+    [
+        *range(1, 9),
+        pytest.param(12, marks=pytest.mark.slow),
+        *(pytest.param(p, marks=pytest.mark.night) for p in (9, 10, 11, 13, 14, 15, 16)),
+    ],
+)
 def test_every_rank_holds_the_sum(name, ranks):
     for size in sorted({0, 1, ranks - 1, ranks, ranks + 1, 50}):
         inputs = inputs_of(ranks, size)

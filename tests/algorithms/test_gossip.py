@@ -26,7 +26,7 @@ def test_every_rank_ends_near_the_mean(gossip, ranks):
     assert max(np.abs(out - mean).max() for out in run.outputs) <= 1e-3 * max(1, ranks**2)
 
 
-@pytest.mark.parametrize("ranks", [2, 4, 8, 16, pytest.param(64, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("ranks", [2, 4, 8, 16, pytest.param(64, marks=pytest.mark.night)])
 def test_one_peer_a_round_is_exact_for_powers_of_two(ranks):
     run = rl.run(rl.exponential_gossip, inputs(ranks), wire="virtual")
     assert run.rounds == np.log2(ranks)

@@ -24,7 +24,6 @@ NO_ANSWERS = {
 }
 
 
-@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("exercise", "arguments"),

@@ -77,7 +77,6 @@ def variants(name, source):
     return found
 
 
-@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.parametrize("name", EXERCISES)
 def test_a_solution_with_all_habits_passes_the_check_and_the_extra_inputs(name, monkeypatch):

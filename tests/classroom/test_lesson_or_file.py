@@ -84,7 +84,6 @@ def test_a_missing_file_is_not_taken_for_a_lesson(tmp_path, capsys, command, wor
     assert not list(tmp_path.iterdir())
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("name", NAMES)
 def test_what_takes_only_lessons_refuses_a_file(mine, capsys, monkeypatch, name):
     write(name)
@@ -190,7 +189,6 @@ def commands(monkeypatch):
     ]
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("kind", SAME_EXERCISES + OTHER_EXERCISES)
 @pytest.mark.parametrize("folder", [".", "mine", "course"])
 def test_a_file_names_a_lesson_if_it_has_its_exercises(mine, commands, capsys, folder, kind):

@@ -48,7 +48,6 @@ def counted(folder, text, name="chat.txt"):
     return Counter(gathering.gather(folder, LESSONS).guesses)
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("newline", ["\n", "\r\n", "\r", " \n", "\t \r\n"])
 @pytest.mark.parametrize("form", FORMATS)
 def test_each_senders_last_vote_counts(tmp_path, form, newline):

@@ -44,7 +44,6 @@ def test_only_the_affected_rings_are_repaired(dead, round):
     check_contained(6, 3, dead, round, "pipe")
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("wire", WIRES)
 @pytest.mark.parametrize(
     ("ranks", "size"),

@@ -108,17 +108,3 @@ def test_the_examples_print_what_the_page_shows(page, tmp_path):
         require("torch")
     python(manual_blocks.__file__, page, "printed.json", cwd=tmp_path)
     assert json.loads(read(tmp_path / "printed.json")) == list(shown)
-
-
-@pytest.mark.slow
-def test_the_site_builds_without_warnings_and_loads_nothing_remote(tmp_path):
-    require("sphinx")
-    current = tmp_path / "current"
-    current.mkdir()
-    python("-m", "sphinx", "-q", "-W", DOCS, tmp_path, cwd=current)
-    assert not list(current.iterdir()), "the blocks before a live figure must not write files"
-    assert '"deadlock"' in read(tmp_path / "searchindex.js")
-    for page in tmp_path.rglob("*.html"):
-        assert not re.search(r'<(script|link|img)[^>]*="https?:', read(page)), page.name
-    assert "<code" in read(tmp_path / "cli.html") and "–wire" not in read(tmp_path / "cli.html")
-    assert "“virtual”" not in read(tmp_path / "api" / "runs.html")

@@ -22,7 +22,7 @@ def test_night(): pass
 
 
 def run_pytest(folder, files, *arguments):
-    plugins = ("tests/conftest.py", "tests/house/hidden_errors.py", "tests/house/sweeps.py")
+    plugins = ("tests/conftest.py", "tests/house/hidden_errors.py")
     for name in ("pyproject.toml", *plugins, *files):
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         if name in files:
@@ -49,18 +49,12 @@ def test_a_stuck_test_ends_the_run_and_is_named(tmp_path, workers):
     assert done.stderr.count("test_stuck") == 1
 
 
-SWEEP = """import pytest
-@pytest.mark.sweep
-@pytest.mark.parametrize("n", [*range(10), pytest.param(10, marks=pytest.mark.night)])
-def test_it(n): pass
-"""
+def test_the_full_tier_runs_each_test_that_the_quick_tier_does_not():
+    def collected(*arguments):
+        command = [sys.executable, "-m", "pytest", "-q", "--collect-only", *arguments, "tests/algorithms"]
+        return set(re.findall(r"(?m)^tests/.*::.*", subprocess.check_output(command, cwd=ROOT, text=True)))
 
-
-def test_the_full_and_weekly_tiers_together_run_each_case_of_a_sweep_once(tmp_path):
-    def cases(marks, *named):
-        done = run_pytest(tmp_path, {"tests/test_a.py": SWEEP}, "--collect-only", "-m", marks, *named)
-        return [int(n) for n in re.findall(r"test_it\[(\d+)\]", done.stdout)]
-
-    full, weekly = cases("not night"), cases("night")
-    assert len(full) == 4 and sorted(full + weekly) == list(range(11))
-    assert cases("not night", "tests/test_a.py") == list(range(10))
+    quick, everything = collected(), collected("-m", "not night")
+    rest = collected("-m", "not night", "-p", "tests.house.without_quick")
+    assert quick | rest == everything != rest
+    assert {name for name in everything if "test_messages.py" in name} <= rest, "some of these need PyTorch"

@@ -34,7 +34,9 @@ def everything(rank, size):
     return torch_programs.everything(rank, size)
 
 
-@pytest.mark.parametrize(("ranks", "wires"), [(2, ["shm", "pipe"]), (3, ["pipe"]), (4, ["shm"])])
+@pytest.mark.parametrize(
+    ("ranks", "wires"), [(2, ["shm", "pipe"]), (3, ["pipe"]), pytest.param(4, ["shm"], marks=pytest.mark.night)]
+)
 def test_collectives_and_training_agree_with_gloo(ranks, wires):
     import torch
 

@@ -110,7 +110,6 @@ def test_an_interrupt_while_nothing_runs_harms_no_rank(kernel):
     assert after == before, "ranks ignore Ctrl-C, and idle ones stay"
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("busy", [None, "spin", "wait"])
 @pytest.mark.parametrize("ending", ["shutdown", "restart", "restart now", "kill the kernel", "kill its group"])
 def test_however_a_kernel_ends_nothing_is_left(ending, busy):

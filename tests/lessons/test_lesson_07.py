@@ -170,7 +170,6 @@ def test_nearest_first_passes_and_loads_a_physical_ring_with_half_a_buffer_per_r
     assert rl.in_a_circle(rl.run("rabenseifner", ranks=16, size=16, wire="virtual")) == 2 * (3 / 2 + 1 / 4)
 
 
-@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("ranks", "nbytes", "fastest"),

@@ -162,16 +162,20 @@ def test_the_tree_takes_other_ranks(ranks):
     assert names["tree_run"].ranks == ranks <= names["tree_run"].outputs[0].size
 
 
-@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.NumberWarning")
 @pytest.mark.parametrize("form", ["fp16", "bf16", "fp32", "fp8"])
-def test_the_drift_cells_take_other_inputs_and_formats(form):
+@pytest.mark.parametrize(
+    "counts",
+    [[2, 5], pytest.param([2, 128], marks=pytest.mark.night), pytest.param([8, 16, 32], marks=pytest.mark.night)],
+    ids=str,
+)
+def test_the_drift_cells_take_other_inputs_and_formats(form, counts):
     for values in ("2048, 1.5, 1.5, 1.5", "2048, 1, 1, 1", "70000, 1", "4096, 1.5, 1.5, 1.5, 1.5, 0.1"):
         names, said = edited(["small"], {"4096, 1.5, 1.5, 1.5": values, '"fp16"': f'"{form}"'})
         assert f"In {form}" in said and all(event.nbytes for event in names["fp16_run"].trace.events)
     inputs = ["standard_normal((ranks, 512))", "random((ranks, 100))", "integers(3, size=(ranks, 64))"]
-    for draw, counts in itertools.product(inputs, ([2, 128], [8, 16, 32])):
+    for draw in inputs:
         edits = {inputs[0]: draw, "[4, 8, 16, 32]": str(counts), '"fp16"': f'"{form}"'}
         names, said = edited(["spread", "growth", "growth-chart"], edits)
         assert [run.ranks for run in names["runs"]] == counts and not re.search(r"\b(nan|inf)\b", said)
@@ -248,7 +252,6 @@ def test_solving_and_resetting_it_leaves_the_courses_progress_alone(tmp_path, mo
     assert ledger.read(ledger.file())["exercises"] == course
 
 
-@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("handed_in", "options", "expected"),

@@ -23,7 +23,7 @@ def random_inputs(p, n, dtype=F32, seed=11):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", rl.ALGORITHMS)
-@pytest.mark.parametrize("p", [1, 2, 3, 4, 5, 6, 7, 8, 12])
+@pytest.mark.parametrize("p", [1, 2, 3, 4, 6, 8, *(pytest.param(p, marks=pytest.mark.night) for p in (5, 7, 12))])
 def test_the_order_of_every_algorithm_gives_the_bits_of_its_run(name, p):
     inputs = random_inputs(p, 3 * p + 1)
     run = rl.run(name, inputs, wire="virtual")

@@ -274,7 +274,6 @@ def test_an_interrupt_ends_the_call_and_the_next_one_works():
     ]
 
 
-@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="looks into /proc")
 @pytest.mark.parametrize("ending", ["rl.close()", "os.kill(os.getpid(), 9)"])

@@ -165,7 +165,6 @@ def test_ranks_that_die_on_their_way_up_are_started_again(monkeypatch):
     assert deaths == [], "five are started again, the sixth is no accident"
 
 
-@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="looks into /proc")
 @pytest.mark.parametrize(

@@ -120,11 +120,11 @@ def test_other_formats_keep_their_summary(dtype):
     assert rl.run("ring", inputs, wire="virtual").words == "every rank holds the sum"
 
 
-@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.parametrize("op", ["sum", "mean", "max", "min"])
-def test_a_mistake_is_reported_exactly_if_other_inputs_reveal_it(op):
-    for ranks, way, shift, adds in itertools.product([2, 3], [1, -1], [0, 1], [0, 1, 2]):
+@pytest.mark.parametrize("ranks", [3, pytest.param(2, marks=pytest.mark.night)])
+def test_a_mistake_is_reported_exactly_if_other_inputs_reveal_it(op, ranks):
+    for way, shift, adds in itertools.product([1, -1], [0, 1], [0, 1, 2]):
         ring = ring_with(way=way, shift=shift, adds=adds)
         inputs = np.random.default_rng(0).normal(size=(ranks, 60))
         outputs = rl.run(ring, inputs, op=op, wire="virtual").outputs

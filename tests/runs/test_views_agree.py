@@ -200,7 +200,6 @@ def exact_result(inputs, promise):
     return [Fraction(total) / divisor for total in inputs.sum(axis=0)]
 
 
-@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.parametrize("name", COLLECTIVES)
 @pytest.mark.parametrize("ranks", [4, *(pytest.param(ranks, marks=pytest.mark.night) for ranks in (2, 3, 5, 8))])

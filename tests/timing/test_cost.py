@@ -34,7 +34,7 @@ def workers(run, name):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", rl.ALGORITHMS)
-@pytest.mark.parametrize("ranks", [2, 3, 4, 8, pytest.param(16, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("ranks", [2, 3, 4, 8, pytest.param(16, marks=pytest.mark.night)])
 def test_closed_form_virtual_wire_and_real_processes_agree(name, ranks):
     inputs = [np.arange(4.0 * ranks) for _ in range(ranks)]  # 4 elements per chunk, so that halves of it are equal
     ports = own_ports(name)

@@ -409,7 +409,9 @@ def test_a_training_that_diverges_says_so():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [0, 1, 2])
+@pytest.mark.parametrize(
+    "seed", [0, pytest.param(1, marks=pytest.mark.night), pytest.param(2, marks=pytest.mark.night)]
+)
 def test_over_95_percent_of_the_held_out_digits_are_recognised(seed):
     run = loop.train(seed=seed, progress=False)
     assert run.accuracy > 0.95

@@ -128,7 +128,7 @@ def test_every_choice_of_the_drift_menus_is_described_truly():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(60))
+@pytest.mark.parametrize("seed", [*range(24), *(pytest.param(seed, marks=pytest.mark.night) for seed in range(24, 60))])
 def test_generated_data_are_described_truly(seed):
     values = generated(seed)
     for pair, scene in zip(PAIRS, scenes({"x": values}, [len(values)], "spread"), strict=True):

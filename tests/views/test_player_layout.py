@@ -90,8 +90,11 @@ def links_of(shape, p):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("shape", ["ring", "star", "tree", pytest.param("butterfly", marks=pytest.mark.night)])
-def test_every_number_of_ranks_fits(shape):
-    for p in range(2, 65):
+@pytest.mark.parametrize(
+    "counts", [[*range(2, 18), 33, 64], pytest.param(range(18, 64), marks=pytest.mark.night)], ids=len
+)
+def test_every_number_of_ranks_fits(shape, counts):
+    for p in counts:
         moves = [[*link, [0], [0], 8, 0, None] for link in links_of(shape, p)]
         run = {"P": p, "C": p, "R": 2 * p, "op": "sum", "init": [], "moves": moves, "edits": []}
         assert_fits(*with_plans({**run, "values": None, "failure": None}))

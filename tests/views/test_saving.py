@@ -307,7 +307,6 @@ def test_a_forked_child_can_save_a_video_after_its_parent(tmp_path):
     assert (tmp_path / "second.mp4").stat().st_size > 1000
 
 
-@pytest.mark.sweep
 @media
 @pytest.mark.slow
 @pytest.mark.parametrize(

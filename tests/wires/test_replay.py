@@ -167,7 +167,7 @@ class Shaken(OneProcess):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(90))
+@pytest.mark.parametrize("seed", [*range(45), *(pytest.param(seed, marks=pytest.mark.night) for seed in range(45, 90))])
 def test_it_does_not_matter_who_goes_on_when(seed):
     """Arrays of all sizes, some shared, some private, some new each time, replayed by some ranks and not by others."""
     plan = random.Random(seed)

@@ -261,8 +261,11 @@ EDGES = [1, 2, 3, 4, 5, 8]
 
 @pytest.mark.slow
 @pytest.mark.parametrize("algorithm", sorted(rl.ALGORITHMS))
-def test_bits_traces_and_counts_are_those_of_every_other_wire(algorithm):
-    for ranks, size in ((2, 7), (4, 8), (4, 30_000), (5, 3)):
+@pytest.mark.parametrize(
+    "sizes", [[(4, 30_000), (5, 3)], pytest.param([(2, 7), (4, 8)], marks=pytest.mark.night)], ids=str
+)
+def test_bits_traces_and_counts_are_those_of_every_other_wire(algorithm, sizes):
+    for ranks, size in sizes:
         inputs = [np.random.default_rng(rank).normal(size=size).astype(np.float32) for rank in range(ranks)]
         runs = [rl.run(algorithm, inputs, wire=wire) for wire in (*WIRES, "virtual")]
         for run in runs:

@@ -71,7 +71,7 @@ def adapt(rng, numbers):
     return kept, removed, functions
 
 
-@pytest.mark.parametrize("seeds", [range(25), pytest.param(range(25, 325), marks=pytest.mark.night)], ids=len)
+@pytest.mark.parametrize("seeds", [range(10), pytest.param(range(10, 325), marks=pytest.mark.night)], ids=len)
 def test_scratch_cells_never_change_which_exercises_count(tmp_path, due, seeds):
     for seed in seeds:
         rng = random.Random(seed)
@@ -131,7 +131,6 @@ def graded(paths, known, name):
     return gradebook.grade(None, on_time, marks, assignment.points(known, ()), 0, Decision())
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("rounds", [1, pytest.param(12, marks=pytest.mark.night)])
 @pytest.mark.parametrize("path", sorted(ROOT.glob("notebooks/[0-9t]*.ipynb")), ids=lambda path: path.stem[:4])
 def test_a_homework_is_graded_as_what_was_handed_out(tmp_path, due, monkeypatch, path, rounds):

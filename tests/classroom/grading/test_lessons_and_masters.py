@@ -46,7 +46,6 @@ def counted():
     return {row["lesson"] for row in rows("grades.csv") if row["of"]}
 
 
-@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.parametrize("given", ["notebook", "folder", "nothing"])
 @pytest.mark.parametrize("place", PLACES)

@@ -120,7 +120,6 @@ def test_ten_submissions_of_which_half_cheat_or_crash(tmp_path):
     assert rows["emil"]["line"] == "line 5: chunks[(rank - k) % p] += recv((rank - 1) % p)"
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("system", ["Canvas", "Moodle"])
 @pytest.mark.parametrize("students", [7, pytest.param(100, marks=pytest.mark.night)])
 def test_a_generated_class_gets_the_expected_grades(tmp_path, system, students):

@@ -6,6 +6,8 @@ import pytest
 from ringlab.classroom.lab.core_path import is_core
 
 MASTERS = sorted(path.stem for path in (harness.ROOT / "notebooks").glob("[0-9]*.ipynb"))
+IN_A_LOW_WINDOW = {"00_start_here": 3, "06_time_alpha_beta_gamma": 4, "09_low_precision": 4}  # with their animations
+MASTERS = [name for name in MASTERS if name not in IN_A_LOW_WINDOW]  # test_low_window.py runs and checks those
 LESSONS = [name if is_core(name) else pytest.param(name, marks=pytest.mark.night) for name in MASTERS] + ["tour"]
 FIRST = "00_start_here"
 LAPTOP = {"width": 1280, "height": 720}
@@ -34,19 +36,23 @@ def opened(lab, server, name):
     assert errors == []
 
 
+def run_and_check(opened):
+    assert opened.page.locator("body").get_attribute("data-jp-theme-light") == "true"
+    assert opened.page.locator(".jp-OutputArea-output").count() == 0, "the copy gives the answers away"
+    opened.run_all()
+    assert opened.cells_in_red() == opened.red(), [opened.text_of(number) for number in opened.cells_in_red()]
+    assert opened.cells_run() == opened.code()
+    assert opened.numbers(TOO_WIDE) == []
+    # By now all that comes by itself has come: no news, no question, neither in a dialog nor in a corner.
+    assert opened.page.locator(".jp-Dialog").count() == 0
+    assert opened.page.locator(".Toastify__toast, .jp-toastContainer li").count() == 0
+    assert f"/{opened.name}.ipynb" in opened.page.url
+
+
 class TestInOneLab:
     @pytest.mark.parametrize("name", LESSONS)
     def test_a_lesson_runs_in_the_browser(self, opened, name):
-        assert opened.page.locator("body").get_attribute("data-jp-theme-light") == "true"
-        assert opened.page.locator(".jp-OutputArea-output").count() == 0, "the copy gives the answers away"
-        opened.run_all()
-        assert opened.cells_in_red() == opened.red(), [opened.text_of(number) for number in opened.cells_in_red()]
-        assert opened.cells_run() == opened.code()
-        assert opened.numbers(TOO_WIDE) == []
-        # By now all that comes by itself has come: no news, no question, neither in a dialog nor in a corner.
-        assert opened.page.locator(".jp-Dialog").count() == 0
-        assert opened.page.locator(".Toastify__toast, .jp-toastContainer li").count() == 0
-        assert f"/{name}.ipynb" in opened.page.url
+        run_and_check(opened)
 
 
 # ---- the recording of outside requests must be able to fail ----------------------------------------------------------

@@ -3,6 +3,7 @@
 import harness
 import pytest
 from playwright.sync_api import expect
+from test_lessons import IN_A_LOW_WINDOW, run_and_check
 
 pytestmark = pytest.mark.browser
 
@@ -44,12 +45,10 @@ EXCESS = """async (frame) => {
 }"""
 
 
-@pytest.mark.parametrize(
-    ("name", "count"), [("00_start_here", 3), ("06_time_alpha_beta_gamma", 4), ("09_low_precision", 4)]
-)
+@pytest.mark.parametrize(("name", "count"), IN_A_LOW_WINDOW.items())
 def test_every_step_of_every_animation_fits_a_small_laptop(page, server, name, count):
     page.set_viewport_size(LAPTOPS[0])
-    harness.Lesson(page, server, name).open().run_all()
+    run_and_check(harness.Lesson(page, server, name).open())
     expect(page.locator(".jp-FileBrowser")).to_be_visible()
     frames = page.locator(".jp-RenderedHTML .frame")
     expect(frames).to_have_count(count)

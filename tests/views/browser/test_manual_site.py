@@ -19,8 +19,22 @@ SIZES = [(1366, 768), (400, 800)]
 @pytest.fixture(scope="module")
 def manual(tmp_path_factory):
     folder = tmp_path_factory.mktemp("site") / "manual"
-    subprocess.run([sys.executable, "-m", "sphinx", "-q", "-W", DOCS, folder, "-A", "book=../index.html"], check=True)
+    current = tmp_path_factory.mktemp("current")
+    sphinx = [sys.executable, "-m", "sphinx", "-q", "-W", DOCS, folder, "-A", "book=../index.html"]
+    subprocess.run(sphinx, cwd=current, check=True)
+    assert not list(current.iterdir()), "the blocks before a live figure must not write files"
     return folder
+
+
+def test_the_site_builds_without_warnings_and_loads_nothing_remote(manual):
+    def read(name):
+        return (manual / name).read_text(encoding="utf-8")
+
+    assert '"deadlock"' in read("searchindex.js")
+    for page in manual.rglob("*.html"):
+        assert not re.search(r'<(script|link|img)[^>]*="https?:', read(page)), page.name
+    assert "<code" in read("cli.html") and "–wire" not in read("cli.html")
+    assert "“virtual”" not in read("api/runs.html")
 
 
 def started(page, count):
