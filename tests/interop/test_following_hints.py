@@ -273,3 +273,22 @@ def test_messages_posted_by_the_header_of_a_loop_of_waits_have_rounds(check):
     posts = "got = 0 * parts[i]; for job in [comm.Irecv(got, source), comm.Isend(out, to)]:;     job.Wait()"
     verdict = check("mpi4py", (EXCHANGES["mpi4py"], lines(posts)), ("parts[i][:] = got", "got[:] = parts[i]"))
     assert [label for label, _ in columns(verdict)] == [f"round {k}" for k in range(6)]
+
+
+def test_a_loop_over_the_buffer_named_recv_has_no_rounds(check):
+    verdict = check("mpi4py", ("return parts", "for j in range(len(recv) + 1):\n        recv[j] *= 1"))
+    assert (verdict.verdict, verdict.round, named_rounds(verdict)) == ("EXCEPTION", None, set())
+
+
+def test_an_error_before_the_first_message_of_a_second_loop_has_its_round(check):
+    gather = "for k in range(p - 1):\n        comm.sendrecv(parts[rank - k + 1], to, source=source)"
+    verdict = check("mpi4py", ("range(2 * p - 2)", "range(p - 1)"), ("return parts", gather))
+    assert (verdict.round, named_rounds(verdict), columns(verdict)[-1][0]) == (3, {3}, "round 3")
+
+
+def test_a_reused_buffer_that_is_read_early_gets_the_reminder(check):
+    reused = ("    to, source =", "    got = np.ones_like(parts[0])\n    to, source =")
+    early = (EXCHANGES["mpi4py"], "job = comm.Irecv(got, source); comm.Send(out, to)")
+    waits = ("+= got", "+= got; job.Wait()"), ("parts[i][:] = got", "job.Wait(); parts[i][:] = got")
+    verdict = check("mpi4py", reused, early, *waits)
+    assert "wait for" in verdict.to_dict()["hints"][-1]

@@ -182,10 +182,10 @@ def test_a_legend_keeps_the_courses_colours_if_they_tell_the_lines_apart():
     assert [trace["name"].count("x") for trace in chart.data] == [120, 0, 120, 0]
 
 
-@pytest.mark.parametrize(("panels", "headings"), [(2, 2), (4, 0)])
-def test_a_heading_that_is_wider_than_its_panel_moves_to_the_legend(panels, headings):
-    names = [letter * 30 for letter in "abcd"]
-    chart = rl.plot(lines=dict.fromkeys(names, (1, 2)), panels=names[:panels])
+@pytest.mark.parametrize(("letters", "headings"), [(25, 4), (50, 0)])
+def test_only_long_headings_of_panels_move_to_the_legend(letters, headings):
+    names = [letter * letters for letter in "abcd"]
+    chart = rl.plot(lines=dict.fromkeys(names, (1, 2)), panels=names)
     assert len(chart.layout["annotations"]) == headings
 
 

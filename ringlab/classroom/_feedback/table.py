@@ -11,7 +11,7 @@ from ...trace._expressions import UNKNOWN, code_of, evaluate, resolved
 from ...trace._values import kind_of, shown
 from ...verdicts.wording import harmless
 from .dataflow import base_of
-from .execution import LOOPS, Execution, Frame, Rank, Step, is_array, names_in
+from .execution import LOOPS, Execution, Frame, Rank, Step, is_array
 
 MAX_COLUMNS = 6
 MAX_ROWS = 24
@@ -159,7 +159,7 @@ def _label(steps: list[Step], rank: Rank, unit: str) -> str:
     loop, number = next((step.all_loops[0] for step in reversed(steps) if step.all_loops), (None, 0))
     if loop is None:
         return "values"
-    stopped = not rank.finished and any(name.id.startswith(("send", "recv")) for name in names_in(loop.node))
+    stopped = not rank.finished and re.search(r"(?i)(send|recv)\w*\(", ast.unparse(loop.node))
     if unit == "pass" or (not loop.communicates and not stopped):
         passes = [[str(number) for _, number in step.all_loops if number >= 0] for step in steps]
         inner = max([one for one, step in zip(passes, steps) if step.loops] or passes, key=len)

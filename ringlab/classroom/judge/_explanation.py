@@ -133,7 +133,8 @@ class FailingCase:
         if finding.verdict == "WRONG_RESULT" and self.seen and (steps := again.execution and again.execution.steps):
             names = {getattr(node, "attr", getattr(node, "id", "")) for one in steps for node in one.parts}
             has_all = all(weight > 1e-6 for mine in self.seen.weights for chunk in mine or () for weight in chunk)
-            self.reminder = WAIT if names & {"irecv", "Irecv"} and not has_all else ""
+            is_foreign = finding.family in ("foreign", "scrambled", "strange")  # such data can hide a lost input
+            self.reminder = WAIT if names & {"irecv", "Irecv"} and (is_foreign or not has_all) else ""
         for rank in again.execution.ranks.values() if again.execution and self.seen and not finding.buffers else ():
             made = [(note["kind"], note["peer"]) for _, note in rank.events("send", "recv") if "value" in note]
             judged = [(step.kind, step.peer) for step in self.seen.programs[rank.number]]

@@ -16,8 +16,8 @@ from . import figures
 from ._titles import in_lines
 from .escaping import literal
 from .figures import INK, Figure
-from .series import MAX_BESIDE, Look, label_width, looks, too_long
 from .series import PALETTE as PALETTE
+from .series import Look, label_width, looks, too_long
 from .ticks import UNITS, linear_ticks, log_ticks
 
 if TYPE_CHECKING:
@@ -164,7 +164,7 @@ def plot(
     notes = {literal(one.name): one._note for one in series if one._note}
     dashes = {str(name).partition("\n")[0] for name in ([dashed] if isinstance(dashed, str) else dashed)}
     own = _panel_names(panels, names)
-    listed = too_long(names) or too_long(own, 2 * MAX_BESIDE / max(1, len(own)))
+    listed = too_long(names)
     look = dict(zip(names, looks(names, dashes, listed), strict=True))
     data = [_trace(one, names.index(one.name), look[one.name], one.name in dashes, logx, logy) for one in series]
     spots = {label: _spot(at) for label, at in _mapping(vlines, "vlines").items()}
@@ -244,9 +244,9 @@ def _note(lines: list[str], place: Spec, below: float) -> list[Spec]:
     return [{**look, "text": literal(text), "yshift": -below - _NOTE_HEIGHT * i} for i, text in enumerate(lines, 1)]
 
 
-def _grey(trace: Spec, listed: bool) -> Spec:
+def _grey(trace: Spec, in_legend: bool) -> Spec:
     parts: Spec = {key: {**trace[key], "color": INK} for key in ("line", "marker") if key in trace}
-    return {**trace, **parts, "showlegend": listed and "name" in trace}
+    return {**trace, **parts, "showlegend": in_legend and "name" in trace}
 
 
 def _mapping(value: Mapping[Any, Any] | None, what: str) -> Mapping[Any, Any]:
