@@ -24,7 +24,9 @@ _record_site = None  # writes a new site to the record of this rank, while a pro
 _site_keys: dict[tuple[str, str], int] = {}
 
 # Annotations stay text (annotationlib.Format.STRING), since they may name what only a type checker imports.
-signature_of = functools.partial(inspect.signature, **{"annotation_format": 4} if sys.version_info >= (3, 14) else {})
+signature_of = inspect.signature
+if sys.version_info >= (3, 14):
+    signature_of = functools.partial(inspect.signature, annotation_format=4)
 
 
 def lines_in(function):

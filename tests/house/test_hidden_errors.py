@@ -27,6 +27,7 @@ DISCARDING = {
     "ranks/launching/forkserver.py:_import": "the import fails again where it is needed",
     "ranks/launching/libraries.py:load": "the import fails again where it is needed",
     "ranks/output.py:_show": "writes to the user's sys.stdout",
+    "ranks/serialization/_hints.py:_evaluated": "evaluates the user's annotations",
     "ranks/serialization/shipping.py:_weight": "pickles the user's object",
     "ranks/worker/failures.py:_text": "calls the user's __str__",
     "ranks/worker/pristine.py:called": "restores the user's trace function",

@@ -292,3 +292,9 @@ def test_a_reused_buffer_that_is_read_early_gets_the_reminder(check):
     waits = ("+= got", "+= got; job.Wait()"), ("parts[i][:] = got", "job.Wait(); parts[i][:] = got")
     verdict = check("mpi4py", reused, early, *waits)
     assert "wait for" in verdict.to_dict()["hints"][-1]
+
+
+def test_a_finished_loop_without_messages_has_no_rounds_whatever_it_calls(check):
+    plan = ("    to, source =", "    to_send = abs\n    for c in range(2):\n        to_send(c)\n    to, source =")
+    verdict = check("plain", plan, ("parts[i] +=", "parts[rank + k + 1] +="))
+    assert [label for label, _ in columns(verdict)] == ["pass 0", "pass 1", "round 0"]

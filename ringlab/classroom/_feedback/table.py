@@ -159,7 +159,9 @@ def _label(steps: list[Step], rank: Rank, unit: str) -> str:
     loop, number = next((step.all_loops[0] for step in reversed(steps) if step.all_loops), (None, 0))
     if loop is None:
         return "values"
-    stopped = not rank.finished and re.search(r"(?i)(send|recv)\w*\(", ast.unparse(loop.node))
+    # A loop that ends in its first pass has no message yet, so only its code shows that it has rounds.
+    at_once = not rank.finished and len(loop.passes) < 2 and loop in dict(rank.steps[-1].all_loops)
+    stopped = at_once and re.search(r"(?i)(send|recv)\w*\(|send, recv|\bcomm[,)]", ast.unparse(loop.node))
     if unit == "pass" or (not loop.communicates and not stopped):
         passes = [[str(number) for _, number in step.all_loops if number >= 0] for step in steps]
         inner = max([one for one, step in zip(passes, steps) if step.loops] or passes, key=len)
