@@ -54,8 +54,7 @@ def test_the_padding_is_in_no_traceback():
 
 
 def test_the_padding_is_as_deep_as_the_ten_native_frames_that_numpy_inspects():
-    def pause():
-        getcurrent().parent.switch()
+    pause = getcurrent().switch  # a Python function's use of the native stack can change from call to call
 
     def stack_bytes(task):
         task.switch()
