@@ -17,7 +17,7 @@ def inputs(ranks, size=5):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("gossip", GOSSIP)
-@pytest.mark.parametrize("ranks", [*range(1, 9), pytest.param(13, marks=pytest.mark.night)])
+@pytest.mark.parametrize("ranks", [*range(1, 6), *(pytest.param(p, marks=pytest.mark.night) for p in (6, 7, 8, 13))])
 def test_every_rank_ends_near_the_mean(gossip, ranks):
     run = rl.run(gossip, inputs(ranks), wire="virtual")
     mean = np.mean(inputs(ranks), axis=0)

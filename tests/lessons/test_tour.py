@@ -80,8 +80,8 @@ def test_without_a_correct_ring_the_built_in_one_runs_and_is_named(answer):
     assert names["fp16_run"].outputs[0].tolist() == [4096, 4100, 4100, 4096]
 
 
-def test_it_leads_to_lesson_00_only():
-    assert re.findall(r"\]\((\d\w+)\.ipynb", "".join(CELLS.values())) == ["00_start_here"]
+def test_it_points_to_lesson_09_and_leads_to_lesson_00():
+    assert re.findall(r"\]\((\d\w+)\.ipynb", "".join(CELLS.values())) == ["09_low_precision", "00_start_here"]
 
 
 @pytest.mark.slow

@@ -28,7 +28,7 @@ def with_mpi4py(ranks, seeds, path):
 @pytest.mark.skipif(os.name == "nt", reason="MPI jobs need Linux or macOS")
 @pytest.mark.parametrize(
     ("ranks", "seeds"),
-    [pytest.param(ranks, (10 * ranks, 10 * ranks + 8), marks=pytest.mark.slow) for ranks in (3, 4)]
+    [pytest.param(3, (30, 38), marks=pytest.mark.slow), pytest.param(4, (40, 48), marks=pytest.mark.night)]
     + [pytest.param(ranks, (100 * ranks, 100 * ranks + 50), marks=pytest.mark.night) for ranks in (1, 2, 5)],
 )
 def test_results_equal_those_of_mpi4py(ranks, seeds, tmp_path):

@@ -307,9 +307,10 @@ def test_every_form_is_tested():
 @pytest.mark.parametrize("name", COLLECTIVES)
 @pytest.mark.parametrize("gamma", [0, Fraction(1, 10**9)])
 @pytest.mark.parametrize("ports", [1, "per-neighbour"])
-def test_other_collectives_take_the_time_and_the_bytes_of_their_form(name, gamma, ports):
+@pytest.mark.parametrize("most", [8, pytest.param(16, marks=pytest.mark.night)])
+def test_other_collectives_take_the_time_and_the_bytes_of_their_form(name, gamma, ports, most):
     ranks_tried = [2, 4, 8, 16] if name in collectives.POWERS_ONLY else [2, 3, 4, 5, 6, 7, 8, 9, 12, 13]
-    for ranks in ranks_tried:
+    for ranks in [count for count in ranks_tried if count <= most]:
         network = rl.Network(ALPHA, BETA, gamma, ports=ports)
         run = rl.run(COLLECTIVES[name], ranks=ranks, size=2 * ranks, wire="virtual", network=network)
         claim = cost.cost(name, ranks, 16 * ranks, ALPHA, BETA, gamma, ports=ports)

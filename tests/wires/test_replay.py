@@ -121,7 +121,7 @@ class OneProcess:
 @pytest.mark.parametrize("resident", [True, False], ids=["resident", "private"])
 @pytest.mark.parametrize("elements", [9, 45_000])  # chunks with room in a slot, and without
 @pytest.mark.parametrize("name", REPLAYED)
-@pytest.mark.parametrize("ranks", [2, 4, 5])
+@pytest.mark.parametrize("ranks", [2, pytest.param(4, marks=pytest.mark.night), 5])
 def test_a_late_reader_finds_what_was_sent(ranks, name, elements, resident):
     base = np.arange(elements, dtype=np.float32) % 1000
     wanted = [base * ranks * (ranks + 1) / 2 + time * ranks for time in range(TIMES)]
