@@ -163,11 +163,15 @@ def test_progress_and_checkpoint(release):
 
 
 def with_distinct_reports():
-    """The releases that wrote a report. Of those whose report and grades are identical, one stands for all."""
+    """The releases that wrote a report. Of those whose report and grades are identical, one stands for all.
+
+    CI grades version 1 of the format, and the first and the latest report of version 2. The others are weekly.
+    """
     found = {}
     for report in sorted(RELEASES.glob("*/report.json")):
         found[report.read_bytes(), report.with_name("grades.csv").read_bytes()] = report.parent.name
-    return sorted(found.values())
+    in_ci = ("d6fdc88", "2b18e07", "cd240a2")
+    return [pytest.param(name, marks=[] if name in in_ci else pytest.mark.night) for name in sorted(found.values())]
 
 
 @pytest.mark.slow
