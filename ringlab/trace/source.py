@@ -6,6 +6,8 @@ import inspect
 import os
 import sys
 import types
+from collections.abc import Callable
+from typing import Any
 
 from ..verdicts import locations
 from ._autoreload import relocated
@@ -22,11 +24,6 @@ _last: tuple[types.CodeType | None, int, int] = None, 0, 0
 _home: str | None = None
 _record_site = None  # writes a new site to the record of this rank, while a program runs
 _site_keys: dict[tuple[str, str], int] = {}
-
-# Annotations stay text (annotationlib.Format.STRING), since they may name what only a type checker imports.
-signature_of = inspect.signature
-if sys.version_info >= (3, 14):
-    signature_of = functools.partial(inspect.signature, annotation_format=4)
 
 
 def lines_in(function):
@@ -153,6 +150,29 @@ def name_of(function):
     if isinstance(function, functools.partial) and not hasattr(function, "__name__"):
         return name_of(function.func)
     return str(getattr(function, "__name__", None) or type(function).__name__)
+
+
+def signature_of(function: Callable[..., Any], follow_wrapped: bool = True) -> inspect.Signature:
+    """The signature of a user's callable, whose annotations may name what only a type checker imports."""
+    as_text: dict[str, Any] = {"annotation_format": 4} if sys.version_info >= (3, 14) else {}  # Format.STRING
+    return inspect.signature(evaluable(function), follow_wrapped=follow_wrapped, **as_text)
+
+
+def evaluable(function: Callable[..., Any]) -> Callable[..., Any]:
+    """Return the callable, or a copy without annotations if it is a function and one of them raises."""
+    if not inspect.isfunction(function) or evaluated(lambda: function.__annotations__, None) is not None:
+        return function
+    copy = types.FunctionType(function.__code__, function.__globals__, closure=function.__closure__)
+    for name in ("__module__", "__name__", "__qualname__", "__doc__", "__defaults__", "__kwdefaults__", "__dict__"):
+        setattr(copy, name, getattr(function, name))
+    return copy
+
+
+def evaluated(evaluate: Callable[[], object], otherwise: object) -> object:
+    try:
+        return evaluate()
+    except Exception:
+        return otherwise
 
 
 def source_of(function):

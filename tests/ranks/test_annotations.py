@@ -52,8 +52,12 @@ CASES = {  # by the minor version of the first Python that runs them
         "alias": "type Parts = list[np.ndarray]\n" + RING.format("Parts"),
         "recursive alias": "type Tree[T] = T | list[Tree[T]]\ntype A = list[B]\ntype B = set[A]\n"
         + PROBED.format("Tree[int].__origin__ is Tree and A.__value__.startswith('list[')"),
+        "alias in its classes": "type Shape = Dot | Box\nclass Dot:\n    def f(self, x: Shape): ...\n"
+        "class Box:\n    def f(self, x: Shape): ...\n" + PROBED.format("Shape.__value__ == Dot | Box"),
         "alias in its class": "type Both = tuple[Leaf, Leaf]\nclass Leaf:\n    def f(self, x: 'Both'): ...\n"
         "Leaf.f.__annotations__ = {'x': Both}\n" + PROBED.format("Both.__value__ == tuple[Leaf, Leaf]"),
+        "recursive alias of a lock": "class Locked:\n    lock = unrelated\ntype Nest = Locked | list[Nest]\n"
+        + RING.format("Nest"),
         "alias of a missing name": "type Parts = list[Missing]\n" + RING.format("Parts"),
         "generic": RING.replace("ring(", "ring[T: Missing, *Ts](").format("tuple[T, *Ts]"),
         "generic class": "class Box[T, **P]:\n    def get(self, x: T) -> T: return x\n" + PROBED.format("Box().get(1)"),
@@ -92,16 +96,17 @@ def test_annotated_functions_run(tmp_path):
 
 
 @pytest.mark.skipif(sys.version_info < (3, 14), reason="earlier Pythons evaluate annotations at once")
-def test_the_checker_and_the_adapters_do_not_evaluate_annotations(tmp_path):
-    homework = """
+@pytest.mark.parametrize("hint", ["Missing", "'Missing' | None"])
+def test_the_checker_and_the_adapters_take_any_annotation(tmp_path, hint):
+    homework = f"""
 assert rl.check(ring, ranks=2).passed
-def allreduce(send: Missing, recv: Missing, comm: Missing) -> Missing:
+def allreduce(send: Missing, recv: Missing, comm: {hint}) -> Missing:
     other = 1 - comm.Get_rank()
     comm.Sendrecv(send, dest=other, recvbuf=recv, source=other)
     recv += send
 ring = rl.interop.from_mpi4py(allreduce)
 """
-    run_script(tmp_path, RING.format("Missing") + homework + RUN)
+    run_script(tmp_path, RING.format(hint) + homework + RUN)
 
 
 def test_an_annotation_that_cannot_travel_is_named(tmp_path):

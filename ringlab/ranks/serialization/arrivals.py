@@ -35,8 +35,8 @@ def module(about, names=(), imported=False):
     return new
 
 
-def whole(thing, filled):
-    """`thing`, when the modules that it uses are filled."""
+def constant(thing: object, ignored: object = None) -> object:
+    """`thing`, whatever comes with it. Pickle has loaded that too by then, such as the modules that `thing` uses."""
     return thing
 
 

@@ -10,11 +10,12 @@ from collections import deque
 
 import cloudpickle
 
+from ...trace.source import evaluable
 from ...verdicts import BadInput
 from ...verdicts._reasons import NESTED_RANKS, UNSENDABLE, with_reason
 from ...verdicts.units import in_mib
 from ...verdicts.wording import with_article
-from . import _hints, namespaces
+from . import namespaces
 
 LOOKED_AT = 100_000  # objects; who hides a lock behind more is told its type only
 
@@ -158,7 +159,7 @@ def _variables(function):
     defaults = function.__defaults__ or ()
     names = function.__code__.co_varnames[: function.__code__.co_argcount]
     held += zip(names[len(names) - len(defaults) :], defaults, strict=True)
-    held.append((f"{function.__name__}.__annotations__", _hints.evaluable(function).__annotations__))
+    held.append((f"{function.__name__}.__annotations__", evaluable(function).__annotations__))
     return [*held, *(function.__kwdefaults__ or {}).items()]
 
 

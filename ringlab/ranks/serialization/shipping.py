@@ -9,6 +9,7 @@ import pkgutil
 import sys
 import threading
 import types
+import typing
 from collections.abc import Iterable
 
 import cloudpickle
@@ -17,7 +18,7 @@ from ...trace import source
 from ...trace._source_text import as_typed
 from ...verdicts import BadInput, machine
 from ..worker.traces_left import file_of, is_learners
-from . import _hints, arrivals, cargo, namespaces
+from . import arrivals, cargo, namespaces
 from .harmless import is_harmless, is_listed
 
 HEAVIEST = 16 * 2**20  # bytes of an algorithm, whose data belongs in its inputs
@@ -27,6 +28,7 @@ TRUSTED = ("ringlab", "numpy", "ml_dtypes", "fractions", "copyreg")  # copyreg: 
 MAKERS = ("cloudpickle", "types", "typing", "collections", "builtins")  # what puts functions together on a rank
 CODE = (types.FunctionType, types.BuiltinFunctionType, types.ModuleType, type)
 NAMELESS = "<dynamic-code>"  # what cloudpickle calls the file of all code that travels by value
+ALIAS = getattr(typing, "TypeAliasType", None)  # what the `type` statement makes
 
 
 OURS, HARMLESS, ANY = range(3)  # whose code travels: ringlab's and numpy's; that can only compute; all other
@@ -141,7 +143,7 @@ class _Pickler(cloudpickle.Pickler):
         """
         kind = type(thing)
         if kind is _Whole:
-            return arrivals.whole, (thing.thing, _Filled())
+            return arrivals.constant, (thing.thing, _Filled())
         if kind is _Filled:
             missing = self._modules.missing()
             return arrivals.fill, (missing, tuple(self._modules.nested), _Filled() if missing else None)
@@ -156,7 +158,7 @@ class _Pickler(cloudpickle.Pickler):
             return _code(as_typed(thing, self._code_by_file))
         if kind is functools._lru_cache_wrapper and not self._found(thing):
             return arrivals.cached, (thing.__wrapped__, *thing.cache_parameters().values())
-        if hint := _hints.reduced(thing, self._found):
+        if hint := self._reduce_hint(thing):
             return hint
         if isinstance(thing, CODE):
             self._foreign = self._foreign or not _is_ours(thing)
@@ -175,10 +177,31 @@ class _Pickler(cloudpickle.Pickler):
                     cargo.check_notebook(thing)
                     self._modules.look(thing)
                     self._share_variables(thing)
-                    thing = _hints.evaluable(thing)
+                    thing = source.evaluable(thing)
                     if cargo.uses_ipython(thing, "display"):
                         return self._printing(thing)
         return super().reducer_override(thing)
+
+    def _reduce_hint(self, thing: typing.Any) -> tuple[object, ...] | None:
+        """Reduce a part of an annotation that Python evaluates late, or pickles by a name that ranks lack."""
+        kind = type(thing)
+        if kind is ALIAS and not self._found(thing):
+            value = source.evaluated(lambda: thing.__value__, typing.Any)
+            if _is_recursive(thing):  # an alias is immutable, so this one can only be rebuilt with its value as text
+                value = repr(value)
+            return functools.partial(kind, type_params=thing.__type_params__), (thing.__name__, value)
+        if kind in (typing.NewType, typing.ParamSpec, typing.TypeVarTuple) and not self._found(thing):
+            return kind, (thing.__name__, thing.__supertype__) if kind is typing.NewType else (thing.__name__,)
+        if kind is typing.TypeVar and not source.evaluated(lambda: (thing.__bound__, thing.__constraints__), None):
+            return kind, (thing.__name__,)
+        if kind in (typing.ParamSpecArgs, typing.ParamSpecKwargs):
+            return kind, (thing.__origin__,)
+        if sys.version_info >= (3, 14):  # these two hold a whole namespace, of which only the annotations are needed
+            if kind is typing.ForwardRef and thing.__globals__ is not None:
+                return arrivals.constant, (source.evaluated(thing.evaluate, thing.__forward_arg__),)
+            if kind is types.FunctionType and thing.__code__.co_name == "__annotate__":
+                return functools.partial, (arrivals.constant, source.evaluated(lambda: thing(1), {}))
+        return None
 
     def _printing(self, function: types.FunctionType) -> tuple[object, ...]:
         """Reduce a function so that its `display` is `print`, since a rank has no notebook."""
@@ -237,6 +260,15 @@ def _code(code):
     """As cloudpickle does it, but with the name of the file: a rank's traceback is told from there."""
     make, about = cloudpickle.Pickler.dispatch_table[types.CodeType](code)
     return make, tuple(code.co_filename if part == NAMELESS else part for part in about)
+
+
+def _is_recursive(hint: typing.Any, above: tuple[object, ...] = ()) -> bool:
+    origin = typing.get_origin(hint) or hint
+    if type(origin) is ALIAS:
+        if origin in above or _is_recursive(source.evaluated(lambda: origin.__value__, typing.Any), (*above, origin)):
+            return True
+    parts = hint if isinstance(hint, (list, tuple)) else typing.get_args(hint)
+    return any(_is_recursive(part, above) for part in parts)
 
 
 def _is_ours(thing):
