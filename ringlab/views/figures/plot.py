@@ -165,7 +165,7 @@ def plot(
     dashes = {str(name).partition("\n")[0] for name in ([dashed] if isinstance(dashed, str) else dashed)}
     own = _panel_names(panels, names)
     listed = too_long(names)
-    look = dict(zip(names, looks(names, dashes, listed), strict=True))
+    look = dict(zip(names, looks(names, dashes), strict=True))
     data = [_trace(one, names.index(one.name), look[one.name], one.name in dashes, logx, logy) for one in series]
     spots = {label: _spot(at) for label, at in _mapping(vlines, "vlines").items()}
     markers = {k: x for k, (x, ys, _) in spots.items() if _drawable(x, logx) and all(_drawable(y, logy) for y in ys)}

@@ -39,11 +39,11 @@ def _named(name: str) -> list[str]:
     return [colour for colour in found if colour]
 
 
-def looks(names: Sequence[str], dashed: Collection[str] = (), listed: bool = False) -> list[Look]:
+def looks(names: Sequence[str], dashed: Collection[str] = ()) -> list[Look]:
     """Return a look for each name. `dashed` names the series that already differ from the others by their line.
 
     Names such as "ring, fp16" take the colour of their first or their last term, whichever tells more of them apart.
-    If they are `listed` in a legend, as long names are, and two would look alike, colours go by position instead.
+    If they are so long that a legend lists them, and two would look alike, colours go by position instead.
 
     >>> [look.colour for look in looks(["loss", "ring"])] == [BLUE, palette.ALGORITHMS["ring"]]
     True
@@ -55,7 +55,7 @@ def looks(names: Sequence[str], dashed: Collection[str] = (), listed: bool = Fal
     drawn: list[tuple[str, bool]] = []
     for i, (name, colour) in enumerate(zip(names, known)):
         drawn.append((colour or spare[known[:i].count(None) % len(spare)], name in dashed))
-    if len(set(drawn)) < len(drawn) and (listed or too_long(names)):
+    if len(set(drawn)) < len(drawn) and too_long(names):
         return [Look(PALETTE[i % len(PALETTE)], i // len(PALETTE)) for i in range(len(names))]
     return [Look(one[0], drawn[:i].count(one)) for i, one in enumerate(drawn)]
 
