@@ -191,7 +191,7 @@ def test_ranks_that_take_turns_have_one_round(check, library, send, recv):
 @pytest.mark.parametrize("ranks", [3, 5])
 def test_a_sum_that_is_not_kept_is_dated_by_its_message(check, ranks):
     verdict = check("mpi4py", ("parts[i] += got", "got += parts[i]"), ranks=ranks)
-    assert (verdict.round, named_rounds(verdict)) == (0, {0})
+    assert (verdict.rank, verdict.round, named_rounds(verdict)) == (0, None, {0})
     assert "round 0" in dict(columns(verdict))
 
 
@@ -200,9 +200,9 @@ def test_a_table_gives_up_a_loop_without_messages_first(check):
     assert [label for label, _ in columns(verdict)] == [f"round {k}" for k in range(6)]
 
 
-@pytest.mark.parametrize("ranks", [4, 8])
-def test_a_loop_of_waits_stays_in_the_column_of_its_round(check, ranks):
-    waits = (EXCHANGES["mpi4py"], lines(f"{POSTS}; {WAITS}"))
+@pytest.mark.parametrize(("ranks", "loop"), [(4, WAITS), (8, WAITS), (4, "while jobs:;     jobs.pop().Wait()")])
+def test_a_loop_of_waits_stays_in_the_column_of_its_round(check, ranks, loop):
+    waits = (EXCHANGES["mpi4py"], lines(f"{POSTS}; {loop}"))
     verdict = check("mpi4py", waits, ("parts[i][:] = got", "got[:] = parts[i]"), ranks=ranks)
     labels = [label for label, _ in columns(verdict)]
     assert named_rounds(verdict) == {ranks - 1}
@@ -220,8 +220,10 @@ def test_a_ring_that_reads_its_buffer_early_passes_once_it_waits(check):
     [
         [("parts[i] +=", "parts[i][:] =")],
         [(EXCHANGES["mpi4py"], lines(f"{POSTS}; {WAITS}")), ("[:] = got", " += got")],
+        [(EXCHANGES["mpi4py"], lines(f"{POSTS}; {WAITS}")), ("parts[i] +=", "parts[i - 1] +=")],
+        [(EXCHANGES["mpi4py"], lines(f"{POSTS}; {WAITS}")), ("parts[i][:] =", "parts[i - 1][:] =")],
     ],
-    ids=["blocking", "nothing lost"],
+    ids=["blocking", "nothing lost", "added to a wrong chunk", "stored in a wrong chunk"],
 )
 def test_other_rings_are_not_reminded_to_wait(check, edits):
     assert "wait" not in check("mpi4py", *edits).to_dict()["hints"][-1]
@@ -277,7 +279,8 @@ def test_messages_posted_by_the_header_of_a_loop_of_waits_have_rounds(check):
 
 def test_a_loop_over_the_buffer_named_recv_has_no_rounds(check):
     verdict = check("mpi4py", ("return parts", "for j in range(len(recv) + 1):\n        recv[j] *= 1"))
-    assert (verdict.verdict, verdict.round, named_rounds(verdict)) == ("EXCEPTION", None, set())
+    assert (verdict.verdict, verdict.round, named_rounds(verdict)) == ("EXCEPTION", 5, {5})
+    assert columns(verdict)[-1][0] == "pass 8"
 
 
 def test_an_error_before_the_first_message_of_a_second_loop_has_its_round(check):
@@ -286,8 +289,9 @@ def test_an_error_before_the_first_message_of_a_second_loop_has_its_round(check)
     assert (verdict.round, named_rounds(verdict), columns(verdict)[-1][0]) == (3, {3}, "round 3")
 
 
-def test_a_reused_buffer_that_is_read_early_gets_the_reminder(check):
-    reused = ("    to, source =", "    got = np.ones_like(parts[0])\n    to, source =")
+@pytest.mark.parametrize("garbage", ["0", "1", "2.5", "-2.5", "np.nan"])
+def test_a_reused_buffer_that_is_read_early_gets_the_reminder(check, garbage):
+    reused = ("    to, source =", f"    got = np.full_like(parts[0], {garbage})\n    to, source =")
     early = (EXCHANGES["mpi4py"], "job = comm.Irecv(got, source); comm.Send(out, to)")
     waits = ("+= got", "+= got; job.Wait()"), ("parts[i][:] = got", "job.Wait(); parts[i][:] = got")
     verdict = check("mpi4py", reused, early, *waits)
@@ -298,3 +302,36 @@ def test_a_finished_loop_without_messages_has_no_rounds_whatever_it_calls(check)
     plan = ("    to, source =", "    to_send = abs\n    for c in range(2):\n        to_send(c)\n    to, source =")
     verdict = check("plain", plan, ("parts[i] +=", "parts[rank + k + 1] +="))
     assert [label for label, _ in columns(verdict)] == ["pass 0", "pass 1", "round 0"]
+
+
+@pytest.mark.parametrize(
+    ("library", "send", "recv"),
+    [("plain", "send(out, to)", "recv(source)"), ("mpi4py", "comm.send(out, to)", "comm.recv(source=source)")],
+)
+class TestUnusualReceives:
+    def test_the_elements_of_one_message_are_not_rounds(self, check, library, send, recv):
+        first = f"out = parts[rank]\n    {send}\n    for j, x in enumerate({recv}):\n        parts[source][j] += x"
+        second = f"{send}; for j, x in enumerate({recv}):;     parts[rank + k][j] += x"
+        rounds = ("for k in range(2 * p - 2):", f"{first}\n    for k in range(1, p):")
+        verdict = check(library, (EXCHANGES[library], lines(second)), rounds)
+        assert (verdict.round, named_rounds(verdict), columns(verdict)[-1][0]) == (1, {1}, "round 1")
+
+    def test_an_error_that_the_table_dates_differently_has_no_round(self, check, library, send, recv):
+        in_turns = (EXCHANGES[library], lines(IN_TURNS.format(send, recv)))
+        verdict = check(library, in_turns, ("parts[i] +=", "parts[rank + k + 1] +="))
+        assert (verdict.rank, verdict.round, named_rounds(verdict)) == (3, None, set())
+
+
+def test_a_hint_names_no_round_if_the_marked_cause_is_in_another():
+    def ring(parts, rank, send, recv):
+        p = len(parts)
+        for k in range(p - 1):
+            send(parts[(rank - k) % p], (rank + 1) % p)
+            parts[(rank - k - 1) % p] += recv((rank - 1) % p)
+        for k in range(p - 1):
+            send(parts[(rank + 1 - k) % p], (rank + 1) % p)
+        parts[(rank - k) % p] = recv((rank - 1) % p)
+
+    verdict = rl.check(ring, ranks=4, wire="virtual")
+    assert [column.label for column in verdict._report.table.columns if column.wrong] == ["round 5"]
+    assert named_rounds(verdict) == set()

@@ -11,14 +11,14 @@ from ...trace._expressions import UNKNOWN, code_of, evaluate, resolved
 from ...trace._values import kind_of, shown
 from ...verdicts.wording import harmless
 from .dataflow import base_of
-from .execution import LOOPS, Execution, Frame, Rank, Step, is_array
+from .execution import LOOPS, Execution, Frame, Loop, Rank, Step, is_array
 
 MAX_COLUMNS = 6
 MAX_ROWS = 24
 MAX_CODE = 120  # characters of a source line
 MAX_CELL = 120
 MAX_ARRAY = 46
-LOOP_OF_WAITS = r"for .*:(\s+if .*:)?\s+[\w\[\]]+\.[wW]ait\(\)"  # it stays in the column of its round
+LOOP_OF_WAITS = r"(for|while) .*:(\s+if .*:)?\s+\S+\.[wW]ait\(\)"  # it stays in the column of its round
 Place = tuple[str, int]  # file and line
 
 
@@ -51,7 +51,6 @@ class Table:
     columns: list[Column]
     guilty: Place | None
     remarks: list[str]
-    stop: Step | None = None  # at which the rank raises, or waits for ever
 
 
 def _narrow(value: Any) -> str:
@@ -132,7 +131,7 @@ def build_table(execution: Execution, wrong: Step, marked: bool, guilty: Place |
         top = max(0, min(middle - MAX_ROWS // 2, len(rows) - MAX_ROWS))
         remarks.append(f"{len(rows) - MAX_ROWS} more lines of code are not shown.")
         rows = {place: rows[place] for place in places[top : top + MAX_ROWS]}
-    return Table(title, rows, kept, guilty, remarks, rank.steps[-1] if rank.end == "blocked" else rank.failing)
+    return Table(title, rows, kept, guilty, remarks)
 
 
 def _ends_at(step: Step, rank: Rank) -> tuple[int, int]:
@@ -167,7 +166,13 @@ def _label(steps: list[Step], rank: Rank, unit: str) -> str:
         inner = max([one for one, step in zip(passes, steps) if step.loops] or passes, key=len)
         return f"pass {', '.join(inner)}" if inner else "values"
     outermost = dict.fromkeys(step.all_loops[0][0] for step in rank.steps[: loop.start.index] if step.all_loops)
-    return f"{unit} {max(number, 0) + sum(len(one.passes) for one in outermost if one.communicates)}"
+    earlier = sum(len(one.passes) if _has_rounds(one) else one.communicates for one in outermost)
+    return f"{unit} {earlier + max(number, 0) * _has_rounds(loop)}"
+
+
+def _has_rounds(loop: Loop) -> bool:
+    """Whether a loop's passes are rounds. Those of `for x in recv(left)` all belong to one."""
+    return any(step.communicates for step in loop.steps[1:])
 
 
 def _functions_to_show(rank: Rank, wrong: Step) -> dict[ast.FunctionDef, Frame]:

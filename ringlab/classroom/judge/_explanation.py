@@ -31,7 +31,7 @@ from ._events import is_renumbered
 from ._result_only import SCALED, plainly
 from ._ring_indices import wrong_modulus
 from .diagnosis import diagnose
-from .endings import without_result
+from .endings import round_of, without_result
 from .finding import Finding
 from .seen import ELEMENTS, Seen
 
@@ -117,24 +117,28 @@ class FailingCase:
         return f"round {rounds[0]}" if rounds else ""
 
     def as_shown(self, table: Table) -> Finding:
-        """Return the finding with the round where its rank stops. Homework loses its round if another is marked."""
-        raises_in_a_pass = (stop := table.stop) and stop.error and any(loop.passes for loop, _ in stop.all_loops)
-        for column in table.columns if self.finding.verdict not in ("STALL", "OVER_BOUND", "NOT_WRITTEN") else ():
-            round = int(column.label.split()[1]) if column.label.startswith("round") else None
-            if not self.plain and self.finding.step and column.wrong and round not in (None, self.finding.step.round):
-                return self.finding._replace(round=None, step=None, line=0)
-            if stop and stop in column.steps and (raises_in_a_pass or round not in (None, self.finding.round)):
-                where = f"Rank {stop.rank} stops {'in' if stop.all_loops else 'after'} {column.label}."
-                return self.finding._replace(round=round, where=self.finding.where if self.finding.size else where)
-        return self.finding
+        """Return the finding with hints that name no round if the table marks another, or shows only others."""
+        finding, round = self.finding, (self.finding.step or self.finding).round
+        if round is None or finding.verdict == "STALL":
+            return finding
+        shown = [column.label for column in table.columns if column.label.startswith("round")]
+        marked = [column.label for column in table.columns if column.wrong and column.label in shown]
+        if finding.exception and self.seen and round_of(self.seen, self._rank) == round + 1:  # it may have begun
+            if marked == [f"round {round + 1}"]:
+                return finding._replace(round=round + 1, where=f"Rank {self._rank} stops in round {round + 1}.")
+            if not marked and round + 1 < self.seen.rounds:
+                return finding._replace(round=None, where=f"Look at rank {self._rank}.")
+        if not shown or f"round {round}" in (marked or shown):
+            return finding
+        round = finding.round if self.plain and finding.step else None  # exact, even if its cause is elsewhere
+        where = finding.where if finding.size else f"Look at rank {self._rank}."
+        return finding._replace(round=round, where=where, step=None)
 
     def _confirm(self, number: int, again: Repeat) -> dict[str, Any] | None:
         finding, buffers, results, fields = self.finding, self.inputs[number], again.value, {}
         if finding.verdict == "WRONG_RESULT" and self.seen and (steps := again.execution and again.execution.steps):
             names = {getattr(node, "attr", getattr(node, "id", "")) for one in steps for node in one.parts}
-            has_all = all(weight > 1e-6 for mine in self.seen.weights for chunk in mine or () for weight in chunk)
-            is_foreign = finding.family in ("foreign", "scrambled", "strange")  # such data can hide a lost input
-            self.reminder = WAIT if names & {"irecv", "Irecv"} and (is_foreign or not has_all) else ""
+            self.reminder = WAIT if names & {"irecv", "Irecv"} and _loses_an_input(self.seen, finding.family) else ""
         for rank in again.execution.ranks.values() if again.execution and self.seen and not finding.buffers else ():
             made = [(note["kind"], note["peer"]) for _, note in rank.events("send", "recv") if "value" in note]
             judged = [(step.kind, step.peer) for step in self.seen.programs[rank.number]]
@@ -220,6 +224,14 @@ class FailingCase:
         form = "original chunk {}" if is_renumbered(execution) else f"`{name}[{{}}]`"
         named = functools.partial(re.sub, r"`[^`]*`|\bc(\d+)\b", lambda one: form.format(one[1]) if one[1] else one[0])
         return replace(found, sentences=list(map(named, found.sentences)), has_symptom=True)
+
+
+def _loses_an_input(seen: Seen, family: str) -> bool:
+    """Whether an input is missing or may be hidden by garbage, other than by going into a wrong chunk."""
+    if family in ("misplaced", "misplaced_copy", "against", "stale_send", "copies_incomplete"):
+        return any(move.letter not in "AC" for move in ringlike.moves(seen, 0))  # early reads leave a message unused
+    has_all = all(weight > 1e-6 for mine in seen.weights for chunk in mine or () for weight in chunk)
+    return not has_all or family in ("foreign", "scrambled", "strange", "weighed")
 
 
 def _is_multiple(result: Any, buffers: list[Any], seen: Seen) -> bool:

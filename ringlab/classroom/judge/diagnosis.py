@@ -157,8 +157,8 @@ def _by_fault(seen, what, shift, fault, wrong, text=None):
     ):
         family, step = "ignored", ignored
         extra = f"rank {step.rank} receives rank {fault.whose}'s c{chunk} and does not keep it"
-        if round not in (None, step.round):
-            text, rank, round = text or f"{extra}, in round {step.round}", step.rank, step.round
+        if round not in (None, step.round):  # the fault is a later effect of that step
+            text, round = text or extra, None
     else:
         family, extra = _never_family(seen, fault) if fault.kind == "never" else (fault.kind, "")
     text, where = text or _symptom(seen, what, fault), _where(step, fault, extra)

@@ -141,7 +141,7 @@ def _raised(seen):
     line = line_in_own_file(frames)
     place, round = moment(seen, round_of(seen, rank))
     if round and round > seen.programs[rank][-1].round:  # after a receive, the next round need not have begun
-        place, round = f"after round {round - 1}", round - 1
+        place, round = f"after its receive in round {round - 1}", round - 1
     where = f"Rank {rank} stops {place}."
     common = {"rank": rank, "round": round, "line": line, "where": where}
     if ended["kind"] == "exit":

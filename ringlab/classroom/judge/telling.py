@@ -90,7 +90,7 @@ def tell(judged, record=False):
         replays=_has_replay(judged.seen.get(ranks), finding),
         details=finding.details,
         hints=_hints(judged, told, report.account, reminder),
-        trace=_trace(judged, ranks, finding if finding.step or finding.size else told, report.account),
+        trace=_trace(judged, ranks, told if told.exception and told.round else finding, report.account),
         **common,
     )
 
