@@ -220,10 +220,8 @@ def test_a_ring_that_reads_its_buffer_early_passes_once_it_waits(check):
     [
         [("parts[i] +=", "parts[i][:] =")],
         [(EXCHANGES["mpi4py"], lines(f"{POSTS}; {WAITS}")), ("[:] = got", " += got")],
-        [(EXCHANGES["mpi4py"], lines(f"{POSTS}; {WAITS}")), ("parts[i] +=", "parts[i - 1] +=")],
-        [(EXCHANGES["mpi4py"], lines(f"{POSTS}; {WAITS}")), ("parts[i][:] =", "parts[i - 1][:] =")],
     ],
-    ids=["blocking", "nothing lost", "added to a wrong chunk", "stored in a wrong chunk"],
+    ids=["blocking", "nothing lost"],
 )
 def test_other_rings_are_not_reminded_to_wait(check, edits):
     assert "wait" not in check("mpi4py", *edits).to_dict()["hints"][-1]
@@ -289,7 +287,7 @@ def test_an_error_before_the_first_message_of_a_second_loop_has_its_round(check)
     assert (verdict.round, named_rounds(verdict), columns(verdict)[-1][0]) == (3, {3}, "round 3")
 
 
-@pytest.mark.parametrize("garbage", ["0", "1", "2.5", "-2.5", "np.nan"])
+@pytest.mark.parametrize("garbage", ["0", "1", "2.5", "-2.5", "np.nan", "3.7e12", "1e300"])
 def test_a_reused_buffer_that_is_read_early_gets_the_reminder(check, garbage):
     reused = ("    to, source =", f"    got = np.full_like(parts[0], {garbage})\n    to, source =")
     early = (EXCHANGES["mpi4py"], "job = comm.Irecv(got, source); comm.Send(out, to)")

@@ -138,7 +138,9 @@ class FailingCase:
         finding, buffers, results, fields = self.finding, self.inputs[number], again.value, {}
         if finding.verdict == "WRONG_RESULT" and self.seen and (steps := again.execution and again.execution.steps):
             names = {getattr(node, "attr", getattr(node, "id", "")) for one in steps for node in one.parts}
-            self.reminder = WAIT if names & {"irecv", "Irecv"} and _loses_an_input(self.seen, finding.family) else ""
+            chunks = [part for mine in self.seen.final for part in mine or [None]]  # garbage is None, or many chunks
+            has_all = all(part and len(part) == 1 and len(set(part[0][1])) == self.ranks for part in chunks)
+            self.reminder = WAIT if names & {"irecv", "Irecv"} and not has_all else ""
         for rank in again.execution.ranks.values() if again.execution and self.seen and not finding.buffers else ():
             made = [(note["kind"], note["peer"]) for _, note in rank.events("send", "recv") if "value" in note]
             judged = [(step.kind, step.peer) for step in self.seen.programs[rank.number]]
@@ -224,14 +226,6 @@ class FailingCase:
         form = "original chunk {}" if is_renumbered(execution) else f"`{name}[{{}}]`"
         named = functools.partial(re.sub, r"`[^`]*`|\bc(\d+)\b", lambda one: form.format(one[1]) if one[1] else one[0])
         return replace(found, sentences=list(map(named, found.sentences)), has_symptom=True)
-
-
-def _loses_an_input(seen: Seen, family: str) -> bool:
-    """Whether an input is missing or may be hidden by garbage, other than by going into a wrong chunk."""
-    if family in ("misplaced", "misplaced_copy", "against", "stale_send", "copies_incomplete"):
-        return any(move.letter not in "AC" for move in ringlike.moves(seen, 0))  # early reads leave a message unused
-    has_all = all(weight > 1e-6 for mine in seen.weights for chunk in mine or () for weight in chunk)
-    return not has_all or family in ("foreign", "scrambled", "strange", "weighed")
 
 
 def _is_multiple(result: Any, buffers: list[Any], seen: Seen) -> bool:
