@@ -104,8 +104,8 @@ def _roles(library: str, function: Callable[..., Any]) -> tuple[list[str], dict[
     )
     try:
         parameters = list(signature_of(function).parameters.values())
-    except (TypeError, ValueError):
-        raise BadInput(f"the signature of {name_of(function)} cannot be read", advice) from None
+    except (TypeError, ValueError) as error:
+        raise BadInput(f"the signature of {name_of(function)} cannot be read: {error}", advice) from None
     names, usage = [one.name for one in parameters], usage_in(function)
     takes = f"{name_of(function)} takes ({', '.join(names)})"
     variadic = (inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD)
