@@ -333,3 +333,21 @@ def test_a_hint_names_no_round_if_the_marked_cause_is_in_another():
     verdict = rl.check(ring, ranks=4, wire="virtual")
     assert [column.label for column in verdict._report.table.columns if column.wrong] == ["round 5"]
     assert named_rounds(verdict) == set()
+
+
+def test_a_hint_that_loses_its_round_blames_no_correct_line(check):
+    posts = (
+        "got, jobs = np.zeros_like(out), []; for post, x, peer in ((comm.Irecv, got, source), (comm.Isend, out, to)):"
+    )
+    nested = (EXCHANGES["mpi4py"], lines(f"{posts};     jobs.append(post(x, peer)); {WAITS}"))
+    gather = "for k in range(p - 1):\n        parts[(rank - k) % p][:] = comm.sendrecv(parts[(rank + 1 - k) % p], to)"
+    phases = ("range(2 * p - 2)", "range(p - 1)"), ("return parts", f"{gather}\n    return parts")
+    verdict = check("mpi4py", nested, *phases, ("parts[i] += got", "got += parts[i]"))
+    assert verdict.verdict == "WRONG_RESULT" and named_rounds(verdict) == set()
+    assert "Wait()" not in verdict.to_dict()["hints"][0]
+
+
+def test_a_ring_that_never_waits_is_reminded_once(check):
+    never = "got = np.zeros_like(out); comm.Irecv(got, source); comm.Send(out, to)"
+    hints = check("mpi4py", (EXCHANGES["mpi4py"], lines(never))).to_dict()["hints"]
+    assert sum("before you read" in hint for hint in hints) == 1

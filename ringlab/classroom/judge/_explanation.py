@@ -132,7 +132,8 @@ class FailingCase:
             return finding
         round = finding.round if self.plain and finding.step else None  # exact, even if its cause is elsewhere
         where = finding.where if finding.size else f"Look at rank {self._rank}."
-        return finding._replace(round=round, where=where, step=None)
+        line = 0 if finding.verdict == "WRONG_RESULT" else finding.line  # the step's line may be correct
+        return finding._replace(round=round, where=where, step=None, line=line)
 
     def _confirm(self, number: int, again: Repeat) -> dict[str, Any] | None:
         finding, buffers, results, fields = self.finding, self.inputs[number], again.value, {}
