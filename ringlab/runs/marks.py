@@ -42,7 +42,7 @@ def contents(vector: Any, ranks: int, pieces: int = 1) -> Contents:
         if np.abs(counts - np.rint(counts)).max() > 1e-6:
             counts = counts / counts.min()
         whole = np.rint(counts)
-        if (whole < 1).any() or whole.max() > 1e6 or np.abs(counts - whole).max() > tolerance:  # no counts of inputs
+        if (whole < 1).any() or whole.max() > 1e7 or np.abs(counts - whole).max() > tolerance:  # no counts of inputs
             return None
         positions = np.repeat(where, whole.astype(int)).tolist()
     elif positions and (chunk := positions[0] // ranks) == positions[-1] // ranks:  # the common case

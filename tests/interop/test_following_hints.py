@@ -351,3 +351,9 @@ def test_a_ring_that_never_waits_is_reminded_once(check):
     never = "got = np.zeros_like(out); comm.Irecv(got, source); comm.Send(out, to)"
     hints = check("mpi4py", (EXCHANGES["mpi4py"], lines(never))).to_dict()["hints"]
     assert sum("before you read" in hint for hint in hints) == 1
+
+
+def test_inputs_that_are_scaled_before_the_first_message_have_no_round(check):
+    verdict = check("plain", ("    to, source =", "    for part in parts:\n        part *= 4\n    to, source ="))
+    assert verdict.verdict == "WRONG_RESULT" and verdict.round is None
+    assert "round" not in verdict.to_dict()["hints"][0]

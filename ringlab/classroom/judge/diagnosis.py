@@ -94,8 +94,9 @@ def _uniform(seen, what, wrong, fault):
     """Findings about all chunks of all ranks at once: counted twice, mean for sum, in each other's places."""
     ranks = range(seen.ranks)
     weights = {tuple(seen.weights[rank][chunk]) for rank in ranks for chunk in ranks}
-    where = f"Look at round {fault.round}: what is added there is already complete." if fault.kind == "twice" else ""
-    where = where or "Look at any chunk of any rank at the end."
+    where = "Look at any chunk of any rank at the end."
+    if fault.kind == "twice" and fault.round is not None:
+        where = f"Look at round {fault.round}: what is added there is already complete."
     common = {
         "rank": 0,
         "chunk": 0,

@@ -78,7 +78,7 @@ class DryRunMailbox(Mailbox):
     def finish(self, result: Array) -> None:
         if self._posted:
             file, line = self._site_of(self._posted[0])
-            advice = "wait for it before you read its buffer"
+            advice = "wait for each receive that you post, before you read its buffer"
             raise RuntimeError(f"the receive posted at line {line}{of_file(file)} was never waited for; {advice}")
         self._record_fates()
         super().finish(self._widened(result))
