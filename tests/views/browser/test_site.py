@@ -96,31 +96,30 @@ def width_on_a_phone(page):
 
 @pytest.mark.parametrize("audited", ["core", pytest.param("all", marks=pytest.mark.night)])
 def test_every_page_withholds_answers_plays_offline_fits_a_phone_and_is_accessible(opened, site, audited):
-    """The electives' pages are made in the same way as the others, and are played only in the weekly tier."""
+    """Every page is played. The electives get the slow audits, axe and the phone's width, only in the weekly tier."""
     files = sorted(site.glob("*.html"))
     lessons = [path for path in copies.masters_folder().glob("*.ipynb") if path.stem != "explorer"]
     assert len(files) > len(lessons) >= 16
-    if audited == "core":
-        electives = {path.stem for path in lessons if path.name[0].isdigit() and not is_core(path.name)}
-        files, lessons = ([path for path in paths if path.stem not in electives] for paths in (files, lessons))
     found, played, page = {}, {"guesses": 0, "players": 0, "figures": 0}, opened(files[0])
     for path in files:
         page.goto(path.as_uri())
         for name, act in (("guesses", guess_all), ("players", play_all), ("figures", draw_all)):
             played[name] += act(page)
         assert page.locator(".cell[hidden]").count() == 0
-        page.locator("#theme").click()  # the next page remembers it, so every other one is dark
-        found[path.name] = findings(page)
-        assert width_on_a_phone(page) == 375, path.name
+        is_elective = path.name[0].isdigit() and not is_core(path.name)
+        if audited == "all" or not is_elective:
+            page.locator("#theme").click()  # the next page remembers it, so every other one is dark
+            found[path.name] = findings(page)
+            assert width_on_a_phone(page) == 375, path.name
         assert page.locator(".formula:not(:has(.katex))").all_text_contents() == [], path.name
         if path.stem in {lesson.stem for lesson in lessons}:
             assert not IMPOSSIBLE.search(page.locator("main").inner_text()), path.name
     assert {name: wrong for name, wrong in found.items() if wrong} == {}
     texts = "".join(lesson.read_text(encoding="utf-8") for lesson in lessons)
-    assert played["guesses"] == texts.count("rl.predict(") >= {"core": 15, "all": 50}[audited]
+    assert played["guesses"] == texts.count("rl.predict(") >= 50
     outside_lessons = 2  # on the first page, and in the explorer
     assert played["players"] == outside_lessons + texts.count("mountRing") + texts.count("mountGraph") >= 7
-    assert played["figures"] == texts.count('"application/vnd.plotly.v1+json": {') >= {"core": 5, "all": 30}[audited]
+    assert played["figures"] == texts.count('"application/vnd.plotly.v1+json": {') >= 30
 
 
 LIVE_TEXTS = """(nodes) => nodes.filter((node) => node.getAttribute("aria-live") !== "off")
