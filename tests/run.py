@@ -59,7 +59,7 @@ WITH_BROWSER = sorted(  # to collect only these files
     path.relative_to(ROOT).as_posix()
     for path in ROOT.glob("tests/**/test_*.py")
     if b"mark.browser" in path.read_bytes()
-)
+)[::-1]  # test_site.py and test_themes.py take longest, so they must not come last
 # These use one core each, so they run one after the other beside the rest and fill the time that the tests wait.
 # Those without deadlines come first.
 BACKGROUND = [
@@ -81,12 +81,13 @@ BACKGROUND = [
 # The full tier runs the quick tier once, as the README's command on Python 3.15 if it can. The other parts omit it.
 ON_3_15 = Part("python-3.15", ["tests/platforms/readme.py", "3.15"], linux_only=True)
 CAN_RUN_3_15 = sys.platform == "linux" and (os.environ.get("CI") or shutil.which("micromamba"))
-UNIT = ["--no-loadscope-reorder", "-p", "tests.house.without_quick", "-m", "not browser and not night"]
+IN_ORDER = [*PYTEST, *TWO, "--no-loadscope-reorder", SLOWEST]
+UNIT = ["-p", "tests.house.without_quick", "-m", "not browser and not night"]
 FULL = [
     *BACKGROUND,
     *([ON_3_15] if CAN_RUN_3_15 else QUICK),
-    Part("unit", [*PYTEST, *TWO, SLOWEST, *UNIT]),
-    Part("browser", [*PYTEST, "-n", "2", "--dist", "worksteal", SLOWEST, "-m", "browser and not night", *WITH_BROWSER]),
+    Part("unit", [*IN_ORDER, *UNIT]),
+    Part("browser", [*IN_ORDER, "-m", "browser and not night", *WITH_BROWSER]),
     Part("lessons", [*NBVAL, SLOWEST, "notebooks", *(f"--ignore={path}" for path in (*CORE, *UNNUMBERED))]),
 ]
 NIGHT = [

@@ -1,4 +1,4 @@
-"""One lab and one Chromium for all browser tests; a fresh page for each, which must leave no request to the outside."""
+"""One lab and one Chromium for all browser tests. No page may leave a request to the outside."""
 
 import harness
 import pytest
@@ -25,6 +25,32 @@ def page(browser, server):
     with harness.page_of(browser, server) as page:
         yield page
         errors = [error for error in page.errors if error != harness.SLOW]
+    server.end_kernels()
+    assert server.asked_outside() == []
+    assert errors == []
+
+
+@pytest.fixture(scope="session")
+def shared_page(browser, server):
+    with harness.page_of(browser, server) as page:
+        yield page
+
+
+@pytest.fixture
+def lab(shared_page, server, request):
+    """As `page`, but with a JupyterLab that tests share, since loading it takes longer than most of them run."""
+    page, failures = shared_page, request.session.testsfailed
+    server.set_theme("light")
+    page.set_viewport_size(harness.VIEWPORT)
+    page.errors.clear()
+    if not harness.has_jupyterlab(page):
+        harness.load_jupyterlab(page, server)
+    yield page
+    errors = [error for error in page.errors if error != harness.SLOW]
+    if request.session.testsfailed > failures:  # the next test loads it again
+        page.goto("about:blank")
+    else:
+        harness.close_tabs(page)
     server.end_kernels()
     assert server.asked_outside() == []
     assert errors == []

@@ -35,6 +35,7 @@ FLAGS = [
     *("--disable-background-networking", "--disable-sync", "--disable-domain-reliability", "--no-pings"),
     "--disable-features=OptimizationHints,MediaRouter,Translate,AutofillServerCommunication,InterestFeedContentSuggestions",
 ]
+VIEWPORT = {"width": 1400, "height": 1000}
 SECONDS = 300  # for a lesson to run; a busy machine is slow, and a wait that is over goes on at once
 # What anywidget says where a page was slow to start; our widgets go on (see hearing.js), so it is no failure of theirs.
 SLOW = "[anywidget] Failed to initialize model."
@@ -168,7 +169,7 @@ def chromium():
 @contextlib.contextmanager
 def page_of(browser, server, **options):
     """A fresh page: requests to anything but `server` are noted and refused, errors of scripts are in page.errors."""
-    settings = {"viewport": {"width": 1400, "height": 1000}, "service_workers": "block"} | options
+    settings = {"viewport": VIEWPORT, "service_workers": "block"} | options
     context = browser.new_context(proxy={"server": server.proxy.address, "bypass": "127.0.0.1"}, **settings)
 
     def refuse(route):
@@ -185,6 +186,43 @@ def page_of(browser, server, **options):
         yield page
     finally:
         context.close()
+
+
+def has_jupyterlab(page):
+    return page.evaluate("'jupyterapp' in window")
+
+
+def load_jupyterlab(page, server):
+    page.goto(f"{server.base}lab?reset&token={server.token}")
+    page.wait_for_function("window.jupyterapp?.restored.then(() => true)", timeout=1000 * SECONDS)
+    page.locator("#jupyterlab-splash").wait_for(state="detached")
+
+
+def open_file(page, server, name):
+    """Open a notebook in a new tab if the page has JupyterLab already, which saves most of the time."""
+    if not has_jupyterlab(page):
+        page.goto(f"{server.base}lab/tree/{name}?reset&token={server.token}", timeout=1000 * SECONDS)
+        return
+    page.evaluate(
+        """async path => {
+            const panel = await jupyterapp.commands.execute('docmanager:open', {path});
+            await Promise.all([panel.revealed, panel.sessionContext.ready]);
+            await panel.sessionContext.session.kernel.info;
+        }""",
+        name,
+    )
+
+
+def close_tabs(page):
+    """Close all tabs without saving, and end their kernels."""
+    page.evaluate(
+        """async () => {
+            for (const panel of [...jupyterapp.shell.widgets('main')]) {
+                await panel.sessionContext?.shutdown();
+                panel.dispose();
+            }
+        }"""
+    )
 
 
 class Lesson:
@@ -205,36 +243,12 @@ class Lesson:
         return copy
 
     def open(self, theme="light"):
-        """Load JupyterLab with a fresh copy, and wait until its kernel is idle."""
-        copy = self.fresh_copy()
+        """Open a fresh copy, and wait until its kernel is idle. Only a page that is new gets the theme."""
         self.server.set_theme(theme)
-        self.page.goto(f"{self.server.base}lab/tree/{copy.name}?reset&token={self.server.token}")
+        open_file(self.page, self.server, self.fresh_copy().name)
         self.page.wait_for_selector(".jp-Notebook .jp-Cell", timeout=120_000)
         self.page.get_by_text("Python 3 (ipykernel) | Idle").wait_for(timeout=120_000)
         return self
-
-    def open_in_tab(self):
-        """As `open`, in a JupyterLab that the page has loaded already. That saves most of the time."""
-        self.page.evaluate(
-            """async path => {
-                const panel = await jupyterapp.commands.execute('docmanager:open', {path});
-                await Promise.all([panel.revealed, panel.sessionContext.ready]);
-                await panel.sessionContext.session.kernel.info;
-            }""",
-            self.fresh_copy().name,
-        )
-        self.page.get_by_text("Python 3 (ipykernel) | Idle").wait_for(timeout=120_000)
-        return self
-
-    def close(self):
-        """Close the tab without saving, and end its kernel."""
-        self.page.evaluate(
-            """async () => {
-                const panel = jupyterapp.shell.currentWidget;
-                await panel.sessionContext.shutdown();
-                panel.dispose();
-            }"""
-        )
 
     def run_all(self):
         """Run > Run All Cells, by the menu, and wait until all have run, or one shows an error that it should not.

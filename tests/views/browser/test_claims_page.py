@@ -7,9 +7,8 @@ from playwright.sync_api import expect
 pytestmark = pytest.mark.browser
 
 
-def test_an_experiment_of_the_ledger_comes_in_a_new_cell_and_the_page_of_claims_opens_to_be_read(lesson):
-    opened = lesson("16_audit_the_sources")
-    page = opened.page
+def test_an_experiment_of_the_ledger_comes_in_a_new_cell_and_the_page_of_claims_opens_to_be_read(lab, server):
+    page = harness.Lesson(lab, server, "16_audit_the_sources").open().page
     page.locator(".jp-Notebook .jp-CodeCell .cm-content").first.click()
     page.keyboard.press("Control+a")
     page.keyboard.insert_text('import numpy as np, ringlab as rl\nrl.audit("A3.13a")')

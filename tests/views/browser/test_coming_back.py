@@ -64,22 +64,22 @@ class Asked:
         self.ready()
 
 
-def test_a_guess_is_changed_by_keyboard_and_is_there_the_next_day(page, server):
-    asked = Asked(page, server, "back.ipynb", ASK, "g.reveal('two')")
+def test_a_guess_is_changed_by_keyboard_and_is_there_the_next_day(lab, server):
+    asked = Asked(lab, server, "back.ipynb", ASK, "g.reveal('two')")
     asked.run(0)
     asked.button("one").click()
     asked.output("You said one. You can change your guess until you run the answer cell.")
-    page.locator(".ringlab-status").filter(has_text="You said one.").wait_for()
+    lab.locator(".ringlab-status").filter(has_text="You said one.").wait_for()
     expect(asked.button("one")).to_be_focused()
-    page.keyboard.press("ArrowRight")
-    page.keyboard.press("Enter")
+    lab.keyboard.press("ArrowRight")
+    lab.keyboard.press("Enter")
     asked.output("You said two.")
     asked.save("You said two.")
     server.end_kernels()
     asked.open_again()
     asked.output("How many?")
     asked.output("You said two. Run this cell (Shift+Enter) to change it.")
-    page.get_by_text(ERROR).wait_for(state="attached")
+    lab.get_by_text(ERROR).wait_for(state="attached")
     asked.has_no_error()
     asked.run(0)
     asked.output("You said two. You can change")  # the buttons, with yesterday's guess
@@ -89,8 +89,8 @@ def test_a_guess_is_changed_by_keyboard_and_is_there_the_next_day(page, server):
     asked.output("You said two. That is right.")
 
 
-def test_a_second_window_has_the_question_too(browser, page, server):
-    asked = Asked(page, server, "twice.ipynb", ASK)
+def test_a_second_window_has_the_question_too(browser, lab, server):
+    asked = Asked(lab, server, "twice.ipynb", ASK)
     asked.run(0)
     asked.button("one").click()
     asked.output("You said one.")
@@ -99,20 +99,20 @@ def test_a_second_window_has_the_question_too(browser, page, server):
         asked.open_again(second)
         asked.output("You said one.")
         asked.button("three").click(timeout=1000 * harness.SECONDS)
-        page.locator(".ringlab-status").filter(has_text="You said three.").wait_for()
+        lab.locator(".ringlab-status").filter(has_text="You said three.").wait_for()
         asked.has_no_error()
 
 
-def test_after_run_all_a_question_is_open_and_the_saved_notebook_passes_nbval(page, server):
+def test_after_run_all_a_question_is_open_and_the_saved_notebook_passes_nbval(lab, server):
     asked = Asked(
-        page, server, "steps.ipynb", ANEW, "print('before')\ng.reveal('two')\nprint('after')", "print('the end')"
+        lab, server, "steps.ipynb", ANEW, "print('before')\ng.reveal('two')\nprint('after')", "print('the end')"
     )
     [file] = server.folder.rglob("steps.ipynb")
     nbval = [sys.executable, "-m", "pytest", "--nbval", "-q", "-p", "no:cacheprovider", file.name]
     asked.run_all()
     asked.output("the end")
     asked.output("Make a guess above")
-    expect(page.get_by_text("Answer: two")).to_have_count(0)
+    expect(lab.get_by_text("Answer: two")).to_have_count(0)
     asked.save("the end\\n")
     subprocess.run(nbval, cwd=file.parent, check=True)
 
@@ -123,8 +123,8 @@ def test_after_run_all_a_question_is_open_and_the_saved_notebook_passes_nbval(pa
     subprocess.run(nbval, cwd=file.parent, check=True)
 
 
-def test_a_skipped_question_can_still_be_answered(page, server):
-    asked = Asked(page, server, "skipped.ipynb", ASK.replace("many", "far"), "g.reveal('two')")
+def test_a_skipped_question_can_still_be_answered(lab, server):
+    asked = Asked(lab, server, "skipped.ipynb", ASK.replace("many", "far"), "g.reveal('two')")
     asked.run_all()
     asked.output("Make a guess above")
     asked.run(1)
@@ -133,55 +133,53 @@ def test_a_skipped_question_can_still_be_answered(page, server):
     asked.output("You said three. The answer: two.")
 
 
-def test_hints_come_by_a_button(page, server):
+def test_hints_come_by_a_button(lab, server):
     stub = "import ringlab as rl\ndef mine(chunks, rank, send, recv):\n    return chunks\nrl.check(mine, ranks=4)"
-    asked = Asked(page, server, "hints.ipynb", stub)
+    asked = Asked(lab, server, "hints.ipynb", stub)
     asked.run(0)
     asked.output("not written yet")
     asked.button("Hint: where to look").click()
-    page.locator(".ringlab-hints li").nth(0).wait_for()
+    lab.locator(".ringlab-hints li").nth(0).wait_for()
     asked.button("Hint: what is wrong").press("Enter")
-    page.locator(".ringlab-hints li").nth(1).wait_for()
+    lab.locator(".ringlab-hints li").nth(1).wait_for()
     asked.button("Hint: how to fix it").press("Enter")
     asked.button("No more hints").wait_for()
-    expect(page.locator(".ringlab-hints li")).to_have_count(3)
+    expect(lab.locator(".ringlab-hints li")).to_have_count(3)
     asked.save()
     server.end_kernels()
     asked.open_again()
-    page.locator(".jp-OutputArea-output li").filter(has_text="Start with one round").wait_for()
+    lab.locator(".jp-OutputArea-output li").filter(has_text="Start with one round").wait_for()
 
 
-def test_a_restarted_kernel_leaves_no_button_that_nobody_hears(page, server):
-    asked = Asked(page, server, "restart.ipynb", ASK.replace("many", "far"))
+def test_a_restarted_kernel_leaves_no_button_that_nobody_hears(lab, server):
+    asked = Asked(lab, server, "restart.ipynb", ASK.replace("many", "far"))
     asked.run(0)
     asked.button("one").click()
     asked.output("You said one. You can change")
-    page.get_by_role("menuitem", name="Kernel", exact=True).click()
-    page.locator('[data-command="kernelmenu:restart"]').click()
-    page.locator(".jp-Dialog").get_by_role("button", name="Confirm").click()
+    lab.get_by_role("menuitem", name="Kernel", exact=True).click()
+    lab.locator('[data-command="kernelmenu:restart"]').click()
+    lab.locator(".jp-Dialog").get_by_role("button", name="Confirm").click()
     asked.output("You said one. Run this cell (Shift+Enter) to change it.")
     expect(asked.button("one")).to_have_count(0)
     asked.ready()  # a kernel that is still starting would keep the lab from ending
 
 
-def test_restart_and_run_all_keeps_the_guess_and_shows_the_answer(page, server):
+def test_restart_and_run_all_keeps_the_guess_and_shows_the_answer(lab, server):
     player = "rl.show(rl.run('ring', wire='virtual'))"
-    asked = Asked(
-        page, server, "all.ipynb", ASK.replace("many", "often"), "g.reveal('two')", player, "print('the end')"
-    )
+    asked = Asked(lab, server, "all.ipynb", ASK.replace("many", "often"), "g.reveal('two')", player, "print('the end')")
     asked.run_all()
     asked.output("the end")
     asked.run(0)
     asked.button("one").click()
     asked.output("You said one.")
-    page.get_by_role("menuitem", name="Kernel", exact=True).click()
-    page.locator('[data-command="runmenu:restart-and-run-all"]').click()
-    page.locator(".jp-Dialog").get_by_role("button", name="Confirm").click()
+    lab.get_by_role("menuitem", name="Kernel", exact=True).click()
+    lab.locator('[data-command="runmenu:restart-and-run-all"]').click()
+    lab.locator(".jp-Dialog").get_by_role("button", name="Confirm").click()
     prompts = "[...document.querySelectorAll('.jp-Notebook .jp-InputPrompt')].map((one) => one.textContent)"
-    page.wait_for_function(f"`${{{prompts}}}` === '[1]:,[2]:,[3]:,[4]:'", timeout=1000 * harness.SECONDS)
+    lab.wait_for_function(f"`${{{prompts}}}` === '[1]:,[2]:,[3]:,[4]:'", timeout=1000 * harness.SECONDS)
     asked.output("You said one. The answer: two.")
-    page.locator(".ringlab-player[data-steps]").wait_for()
-    assert page.locator('[data-mime-type="application/vnd.jupyter.stderr"]').count() == 0
+    lab.locator(".ringlab-player[data-steps]").wait_for()
+    assert lab.locator('[data-mime-type="application/vnd.jupyter.stderr"]').count() == 0
     asked.has_no_error()
 
 
@@ -190,16 +188,16 @@ far = rl.predict("How far?", number="rounds")
 first = rl.predict("Who first?", order=["a", "b", "c"])"""
 
 
-def test_a_number_is_typed_and_an_order_is_pressed_and_both_are_there_the_next_day(page, server):
-    asked = Asked(page, server, "kinds.ipynb", KINDS, "far.reveal(600); first.reveal('bca')")
+def test_a_number_is_typed_and_an_order_is_pressed_and_both_are_there_the_next_day(lab, server):
+    asked = Asked(lab, server, "kinds.ipynb", KINDS, "far.reveal(600); first.reveal('bca')")
     asked.run(0)
-    field = page.locator(".ringlab-number")
+    field = lab.locator(".ringlab-number")
     field.fill("1,200")
     field.press("Enter")
     asked.output("You said 1200. You can change")
     asked.output("Press them one after the other.")
     for place in (1, 2, 0):
-        page.locator(".ringlab-choices [aria-pressed]").nth(place).click()
+        lab.locator(".ringlab-choices [aria-pressed]").nth(place).click()
     asked.output("You said b, c, a. You can change")
     expect(asked.button("1. b")).to_have_attribute("aria-pressed", "true")
     asked.save("You said b, c, a.")
@@ -207,35 +205,35 @@ def test_a_number_is_typed_and_an_order_is_pressed_and_both_are_there_the_next_d
     asked.open_again()
     asked.run_all()
     asked.output("You said 1200. The answer: 600. Yours was 2 times too high.")
-    expect(page.locator(".ringlab-number")).to_have_value("1200")
+    expect(lab.locator(".ringlab-number")).to_have_value("1200")
 
 
-def test_the_kill_panel_reopens_as_a_still(page, server):
-    asked = Asked(page, server, "kill.ipynb", "import ringlab as rl\nmine = rl.training.live(autostart=False)\nmine")
+def test_the_kill_panel_reopens_as_a_still(lab, server):
+    asked = Asked(lab, server, "kill.ipynb", "import ringlab as rl\nmine = rl.training.live(autostart=False)\nmine")
     asked.run(0)
-    page.get_by_role("group", name="The ring").wait_for()
-    expect(page.get_by_text("mine.start()")).to_be_hidden()
+    lab.get_by_role("group", name="The ring").wait_for()
+    expect(lab.get_by_text("mine.start()")).to_be_hidden()
     asked.save("mine.start()")
     server.end_kernels()
     asked.open_again()
     asked.output("Run this cell again for the panel.")
-    page.get_by_text(ERROR).wait_for(state="attached")
+    lab.get_by_text(ERROR).wait_for(state="attached")
     asked.has_no_error()
 
 
-def test_an_explorer_without_a_kernel_falls_back_to_its_last_result(page, server):
-    asked = Asked(page, server, "dead.ipynb", "import ringlab as rl\nrl.explore()")
+def test_an_explorer_without_a_kernel_falls_back_to_its_last_result(lab, server):
+    asked = Asked(lab, server, "dead.ipynb", "import ringlab as rl\nrl.explore()")
     asked.run(0)
-    ranks = page.locator(".ringlab-explorer").get_by_role("slider", name="Ranks")
+    ranks = lab.locator(".ringlab-explorer").get_by_role("slider", name="Ranks")
     ranks.press("ArrowRight")
-    page.locator(".ringlab-still").filter(has_text="ranks=5").wait_for(state="attached")
-    page.get_by_role("menuitem", name="Kernel", exact=True).click()
-    page.locator('[data-command="kernelmenu:shutdown"]').click()
+    lab.locator(".ringlab-still").filter(has_text="ranks=5").wait_for(state="attached")
+    lab.get_by_role("menuitem", name="Kernel", exact=True).click()
+    lab.locator('[data-command="kernelmenu:shutdown"]').click()
     asked.output("rl.explore(ranks=5")
     expect(ranks).to_be_hidden()
     asked.save("ranks=5")
-    page.locator(".lm-TabBar-tab.jp-mod-current .lm-TabBar-tabCloseIcon").click()
-    page.locator(".jp-DirListing-item").filter(has_text="dead.ipynb").dblclick()  # without reloading the page
+    lab.locator(".lm-TabBar-tab.jp-mod-current .lm-TabBar-tabCloseIcon").click()
+    lab.locator(".jp-DirListing-item").filter(has_text="dead.ipynb").dblclick()  # without reloading the page
     asked.ready()
     asked.output("rl.explore(ranks=5")
     expect(ranks).to_be_hidden()
@@ -251,10 +249,10 @@ def slow(comm):
 print(len(rl.launch(slow, ranks=2)), "finished")"""
 
 
-def test_a_progress_bar_leaves_nothing_behind(page, server):
-    asked = Asked(page, server, "bar.ipynb", SLOW)
+def test_a_progress_bar_leaves_nothing_behind(lab, server):
+    asked = Asked(lab, server, "bar.ipynb", SLOW)
     asked.run(0)
-    bar = page.locator(".jp-OutputArea .widget-html").filter(has_text="slow on 2 ranks")
+    bar = lab.locator(".jp-OutputArea .widget-html").filter(has_text="slow on 2 ranks")
     bar.wait_for()
     (file,) = server.folder.rglob(asked.name)
     file.with_name("bar-seen").touch()
@@ -286,9 +284,9 @@ WITH_BARS = [
 ]
 
 
-def test_a_notebook_that_was_saved_with_progress_bars_passes_nbval(page, server):
-    page.set_viewport_size({"width": 1280, "height": 2000})  # JupyterLab draws only the cells in view
-    asked = Asked(page, server, "bars.ipynb", BARS_AT_ONCE, *WITH_BARS, "print(6 * 7, 'at the end')")
+def test_a_notebook_that_was_saved_with_progress_bars_passes_nbval(lab, server):
+    lab.set_viewport_size({"width": 1280, "height": 2000})  # JupyterLab draws only the cells in view
+    asked = Asked(lab, server, "bars.ipynb", BARS_AT_ONCE, *WITH_BARS, "print(6 * 7, 'at the end')")
     asked.run_all()
     (file,) = server.folder.rglob(asked.name)
     asked.output("42 at the end")

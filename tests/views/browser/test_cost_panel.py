@@ -163,7 +163,7 @@ def test_lesson_06s_charts_land_on_screen_and_its_slider_leaves_a_picture(page, 
     expect(values).to_contain_text("your cost (line): (2, 0.1)")
 
     page.evaluate("jupyterapp.shell.currentWidget.context.save()")
-    harness.Lesson(page, server, "own").close()
+    harness.close_tabs(page)
     page.evaluate("async () => void await jupyterapp.commands.execute('docmanager:open', {path: 'own.ipynb'})")
     error = page.get_by_text("model not found")
     expect(error).to_be_attached()

@@ -25,43 +25,43 @@ FOCUS = """() => {
 }"""
 
 
-def test_everything_is_reached_seen_and_left(page, server):
+def test_everything_is_reached_seen_and_left(lab, server):
     cells = ["import ringlab as rl", *SHOWN, "'the end'"]
-    open_notebook(page, server, "keys.ipynb", *(code(number, text) for number, text in enumerate(cells)))
-    page.get_by_text("Python 3 (ipykernel) | Idle").wait_for()
-    page.keyboard.press("Shift+Enter")
+    open_notebook(lab, server, "keys.ipynb", *(code(number, text) for number, text in enumerate(cells)))
+    lab.get_by_text("Python 3 (ipykernel) | Idle").wait_for()
+    lab.keyboard.press("Shift+Enter")
     for number, there in enumerate(SHOWN.values(), 1):
-        page.keyboard.press("Shift+Enter")
-        page.locator(".jp-Notebook .jp-Cell").nth(number).locator(there).first.wait_for()
-        page.wait_for_function(f"({FOCUS})()[0] === {number + 1}")
-        page.keyboard.press("Shift+Tab")
-        assert page.evaluate(FOCUS) == [number, True], cells[number]
+        lab.keyboard.press("Shift+Enter")
+        lab.locator(".jp-Notebook .jp-Cell").nth(number).locator(there).first.wait_for()
+        lab.wait_for_function(f"({FOCUS})()[0] === {number + 1}")
+        lab.keyboard.press("Shift+Tab")
+        assert lab.evaluate(FOCUS) == [number, True], cells[number]
         stops = 1
-        while page.evaluate(FOCUS)[0] == number:
-            page.keyboard.press("Shift+Tab")
+        while lab.evaluate(FOCUS)[0] == number:
+            lab.keyboard.press("Shift+Tab")
             stops += 1
             assert stops < MOST, f"no way back out of {cells[number]}"
-        while page.evaluate(FOCUS)[0] != number + 1:
-            page.keyboard.press("Tab")
+        while lab.evaluate(FOCUS)[0] != number + 1:
+            lab.keyboard.press("Tab")
             stops -= 1
             assert stops > -3, f"no way on out of {cells[number]}"
 
 
-def test_the_slider_of_a_figure_moves_by_keys(page, server):
+def test_the_slider_of_a_figure_moves_by_keys(lab, server):
     shown = ["import ringlab as rl", "g = rl.predict('Which?', ['1 : 1', '3 : 1'])", "rl.training.seesaw_figure()", "3"]
-    open_notebook(page, server, "slides.ipynb", *(code(number, text) for number, text in enumerate(shown)))
-    page.get_by_text("Python 3 (ipykernel) | Idle").wait_for()
+    open_notebook(lab, server, "slides.ipynb", *(code(number, text) for number, text in enumerate(shown)))
+    lab.get_by_text("Python 3 (ipykernel) | Idle").wait_for()
     for _ in shown[:-1]:
-        page.keyboard.press("Shift+Enter")
-    slider = page.locator(".jp-Notebook").get_by_role("slider", name="weights of the two averages")
+        lab.keyboard.press("Shift+Enter")
+    slider = lab.locator(".jp-Notebook").get_by_role("slider", name="weights of the two averages")
     slider.wait_for()
-    page.wait_for_function(f"({FOCUS})()[0] === 3")
+    lab.wait_for_function(f"({FOCUS})()[0] === 3")
     for _ in range(MOST):  # past plotly's own buttons
-        page.keyboard.press("Shift+Tab")
+        lab.keyboard.press("Shift+Tab")
         if slider.evaluate("slider => slider === document.activeElement"):
             break
-    assert page.evaluate(FOCUS) == [2, True]
-    title = page.locator(".jp-Notebook .js-plotly-plot .gtitle")
+    assert lab.evaluate(FOCUS) == [2, True]
+    title = lab.locator(".jp-Notebook .js-plotly-plot .gtitle")
     for key, weights, beam in (
         ("ArrowRight", "2 : 1", "tips left"),
         ("ArrowRight", "3 : 1", "is level"),
@@ -69,7 +69,7 @@ def test_the_slider_of_a_figure_moves_by_keys(page, server):
         ("ArrowRight", "4 : 1", "tips right"),
         ("Home", "1 : 1", "tips left"),
     ):
-        page.keyboard.press(key)
+        lab.keyboard.press(key)
         title.filter(has_text=beam).filter(has_text=weights).wait_for()
         assert slider.get_attribute("aria-valuetext") == weights
-    assert page.locator(".jp-Notebook .jp-Cell").count() == len(shown)  # Home and End were the slider's alone
+    assert lab.locator(".jp-Notebook .jp-Cell").count() == len(shown)  # Home and End were the slider's alone

@@ -1,5 +1,6 @@
 """The living ring in the real JupyterLab: a press, and a key, kill a real rank of a training that goes on."""
 
+import harness
 import pytest
 from playwright.sync_api import expect
 
@@ -7,8 +8,8 @@ pytestmark = pytest.mark.browser
 CODE = "import ringlab as rl; live = rl.training.live(epochs=200, autostart=False); live"
 
 
-def test_ranks_are_killed_by_mouse_and_by_keyboard(lesson):
-    page = lesson("13_when_a_rank_dies").page
+def test_ranks_are_killed_by_mouse_and_by_keyboard(lab, server):
+    page = harness.Lesson(lab, server, "13_when_a_rank_dies").open().page
     page.set_viewport_size({"width": 1366, "height": 768})
     page.locator(".jp-Notebook .jp-CodeCell .cm-content").first.click()
     page.keyboard.press("Control+a")

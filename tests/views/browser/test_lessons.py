@@ -17,25 +17,6 @@ TOO_WIDE = """[...cell.querySelectorAll(".jp-OutputArea :is(.main-svg, img, figu
 pytestmark = pytest.mark.browser
 
 
-@pytest.fixture(scope="class")
-def lab(browser, server):
-    """One JupyterLab for all lessons, as a learner has: loading it takes longer than most of them run."""
-    with harness.page_of(browser, server, viewport=LAPTOP) as page:
-        harness.Lesson(page, server, FIRST).open().close()
-        yield page
-
-
-@pytest.fixture
-def opened(lab, server, name):
-    lab.errors.clear()
-    lesson = harness.Lesson(lab, server, name).open_in_tab()
-    yield lesson
-    errors = [error for error in lab.errors if error != harness.SLOW]
-    lesson.close()
-    assert server.asked_outside() == []
-    assert errors == []
-
-
 def run_and_check(opened):
     assert opened.page.locator("body").get_attribute("data-jp-theme-light") == "true"
     assert opened.page.locator(".jp-OutputArea-output").count() == 0, "the copy gives the answers away"
@@ -46,13 +27,13 @@ def run_and_check(opened):
     # By now all that comes by itself has come: no news, no question, neither in a dialog nor in a corner.
     assert opened.page.locator(".jp-Dialog").count() == 0
     assert opened.page.locator(".Toastify__toast, .jp-toastContainer li").count() == 0
-    assert f"/{opened.name}.ipynb" in opened.page.url
+    assert opened.page.evaluate("jupyterapp.shell.currentWidget.context.path") == f"{opened.name}.ipynb"
 
 
-class TestInOneLab:
-    @pytest.mark.parametrize("name", LESSONS)
-    def test_a_lesson_runs_in_the_browser(self, opened, name):
-        run_and_check(opened)
+@pytest.mark.parametrize("name", LESSONS)
+def test_a_lesson_runs_in_the_browser(lab, server, name):
+    lab.set_viewport_size(LAPTOP)
+    run_and_check(harness.Lesson(lab, server, name).open())
 
 
 # ---- the recording of outside requests must be able to fail ----------------------------------------------------------
@@ -71,8 +52,8 @@ def test_a_socket_of_a_page_is_noted(page, server):
     assert server.asked_outside() == ["CONNECT example.org:443"]
 
 
-def test_a_request_of_a_kernel_is_noted(lesson, server):
-    opened = lesson(FIRST)
+def test_a_request_of_a_kernel_is_noted(lab, server):
+    opened = harness.Lesson(lab, server, FIRST).open()
     opened.page.locator(".jp-Notebook .jp-CodeCell .cm-content").first.click()
     opened.page.keyboard.press("Control+a")
     opened.page.keyboard.insert_text(

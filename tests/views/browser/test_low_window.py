@@ -46,20 +46,20 @@ EXCESS = """async (frame) => {
 
 
 @pytest.mark.parametrize(("name", "count"), IN_A_LOW_WINDOW.items())
-def test_every_step_of_every_animation_fits_a_small_laptop(page, server, name, count):
-    page.set_viewport_size(LAPTOPS[0])
-    run_and_check(harness.Lesson(page, server, name).open())
-    expect(page.locator(".jp-FileBrowser")).to_be_visible()
-    frames = page.locator(".jp-RenderedHTML .frame")
+def test_every_step_of_every_animation_fits_a_small_laptop(lab, server, name, count):
+    lab.set_viewport_size(LAPTOPS[0])
+    run_and_check(harness.Lesson(lab, server, name).open())
+    expect(lab.locator(".jp-FileBrowser")).to_be_visible()
+    frames = lab.locator(".jp-RenderedHTML .frame")
     expect(frames).to_have_count(count)
     for size in LAPTOPS:
-        page.set_viewport_size(size)
+        lab.set_viewport_size(size)
         notebook = "document.querySelector('.jp-WindowedPanel-outer').getBoundingClientRect()"
-        page.wait_for_function(f"{notebook}.bottom > innerHeight - 40 && {notebook}.bottom < innerHeight")
+        lab.wait_for_function(f"{notebook}.bottom > innerHeight - 40 && {notebook}.bottom < innerHeight")
         excesses = [frame.evaluate(EXCESS) for frame in frames.all()]
         assert max(excesses) <= 0, (size, excesses)
 
-    page.set_viewport_size(LARGE)
+    lab.set_viewport_size(LARGE)
     for frame in frames.all():
         frame.scroll_into_view_if_needed()
         expect(frame).to_have_class("frame on-jupyter")

@@ -110,12 +110,13 @@ def test_questions_by_arrows_and_by_tab(show):
 
 
 def test_a_rank_that_seldom_sends_is_asked_only_then(show):
-    shown = show(rl.show(traced(rl.star_allreduce), ask=2), reduced_motion="reduce")
+    shown = show(rl.show(traced(rl.star_allreduce), ask=2), reduced_motion="reduce", clock=True)
     assert shown.say().endswith("You are rank 2: you send in round 1.")
     shown.press("ArrowRight")
     assert shown.say().endswith("Round 1: which chunk do you send? Click it in your buffer.")
     shown.press("3")
-    shown.page.wait_for_function("document.querySelector('.ringlab-player').dataset.step == 8")
+    shown.page.clock.run_for(30_000)
+    assert shown.step() == 8
     assert shown.say().endswith("You found 1 of 1 on the first try.")
 
 

@@ -38,6 +38,7 @@ def test_the_ring_is_stepped_and_played_in_the_notebook(lesson):
     # By mouse.
     shown.button("Back").click()
     assert shown.say() == NARRATION[0]
+    shown.press("End", "ArrowLeft", "ArrowLeft")  # play only the last round, since it takes real time
     shown[".play"].click()
     page.wait_for_function("document.querySelectorAll('.ringlab-player')[1].dataset.step == 8")
     assert shown.say() == NARRATION[-1]
@@ -60,7 +61,7 @@ def open_notebook(page, server, name, *cells):
     """Open a new notebook of these code cells."""
     notebook = {"cells": cells, "metadata": {}, "nbformat": 4, "nbformat_minor": 5}
     (server.folder / "my-lessons" / name).write_text(json.dumps(notebook), encoding="utf-8")
-    page.goto(f"{server.base}lab/tree/{name}?reset&token={server.token}", timeout=1000 * harness.SECONDS)
+    harness.open_file(page, server, name)
 
 
 def code(number, source, *outputs):
@@ -122,7 +123,7 @@ def test_a_guess_is_answered_on_a_slow_page(page, server):
     page.locator(".ringlab-right").get_by_text("two").wait_for()
 
 
-def test_a_saved_notebook_shows_the_picture_before_it_is_trusted(page, server):
+def test_a_saved_notebook_shows_the_picture_before_it_is_trusted(lab, server):
     shown = rl.show(rl.run(rl.ring_allreduce, wire="virtual").trace)
     output = {
         "output_type": "execute_result",
@@ -130,11 +131,11 @@ def test_a_saved_notebook_shows_the_picture_before_it_is_trusted(page, server):
         "metadata": {},
         "data": {"text/html": shown._repr_html_(), "text/plain": repr(shown)},
     }
-    open_notebook(page, server, "saved.ipynb", code(1, "", output))
-    picture = page.locator(".jp-OutputArea-output img")
+    open_notebook(lab, server, "saved.ipynb", code(1, "", output))
+    picture = lab.locator(".jp-OutputArea-output img")
     picture.wait_for(timeout=1000 * harness.SECONDS)
     assert picture.evaluate("image => image.decode().then(() => image.naturalWidth)") > 300
     assert picture.get_attribute("alt").startswith("Still picture of the player: ring_allreduce, 4 ranks")
-    assert page.locator("[data-steps]").count() == 0
+    assert lab.locator("[data-steps]").count() == 0
     # A server that is told to stop while a kernel starts waits for it, up to a minute.
-    page.get_by_text("Python 3 (ipykernel) | Idle").wait_for(timeout=1000 * harness.SECONDS)
+    lab.get_by_text("Python 3 (ipykernel) | Idle").wait_for(timeout=1000 * harness.SECONDS)

@@ -19,24 +19,24 @@ PLACES = "from contextlib import nullcontext\nfrom ipywidgets import Output\nout
 LAST_WIDGET = "from ipywidgets import HBox, Label\nHBox([Label('finished')])"
 
 
-def test_work_that_ends_as_its_bar_appears_raises_no_error(page, server):
-    notebook = Asked(page, server, "brief-bars.ipynb", BARS_AT_ONCE, BRIEF_BARS, LAST_WIDGET)
+def test_work_that_ends_as_its_bar_appears_raises_no_error(lab, server):
+    notebook = Asked(lab, server, "brief-bars.ipynb", BARS_AT_ONCE, BRIEF_BARS, LAST_WIDGET)
     notebook.run_all()
     notebook.output("finished")
-    expect(page.locator(".jp-OutputArea progress")).to_have_count(0)
+    expect(lab.locator(".jp-OutputArea progress")).to_have_count(0)
     notebook.has_no_error()
-    assert page.errors == []
+    assert lab.errors == []
 
 
 @pytest.mark.parametrize(("name", "place"), [("cell", "nullcontext()"), ("output-widget", "out")])
-def test_a_bar_advances_and_disappears(page, server, name, place):
-    notebook = Asked(page, server, f"bar-in-{name}.ipynb", BARS_AT_ONCE, PLACES, PAUSED_BAR.format(place=place))
+def test_a_bar_advances_and_disappears(lab, server, name, place):
+    notebook = Asked(lab, server, f"bar-in-{name}.ipynb", BARS_AT_ONCE, PLACES, PAUSED_BAR.format(place=place))
     notebook.run_all()
-    bar = page.locator(".jp-OutputArea progress")
+    bar = lab.locator(".jp-OutputArea progress")
     for prompt, count, text in (("first", 2, "<b>adding</b>"), ("second", 6, "loss 0.5")):
         expect(bar).to_have_js_property("position", count / 8)
         notebook.output(f"{count}/8")
         notebook.output(text)
-        page.locator(".jp-Stdin").filter(has_text=prompt).locator("input").press("Enter")
+        lab.locator(".jp-Stdin").filter(has_text=prompt).locator("input").press("Enter")
     expect(bar).to_have_count(0)
     notebook.has_no_error()

@@ -2,14 +2,15 @@
 
 import re
 
+import harness
 import pytest
 from playwright.sync_api import expect
 
 pytestmark = pytest.mark.browser
 
 
-def test_the_animation_and_the_sliders(lesson, page):
-    notebook = lesson("recipes").run_all()
+def test_the_animation_and_the_sliders(lab, server):
+    notebook = harness.Lesson(lab, server, "recipes").open().run_all()
     assert notebook.cells_in_red() == []
 
     def cell_with(code):
@@ -39,7 +40,7 @@ def test_the_animation_and_the_sliders(lesson, page):
     cost = cell_with("widgets.interact")
     cost.locator(".noUi-handle").first.press("End")
     on_two_ranks = 2 * 0.2 + 1.2  # milliseconds, for 200 µs and 12 MB
-    page.wait_for_function(
+    lab.wait_for_function(
         "([cell, y]) => Math.abs(cell.querySelector('.js-plotly-plot')?._fullData?.[0].y[0] - y) < 1e-9",
         arg=[cost.element_handle(), on_two_ranks],
     )

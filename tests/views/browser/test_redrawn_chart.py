@@ -21,26 +21,26 @@ CHART_TOP = f"{CHART}.getBoundingClientRect().top - {SCROLLER}.getBoundingClient
 FRAMES = "async () => { for (let i = 0; i < 10; i++) await new Promise(requestAnimationFrame); }"
 
 
-def test_a_redrawn_chart_leaves_a_reader_who_has_scrolled_alone_until_the_cell_is_run_again(page, server):
-    page.set_viewport_size({"width": 1280, "height": 720})
+def test_a_redrawn_chart_leaves_a_reader_who_has_scrolled_alone_until_the_cell_is_run_again(lab, server):
+    lab.set_viewport_size({"width": 1280, "height": 720})
     text = [{"cell_type": "markdown", "id": f"text-{i}", "metadata": {}, "source": "text " * 90} for i in range(20)]
-    open_notebook(page, server, "loop.ipynb", code(1, LOOP), *text)
-    page.get_by_text("Python 3 (ipykernel) | Idle").wait_for(timeout=120_000)
-    page.locator(".jp-CodeCell .cm-content").first.click()
-    page.keyboard.press("Control+Enter")
-    title = page.locator(".jp-Notebook .gtitle")
+    open_notebook(lab, server, "loop.ipynb", code(1, LOOP), *text)
+    lab.get_by_text("Python 3 (ipykernel) | Idle").wait_for(timeout=120_000)
+    lab.locator(".jp-CodeCell .cm-content").first.click()
+    lab.keyboard.press("Control+Enter")
+    title = lab.locator(".jp-Notebook .gtitle")
     expect(title).to_have_text("Epoch 0")
-    page.get_by_text("The same as text").wait_for()
-    page.mouse.move(800, 660)
-    page.mouse.wheel(0, page.evaluate(CHART_TOP) + 150)
-    page.wait_for_function(f"{CHART_TOP} < -140")
+    lab.get_by_text("The same as text").wait_for()
+    lab.mouse.move(800, 660)
+    lab.mouse.wheel(0, lab.evaluate(CHART_TOP) + 150)
+    lab.wait_for_function(f"{CHART_TOP} < -140")
     for epoch in (1, 2):
         (server.folder / "my-lessons" / f"epoch-{epoch}").touch()
         expect(title).to_have_text(f"Epoch {epoch}")
-        page.get_by_text("The same as text").wait_for()
-        page.evaluate(FRAMES)
-        assert page.evaluate(CHART_TOP) < -100
+        lab.get_by_text("The same as text").wait_for()
+        lab.evaluate(FRAMES)
+        assert lab.evaluate(CHART_TOP) < -100
 
-    page.keyboard.press("Control+Enter")
-    expect(page.locator(".jp-InputPrompt").first).to_have_text("[2]:")
-    page.wait_for_function(f"{CHART} && {CHART_TOP} >= 0")
+    lab.keyboard.press("Control+Enter")
+    expect(lab.locator(".jp-InputPrompt").first).to_have_text("[2]:")
+    lab.wait_for_function(f"{CHART} && {CHART_TOP} >= 0")

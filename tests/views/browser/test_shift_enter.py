@@ -85,39 +85,39 @@ def test_only_vs_code_repeats_a_failure_below_the_table(editor, host):
     assert ("Failed" in below) == (host == "vscode")
 
 
-def test_in_jupyterlab_enter_and_space_choose_and_shift_enter_goes_on(page, server):
+def test_in_jupyterlab_enter_and_space_choose_and_shift_enter_goes_on(lab, server):
     ask = "import ringlab as rl\ng = rl.predict('Which key?', ['one', 'two', 'three'])"
-    asked = Asked(page, server, "keys_choose.ipynb", ask, "g.reveal('three')", "g.guess + '!'")
+    asked = Asked(lab, server, "keys_choose.ipynb", ask, "g.reveal('three')", "g.guess + '!'")
     asked.run(0)
     asked.button("three").click()
     asked.output("You said three.")
     for name, key in (("one", "Enter"), ("two", "Space")):
         asked.button(name).press(key)
         asked.output(f"You said {name}.")
-    page.keyboard.press("Tab")
+    lab.keyboard.press("Tab")
     expect(asked.button("three")).to_be_focused()
-    page.keyboard.press("Shift+Enter")
+    lab.keyboard.press("Shift+Enter")
     asked.output("You said two. The answer: three.")
-    page.keyboard.press("Shift+Enter")
+    lab.keyboard.press("Shift+Enter")
     asked.output("'two!'")
 
 
-def test_in_jupyterlab_shortcuts_edit_a_number_and_shift_enter_submits_it(page, server):
+def test_in_jupyterlab_shortcuts_edit_a_number_and_shift_enter_submits_it(lab, server):
     ask = "import ringlab as rl\ng = rl.predict('How many keys?', number='keys')"
-    asked = Asked(page, server, "keys_edit.ipynb", ask, "f'got {g.guess}'", "pass")
+    asked = Asked(lab, server, "keys_edit.ipynb", ask, "f'got {g.guess}'", "pass")
     asked.run(0)
-    field = page.locator(".ringlab-number")
+    field = lab.locator(".ringlab-number")
     field.click()
-    page.keyboard.type("7")
-    page.keyboard.press("Enter")
-    expect(page.locator(".ringlab-guess .ringlab-status")).to_contain_text("7")
-    page.keyboard.press("Control+Backspace")
+    lab.keyboard.type("7")
+    lab.keyboard.press("Enter")
+    expect(lab.locator(".ringlab-guess .ringlab-status")).to_contain_text("7")
+    lab.keyboard.press("Control+Backspace")
     expect(field).to_have_value("")
-    page.keyboard.type("16")
+    lab.keyboard.type("16")
     for key in "axvv":
-        page.keyboard.press(f"Control+{key}")
+        lab.keyboard.press(f"Control+{key}")
     expect(field).to_have_value("1616")
-    expect(page.locator(".jp-Notebook .jp-Cell")).to_have_count(3)
-    expect(page.locator(".jp-mod-multiSelected")).to_have_count(0)
-    page.keyboard.press("Shift+Enter")
-    expect(page.locator(".jp-OutputArea").nth(1)).to_contain_text("got 1616")
+    expect(lab.locator(".jp-Notebook .jp-Cell")).to_have_count(3)
+    expect(lab.locator(".jp-mod-multiSelected")).to_have_count(0)
+    lab.keyboard.press("Shift+Enter")
+    expect(lab.locator(".jp-OutputArea").nth(1)).to_contain_text("got 1616")
