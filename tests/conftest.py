@@ -31,6 +31,9 @@ signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell's background
 
 os.environ["RINGLAB_CONFIRM"] = "off"  # tests that want homework run on real Gloo or MPI pass confirm=True
 
+gc.set_threshold(20_000)  # the default of 700 makes parsing notebooks and collecting tests noticeably slower
+
+COURSE = Path(__file__).resolve().parents[1] / "notebooks"
 # Ranks start as users' do. In these files each is a fresh Python, as on Windows and macOS.
 SPAWNED = {"test_traces_left", "test_wires"}
 
@@ -94,15 +97,16 @@ def interrupts_are_heard():
 
 @pytest.fixture(scope="session", autouse=True)
 def shipped_lessons_are_parsed_once():
-    """Every `ringlab grade` parses the whole course, which takes seconds. Other notebooks are parsed each time."""
-    asked = sys.modules.get("ringlab.classroom.grading.asked")
-    if asked is None:
-        yield
-        return
-    parse, course = asked.lesson, Path(__file__).resolve().parents[1] / "notebooks"
-    remembered = functools.cache(parse)
+    """Grading and progress parse the whole course, which takes seconds. Other notebooks are parsed each time."""
+
+    def once(parse):
+        remembered = functools.cache(parse)
+        return lambda path: remembered(path) if Path(path).parent == COURSE else parse(path)
+
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(asked, "lesson", lambda path: remembered(path) if path.parent == course else parse(path))
+        for name, function in (("grading.asked", "lesson"), ("progress", "asked_in")):
+            if module := sys.modules.get(f"ringlab.classroom.{name}"):
+                patch.setattr(module, function, once(getattr(module, function)))
         yield
 
 

@@ -87,7 +87,7 @@ def test_the_lines_to_mark_in_the_listed_mistakes_have_a_repair():
     assert {name: lines for name, (guilty, lines) in compared.items() if guilty not in lines} == {}
 
 
-@pytest.mark.parametrize("count", [20, pytest.param(1000, marks=pytest.mark.night)])
+@pytest.mark.parametrize("count", [10, pytest.param(1000, marks=pytest.mark.night)])
 @pytest.mark.parametrize("source", STYLES, ids=["formulas", "named indices", "running index", "one loop"])
 def test_a_slip_in_one_line_gets_no_other_line_marked(source, count):
     assert is_a_ring(source)

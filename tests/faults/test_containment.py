@@ -48,7 +48,8 @@ def test_only_the_affected_rings_are_repaired(dead, round):
 @pytest.mark.parametrize(
     ("ranks", "size"),
     [
-        pytest.param(6, 3, marks=pytest.mark.slow),
+        pytest.param(4, 2, marks=pytest.mark.slow),
+        pytest.param(6, 3, marks=pytest.mark.night),
         pytest.param(6, 2, marks=pytest.mark.night),
         pytest.param(9, 3, marks=pytest.mark.night),
     ],

@@ -34,15 +34,13 @@ def everything(rank, size):
     return torch_programs.everything(rank, size)
 
 
-@pytest.mark.parametrize(
-    ("ranks", "wires"), [(2, ["shm", "pipe"]), (3, ["pipe"]), pytest.param(4, ["shm"], marks=pytest.mark.night)]
-)
-def test_collectives_and_training_agree_with_gloo(ranks, wires):
+@pytest.mark.parametrize("ranks", [3, *(pytest.param(ranks, marks=pytest.mark.night) for ranks in (2, 4))])
+def test_collectives_and_training_agree_with_gloo(ranks):
     import torch
 
     expected = rl.interop.launch_torch(everything, ranks, backend="gloo", timeout=300)
     assert sum(expected.messages) == 0
-    for wire in wires:
+    for wire in ("shm", "pipe"):
         for ours, gloo in zip(rl.interop.launch_torch(everything, ranks, wire).outputs, expected, strict=True):
             assert ours.keys() == gloo.keys()
             for name, value in gloo.items():

@@ -144,8 +144,9 @@ def papers():
 
 
 @pytest.mark.slow
-def test_the_simulated_answers_are_those_of_the_formulas(papers):
-    for paper in papers:
+@pytest.mark.parametrize("count", [12, pytest.param(32, marks=pytest.mark.night)])
+def test_the_simulated_answers_are_those_of_the_formulas(papers, count):
+    for paper in papers[:count]:
         for question, solve in zip(paper, SOLVERS, strict=True):
             assert results(question) == list(solve(question.text, *(part.text for part in question.parts))), question
 

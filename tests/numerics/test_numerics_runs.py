@@ -49,14 +49,15 @@ def test_a_sum_that_sticks_when_asked_for_is_right_by_default(short, stops):
 
 
 @pytest.mark.slow
-def test_a_thousand_and_24_ones_in_bfloat16_by_tree_and_in_order():
-    inputs = [np.ones(1, dtype_of("bf16"))] * 1024
+@pytest.mark.parametrize("ranks", [512, pytest.param(1024, marks=pytest.mark.night)])
+def test_many_ones_in_bfloat16_by_tree_and_in_order(ranks):
+    inputs = [np.ones(1, dtype_of("bf16"))] * ranks
     with pytest.warns(LowPrecision):
-        assert float(rl.run("tree", inputs, wire="virtual", accumulate="bf16").outputs[5][0]) == 1024
+        assert float(rl.run("tree", inputs, wire="virtual", accumulate="bf16").outputs[5][0]) == ranks
     with pytest.warns(LowPrecision):
         star = rl.run("star", inputs, wire="virtual", accumulate="bf16")
     assert float(star.outputs[5][0]) == 256
-    assert repr(star).endswith("every rank holds a rounded sum, typical error 75% (sent and added in bfloat16)")
+    assert repr(star).endswith(f"a rounded sum, typical error {1 - 256 / ranks:.0%} (sent and added in bfloat16)")
 
 
 @pytest.mark.night

@@ -155,6 +155,12 @@ def test_every_compressor(method, names):
         check(name, len(names), method)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("name", PROGRAMS)
+def test_every_program_with_a_compressor(name):
+    check(name, 3, "top_k")
+
+
 @pytest.mark.parametrize(
     ("inputs", "options", "word"),
     [

@@ -334,16 +334,17 @@ def test_a_peer_that_dies_is_a_note_and_not_an_end(monkeypatch):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["mpich", "openmpi", "gloo"])
-def test_side_by_side_with(name):
+@pytest.mark.parametrize("ranks", [[2], pytest.param([2, 4], marks=pytest.mark.night)], ids=str)
+def test_side_by_side_with(name, ranks):
     if peers.missing(name):
         reason = f"{name}: {peers.missing(name)}"
         # PyTorch is no dependency of the lab, and Windows has no wheels of MPICH; else CI has both MPIs
         assert name == "gloo" or sys.platform == "win32" or (name == "openmpi" and not os.environ.get("CI")), reason
         pytest.skip(reason)
     with nothing_left_in_shared_memory():
-        found = rows.compare(ranks=[2, 4], sizes=[256, "1MiB"], wires=["shm"], against=[name], turns=2)
+        found = rows.compare(ranks=ranks, sizes=[256, "1MiB"], wires=["shm"], against=[name], turns=2)
     theirs = [row for row in found if row.who == name]
-    assert len(theirs) == 4
+    assert len(theirs) == 2 * len(ranks)
     assert all(row.right and row.buffers == "private" for row in theirs)
     assert f"/ {name}" in str(found)
 

@@ -362,10 +362,11 @@ def test_a_ring_that_divides_first_and_sends_fp16_keeps_its_values(mistake, rank
 
 @pytest.mark.slow
 @pytest.mark.parametrize("adapter", [None, "mpi4py", "torch"])
-def test_the_same_on_real_processes(adapter, tmp_path):
+@pytest.mark.parametrize("seeds", [range(100, 103), pytest.param(range(103, 108), marks=pytest.mark.night)], ids=len)
+def test_the_same_on_real_processes(adapter, seeds, tmp_path):
     if adapter == "torch" and not importlib.util.find_spec("torch") and not os.environ.get("CI"):
         pytest.skip("PyTorch is not installed")
-    styles = [random_style(seed, [adapter]) for seed in range(100, 108)] + [Style(store="buffer", adapter=adapter)]
+    styles = [random_style(seed, [adapter]) for seed in seeds] + [Style(store="buffer", adapter=adapter)]
     for style in styles:
         examine(style, tmp_path / str(style.seed), wire="pipe")
 

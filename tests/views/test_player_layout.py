@@ -89,7 +89,7 @@ def links_of(shape, p):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("shape", ["ring", "star", "tree", pytest.param("butterfly", marks=pytest.mark.night)])
+@pytest.mark.parametrize("shape", ["ring", "star", "tree", "butterfly"])
 @pytest.mark.parametrize(
     "counts", [[*range(2, 18), 33, 64], pytest.param(range(18, 64), marks=pytest.mark.night)], ids=len
 )

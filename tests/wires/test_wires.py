@@ -11,7 +11,7 @@ import ringlab as rl
 from ringlab import verdicts
 
 WIRES = ["pipe", "shm"]
-EACH = [*WIRES, pytest.param("mpi", marks=pytest.mark.night)]
+EACH = [*WIRES, pytest.param("mpi", marks=pytest.mark.slow)]
 SIZES = [0, 1, 500, 1_100_000]  # elements: none, inside a doorbell, and above every pipe's room
 
 
