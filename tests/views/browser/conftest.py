@@ -22,6 +22,7 @@ def server(tmp_path_factory):
 @pytest.fixture
 def page(browser, server):
     """A fresh page. Whatever the test does, nothing may be asked of another machine, and no script may fail."""
+    server.reset()
     with harness.page_of(browser, server) as page:
         yield page
         errors = [error for error in page.errors if error != harness.SLOW]
@@ -40,7 +41,7 @@ def shared_page(browser, server):
 def lab(shared_page, server, request):
     """As `page`, but with a JupyterLab that tests share, since loading it takes longer than most of them run."""
     page, failures = shared_page, request.session.testsfailed
-    server.set_theme("light")
+    server.reset()
     page.set_viewport_size(harness.VIEWPORT)
     page.errors.clear()
     if not harness.has_jupyterlab(page):

@@ -25,6 +25,7 @@ from pathlib import Path
 
 from playwright.sync_api import sync_playwright
 
+from ringlab.classroom import ledger
 from ringlab.classroom.lab import copies
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -96,6 +97,11 @@ class Server:
         """ "light" or "dark", for pages opened from now on."""
         raw = json.dumps({"theme": f"JupyterLab {theme.title()}"})
         self.api("PUT", "lab/api/settings/@jupyterlab/apputils-extension:themes", {"raw": raw})
+
+    def reset(self):
+        """Undo what an earlier test may have left: its theme, and its guesses, which all notebooks share."""
+        self.set_theme("light")
+        (self.folder / "my-lessons" / ledger.FILE).unlink(missing_ok=True)
 
     def end_kernels(self):
         for session in self.api("GET", "api/sessions"):

@@ -12,7 +12,6 @@ from test_player_lab import code, open_notebook
 pytestmark = pytest.mark.browser
 
 ASK = "import ringlab as rl\n\ng = rl.predict('How many?', ['one', 'two', 'three'])"
-ANEW = ASK.replace("many", "long")  # guesses are kept for all notebooks of a folder
 ERROR = "model not found"
 
 
@@ -105,7 +104,7 @@ def test_a_second_window_has_the_question_too(browser, lab, server):
 
 def test_after_run_all_a_question_is_open_and_the_saved_notebook_passes_nbval(lab, server):
     asked = Asked(
-        lab, server, "steps.ipynb", ANEW, "print('before')\ng.reveal('two')\nprint('after')", "print('the end')"
+        lab, server, "steps.ipynb", ASK, "print('before')\ng.reveal('two')\nprint('after')", "print('the end')"
     )
     [file] = server.folder.rglob("steps.ipynb")
     nbval = [sys.executable, "-m", "pytest", "--nbval", "-q", "-p", "no:cacheprovider", file.name]
