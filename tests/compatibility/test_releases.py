@@ -170,7 +170,7 @@ def with_distinct_reports():
     found = {}
     for report in sorted(RELEASES.glob("*/report.json")):
         found[report.read_bytes(), report.with_name("grades.csv").read_bytes()] = report.parent.name
-    in_ci = ("d6fdc88", "2b18e07", "cd240a2")
+    in_ci = ("d6fdc88", "2b18e07", "d1b22fa")
     return [pytest.param(name, marks=[] if name in in_ci else pytest.mark.night) for name in sorted(found.values())]
 
 
