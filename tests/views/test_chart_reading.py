@@ -14,7 +14,7 @@ from ringlab.views.figures import learning
 from ringlab.views.figures.figures import link_map, skyline
 from ringlab.views.figures.plot import HEIGHT
 from ringlab.views.figures.series import distinct_labels
-from ringlab.views.palette import ALGORITHMS
+from ringlab.views.palette import ALGORITHMS, FORMATS
 from ringlab.wires.dtypes import dtype_of
 
 NETWORK = rl.Network(latency=5e-6, bandwidth="100 Gb/s")
@@ -282,3 +282,13 @@ def test_frames_count_only_the_powers_of_two_and_the_given_ranks(texts):
 def test_a_saved_chart_labels_both_ends_of_its_range(texts, last, letters):
     chart = rl.curves({"x" * letters: NETWORK, "old": "10 GbE"}, ranks=[2, last])
     assert {"2", f"{last:,}"} <= set(texts(chart))
+
+
+@pytest.mark.parametrize("place", range(3))
+def test_a_long_name_leaves_the_other_lines_their_colours(place):
+    names = ["fp16", "fp32"]
+    names.insert(place, "fp16 with loss scaling and stochastic rounding (ours)")
+    colours = [trace["line"]["color"] for trace in rl.plot(lines=dict.fromkeys(names, (1, 2))).data]
+    own = colours.pop(place)
+    assert colours == [FORMATS["fp16"], FORMATS["fp32"]]
+    assert own not in colours
