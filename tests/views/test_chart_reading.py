@@ -292,3 +292,10 @@ def test_a_long_name_leaves_the_other_lines_their_colours(place):
     own = colours.pop(place)
     assert colours == [FORMATS["fp16"], FORMATS["fp32"]]
     assert own not in colours
+
+
+@pytest.mark.parametrize("panels", [["ring"], ["ring", "tree", "star", "halving"]])
+def test_panels_keep_short_headings_beside_a_long_name(panels):
+    names = [*panels, "lower bound on the time of any all-reduce algorithm"]
+    chart = rl.plot(lines=dict.fromkeys(names, (1, 2)), panels=panels)
+    assert [heading["text"] for heading in chart.layout["annotations"]] == panels
