@@ -299,3 +299,11 @@ def test_panels_keep_short_headings_beside_a_long_name(panels):
     names = [*panels, "lower bound on the time of any all-reduce algorithm"]
     chart = rl.plot(lines=dict.fromkeys(names, (1, 2)), panels=panels)
     assert [heading["text"] for heading in chart.layout["annotations"]] == panels
+
+
+@pytest.mark.parametrize("kind", ["lines", "points", "panels", "networks"])
+def test_plotly_selects_a_line_by_its_long_name(kind):
+    names = [LONG_NAMES[1].format(number) for number in (1, 2, 3)]
+    figure = CHARTS[kind](names).to_plotly()
+    for name in names:
+        assert {trace.legendgroup for trace in figure.select_traces({"name": name})} == {name}
