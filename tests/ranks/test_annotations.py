@@ -119,3 +119,14 @@ else:
     raise AssertionError("a lock has travelled")
 """
     run_script(tmp_path, RING.format("typing.Annotated[list, unrelated]") + attempt)
+
+
+def test_homework_may_format_a_string_in_an_annotation(tmp_path):
+    homework = """
+N = 3
+def allreduce(send: typing.Annotated[np.ndarray, f"{N} floats"], recv, comm):
+    comm.Sendrecv(send, dest=1 - comm.rank, recvbuf=recv, source=1 - comm.rank)
+    recv += send
+ring = rl.interop.from_mpi4py(allreduce)
+"""
+    run_script(tmp_path, homework + RUN)
