@@ -4,10 +4,11 @@ import itertools
 import math
 import random
 
+import numpy as np
 import pytest
 
 import ringlab as rl
-from ringlab.views.player.geometry import BOXES, KEY, with_plans
+from ringlab.views.player.geometry import BOXES, KEY, TAG, with_plans
 
 
 def shown(algorithm, ranks):
@@ -126,3 +127,16 @@ def test_links_are_labelled_only_where_each_is_one_exchange(algorithm, ranks):
     plan = run["plans"]["buffers"][0]
     expected = [f"round {(a ^ b).bit_length() - 1}" for a, b, *_ in plan["links"]] if ranks == 8 else []
     assert [text for _, _, text in plan.get("labels", [])] == expected
+
+
+@pytest.mark.parametrize("slide", [False, True])
+@pytest.mark.parametrize("ranks", [3, 4, 5])
+def test_a_message_in_the_middle_of_its_arc_is_inside_the_picture(ranks, slide):
+    inputs = np.random.default_rng(0).normal(size=(ranks, 2 * ranks))
+    (data,) = with_plans(rl.show(rl.run("ring", inputs, wire="virtual")).data(), slide=slide)
+    plan = data["plans"]["buffers"][0]
+    assert len(plan["links"]) == ranks
+    for link in plan["links"]:
+        start, control, end = link[4::2]
+        middle = (start + 2 * control + end) / 4
+        assert min(middle, plan["h"] - middle) >= TAG / 2 - 1  # coordinates are whole pixels
