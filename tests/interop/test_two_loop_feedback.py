@@ -1,0 +1,66 @@
+"""The feedback on a ring with a loop for each phase names the right line, rank and round."""
+
+import itertools
+import re
+import runpy
+import textwrap
+
+import pytest
+from test_following_hints import HEADS
+
+import ringlab as rl
+
+RING = """{head}
+    right, left = (rank + 1) % p, (rank - 1) % p
+    for k in range(p - 1):
+        s = (rank - k) % p
+        r = (rank - k - 1) % p
+{exchange}
+        parts[r] += got
+    for j in range(p - 1):
+        s = (rank + 1 - j) % p
+        r = (rank - j) % p
+{exchange}
+        parts[r][:] = got
+    return parts
+"""
+EVEN_FIRST = "if rank % 2 == 0:\n    {0}\n    {1}\nelse:\n    {1}\n    {0}"
+PLAIN = ("send(parts[s], right)", "got = recv(left)")
+MPI = ("comm.Send(parts[s], right)", "comm.Recv(got, left)")
+EXCHANGES = {
+    "plain": "\n".join(PLAIN),
+    "plain in turns": EVEN_FIRST.format(*PLAIN),
+    "mpi4py": "got = comm.sendrecv(parts[s], right, source=left)",
+    "mpi4py in turns": "got = np.zeros_like(parts[r])\n" + EVEN_FIRST.format(*MPI),
+}
+
+
+@pytest.fixture
+def check(tmp_path):
+    numbers = itertools.count()
+
+    def checked(style, *edits):
+        library = style.split()[0]
+        source = RING.format(head=HEADS[library], exchange=textwrap.indent(EXCHANGES[style], " " * 8))
+        for old, new in edits:
+            assert old in source
+            source = source.replace(old, new)
+        path = tmp_path / f"ring{next(numbers)}.py"
+        path.write_text(source)
+        ring = runpy.run_path(str(path), run_name="__main__")["f"]
+        if library == "mpi4py":
+            ring = rl.interop.from_mpi4py(ring)
+        return rl.check(ring, ranks=4, wire="virtual", confirm=False)
+
+    return checked
+
+
+def hints(verdict):
+    return verdict.to_dict()["hints"]
+
+
+def test_a_send_is_not_called_a_collective(check):
+    verdict = check("mpi4py in turns", ("(rank - 1) % p", "(rank + 1) % p"))
+    assert verdict.verdict == "DEADLOCK"
+    assert "collective" not in str(verdict)
+    assert hints(verdict)[0].endswith("comm.Recv(got, left)")
