@@ -64,3 +64,9 @@ def test_a_send_is_not_called_a_collective(check):
     assert verdict.verdict == "DEADLOCK"
     assert "collective" not in str(verdict)
     assert hints(verdict)[0].endswith("comm.Recv(got, left)")
+
+
+def test_ranks_that_all_receive_first_in_a_later_round_are_told_the_order(check):
+    _, why, fix = hints(check("mpi4py in turns", ("rank % 2", "k % 2")))
+    assert "circular wait" in why
+    assert "send before" in fix
