@@ -70,3 +70,17 @@ def test_ranks_that_all_receive_first_in_a_later_round_are_told_the_order(check)
     _, why, fix = hints(check("mpi4py in turns", ("rank % 2", "k % 2")))
     assert "circular wait" in why
     assert "send before" in fix
+
+
+@pytest.mark.parametrize("style", ["plain", "plain in turns"])
+@pytest.mark.parametrize("update", [" += got", "[:] = got"])
+def test_an_update_with_the_index_of_the_send_is_quoted(check, style, update):
+    verdict = check(style, (f"parts[r]{update}", f"parts[s]{update}"))
+    assert hints(verdict)[0].endswith(f"parts[s]{update}")
+
+
+def test_a_wrong_index_that_is_used_twice_is_not_called_correct(check):
+    two_steps = ("got = recv(left)\n        parts[r] += got", "total = parts[r] + recv(left)\n        parts[r] = total")
+    verdict = check("plain", two_steps, ("rank - k - 1", "rank - k + 1"))
+    assert hints(verdict)[0].endswith("r = (rank - k + 1) % p")
+    assert "is correct" not in str(verdict)
