@@ -84,3 +84,9 @@ def test_a_wrong_index_that_is_used_twice_is_not_called_correct(check):
     verdict = check("plain", two_steps, ("rank - k - 1", "rank - k + 1"))
     assert hints(verdict)[0].endswith("r = (rank - k + 1) % p")
     assert "is correct" not in str(verdict)
+
+
+def test_homework_that_adds_in_the_all_gather_is_told_to_write_in_place(check):
+    assert "[:] =" in hints(check("mpi4py", ("[:] = got", " += got")))[-1]
+    assert not check("mpi4py", ("[:] = got", " = got")).passed
+    assert check("mpi4py").passed
