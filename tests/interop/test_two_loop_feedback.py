@@ -90,3 +90,10 @@ def test_homework_that_adds_in_the_all_gather_is_told_to_write_in_place(check):
     assert "[:] =" in hints(check("mpi4py", ("[:] = got", " += got")))[-1]
     assert not check("mpi4py", ("[:] = got", " = got")).passed
     assert check("mpi4py").passed
+
+
+@pytest.mark.parametrize("rank", [1, 2, 3])
+def test_the_headline_and_the_table_show_the_rank_that_does_not_add(check, rank):
+    verdict = check("mpi4py", ("parts[r] += got", f"if rank != {rank}:\n            parts[r] += got"))
+    assert f"rank {rank}" in verdict.lines[0]
+    assert re.findall(r"code did on rank (\d)", str(verdict)) == [str(rank)]
