@@ -97,3 +97,10 @@ def test_the_headline_and_the_table_show_the_rank_that_does_not_add(check, rank)
     verdict = check("mpi4py", ("parts[r] += got", f"if rank != {rank}:\n            parts[r] += got"))
     assert f"rank {rank}" in verdict.lines[0]
     assert re.findall(r"code did on rank (\d)", str(verdict)) == [str(rank)]
+
+
+@pytest.mark.parametrize("header", ["for j in range(P - 1)", "while j < p"])
+def test_an_error_in_the_second_header_renumbers_no_round(check, header):
+    verdict = check("mpi4py", ("for j in range(p - 1)", header))
+    assert re.findall(r"round (\d):.* k = (\d)", str(verdict)) == [("0", "0"), ("1", "1"), ("2", "2")]
+    assert verdict.round == 2
