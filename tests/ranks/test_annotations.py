@@ -6,6 +6,8 @@ import textwrap
 
 import pytest
 
+from ringlab.trace import source
+
 PRELUDE = """
 import abc, dataclasses, functools, threading, typing
 from typing import TYPE_CHECKING
@@ -69,6 +71,8 @@ CASES = {  # by the minor version of the first Python that runs them
         "missing attribute": RING.format("np.nothing"),
         "defaults": "def f(x: Missing, y: int = 1, *, z=2): return y + z\n"
         + PROBED.format("f(0) == 3 and f.__name__ == 'f'"),
+        "closure": "def make(y):\n    def f(x: Missing): return x + y\n    return f\nf = make(2)\n"
+        + PROBED.format("f(1) == 3"),
         "partial": METHOD.format("Missing") + "ring = functools.partial(Ring.go, Ring())",
         "wrapped missing": METHOD.format("Missing") + WRAPPER + "ring = Wrapper(Ring().go)",
         "cached": "@functools.cache\ndef f(x: Missing): return x\n" + PROBED.format("f(1)"),
@@ -130,3 +134,15 @@ def allreduce(send: typing.Annotated[np.ndarray, f"{N} floats"], recv, comm):
 ring = rl.interop.from_mpi4py(allreduce)
 """
     run_script(tmp_path, homework + RUN)
+
+
+def test_a_copy_without_annotations_keeps_its_closure(monkeypatch):
+    offset = 2
+
+    def shifted(x: int):
+        return x + offset
+
+    # Before Python 3.14, reading a function's annotations cannot fail.
+    monkeypatch.setattr(source, "evaluated", lambda evaluate, otherwise: otherwise)
+    copy = source.evaluable(shifted)
+    assert (copy.__annotations__, copy(1)) == ({}, 3)
