@@ -14,7 +14,7 @@ from typing import NamedTuple
 import psutil
 
 from ...ranks._deadline import Deadline, process_tree
-from ...ranks.serialization.shipping import packed
+from ...ranks.serialization.shipping import ship
 from ...verdicts import NoResource, RinglabError
 from ...verdicts.wording import listed, plural
 from ..pytorch import launcher
@@ -119,7 +119,7 @@ def _on_mpi(job: Job, ranks: int, folder: str, limit: float) -> str:
         raise NoResource("that needs mpi4py, on Linux or macOS")
     if (chosen := mpiexec.chosen()).kind == "slurm":
         raise NoResource("the launcher is Slurm's, which would queue a job")
-    Path(folder, "job").write_bytes(packed(job))
+    Path(folder, "job").write_bytes(ship(job, ranks=ranks))
     paths = map(os.path.abspath, sys.path)
     words = mpiexec.command(chosen, ranks, (), [sys.executable, "-P", "-c", MPI_RANK, folder, *paths], folder)
     # A process that MPI has started, or has set up itself, would otherwise pass its own job on to these ranks.

@@ -6,6 +6,7 @@ Such a module is as the kernel had it, not as its file is now, and holds what th
 
 import functools
 import itertools
+import pickletools
 import sys
 
 from .user_modules import ShippedModule, complete_eager
@@ -15,11 +16,19 @@ importable: dict = {}  # name -> the module, for those that the kernel has in `s
 
 
 def load(data):
-    """What the kernel has shipped."""
+    """What the kernel has shipped. If that cannot be loaded and a second pickle follows it, that is loaded instead."""
     import cloudpickle
 
-    before = len(made)
-    thing = cloudpickle.loads(data)
+    before, known = len(made), set(importable)
+    try:
+        thing = cloudpickle.loads(data)
+    except Exception:
+        end = 1 + max(position for _, _, position in pickletools.genops(data))
+        if end == len(data):
+            raise
+        for name in importable.keys() - known:  # these modules are only half filled
+            del importable[name]
+        return load(data[end:])
     # A virtual rank loads copies of modules that are already installed.
     copies = itertools.islice(reversed(made.values()), len(made) - before)
     complete_eager(one for one in copies if isinstance(sys.modules.get(one.__name__), ShippedModule))

@@ -30,6 +30,7 @@ class Namespaces:
         self._modules, self._read, self._sent = {}, {}, {}  # by the id of a module; the last two are sets of names
         self._handed_on, self._words = set(), set()
         self.nested = []  # (class, its qualified name) for classes defined inside others
+        self.imported_types: dict[str, set[str]] = {}  # names by module; `pickle` looks for them in its copy
         self.main = types.ModuleType("__main__")  # the definitions of the script or notebook that travel
 
     def add(self, module):
@@ -91,7 +92,7 @@ class Namespaces:
         for key, module in self._modules.items():
             new = key not in self._sent
             held, sent = vars(module), self._sent.setdefault(key, set(NAMES))
-            names = self._read.get(key, set()) & held.keys()
+            names = self._read.get(key, set()).union(self.imported_types.get(module.__name__, ())) & held.keys()
             if key in self._handed_on:
                 names |= self._words & held.keys()
                 names |= {name for name, value in held.items() if type(value) in PLAIN}
