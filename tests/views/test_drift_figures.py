@@ -210,7 +210,7 @@ def test_a_learners_function_is_followed_and_checked_on_real_processes():
 
     values = numerics.normals(0, (3, 16))
     head, _, ring, own = repr(rl.show_drift(values, algorithm=mine)).split("\n")
-    assert "real processes" in head
+    assert "chunk 0" in head and "simulated" not in head
     assert own.split()[2:] == ["mine", *ring.split()[3:]]
     with pytest.raises(BadInput, match="rescaled"):
         rl.show_drift(values, algorithm=rescaled)
@@ -223,3 +223,24 @@ def test_the_two_errors_have_one_notation(scale, dtype):
     words = " ".join(mark.get("words", "") for mark in marks(shown))
     low, high = re.findall(r"(\d\S*) too (?:low|high)", words)
     assert ("e" in low) == ("e" in high)
+
+
+@pytest.mark.parametrize("ranks", [4, 9])
+@pytest.mark.parametrize("view", VIEWS)
+def test_the_views_of_many_elements_name_their_order(view, ranks):
+    shown = rl.show_drift(numerics.normals(0, (ranks, 4)), view=view)
+    many, simulated = view != "rounding", ranks > 8
+    subtitles = [shown._scene.subtitle, shown.to_plotly().layout.title.subtitle.text.replace("<br>", " ")]
+    assert ["order of chunk 0" in text for text in subtitles] == [many, many]
+    assert ("order of chunk 0" in repr(shown)) == (many and not simulated)
+    for text in (*subtitles, repr(shown)):
+        assert ("simulated" in text) == simulated
+        assert ("same bits" in text) == (not many and not simulated)
+
+
+def test_the_error_shown_is_that_of_chunk_0_in_a_real_run():
+    inputs = [np.full(4, value) for value in (1.5, 1.5, 1.5, 4096.0)]
+    run = rl.run("ring", inputs, dtype="fp16")
+    of_chunk_0 = percent(abs(run.outputs[0][0] / 4100.5 - 1))
+    assert (of_chunk_0, percent(run.error)) == ("0.012%", "0.078%")
+    assert f"fp16: {of_chunk_0}" in repr(rl.show_drift(inputs, view="spread"))

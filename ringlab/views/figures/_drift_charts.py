@@ -27,9 +27,8 @@ def rounding_chart(finding: str, pair: Sequence[Sums]) -> Figure:
         trace["customdata"] = np.column_stack([walk.stored, walk.centres])[: walk.finite].tolist()
         trace["hovertemplate"] = "rank %{x} stores %{customdata[0]}<br>exact sum %{customdata[1]}"
         data.append(trace)
-    heading = _heading(
-        finding, "One element's running sum on its way round the ring, with the inputs rounded first", pair[0]
-    )
+    subject = "One element's running sum on its way round the ring, with the inputs rounded first"
+    heading = f"{finding}\n{subject} ({pair[0].algorithm.source}).{pair[0].note()}"
     return Figure(heading, data, layout(heading, _rank_axis(pair[0]), _error_axis("stored sum − exact sum")))
 
 
@@ -61,7 +60,7 @@ def order_chart(finding: str, pair: Sequence[Sums]) -> Figure:
 
 
 def _heading(finding: str, subject: str, sums: Sums) -> str:
-    return f"{finding}\n{subject} ({sums.algorithm.source}).{sums.note()}"
+    return f"{finding}\n{subject} ({sums.algorithm.in_subtitle}).{sums.note()}"
 
 
 def _name(name: str, sums: Sums) -> str:

@@ -49,11 +49,11 @@ def orders_scene(pair: tuple[Sums, Sums]) -> Scene:
         look = {"anchor": "start", "colour": "soft", "size": 12, "only": "wide"}
         label = "errors in the sample" if sums.sampled else "errors of all elements"
         marks.append(text(centre - HALF, BOTTOM + 17, label, **look))
-    source, results = other.algorithm.source, f"ring {ring.typical()}, {name} {other.typical()}"
+    source, results = other.algorithm.in_text, f"ring {ring.typical()}, {name} {other.typical()}"
     return Scene(
         title,
-        f"{ring.ranks} ranks add in {ring.form} ({source}). Each disc is a partial sum, and its area is its size."
-        + ring.footnote(),
+        f"{ring.ranks} ranks add in {ring.form} ({other.algorithm.in_subtitle}). "
+        f"Each disc is a partial sum, and its area is its size.{ring.footnote()}",
         f"Typical {ring.form} error on {ring.ranks} ranks ({source}): {results}. {outcome}{ring.note()}{ring.scope()}",
         HEIGHT,
         ((4, 4), (2, 2)),

@@ -43,11 +43,12 @@ def _scene(pair: tuple[Sums, Sums], panels: list[Histogram]) -> Scene:
         marks += _panel(sums, panel, ys, steps)
     drawn = f"{PATHS} of {elements:,} are drawn; " if elements > PATHS else ""
     results = " ".join(f"Typical error in {sums.form}: {sums.typical()}." for sums in pair)
-    source, trouble = first.algorithm.source, first.trouble() or pair[1].trouble()
+    source, trouble = first.algorithm.in_text, first.trouble() or pair[1].trouble()
+    method = drawn + first.algorithm.in_subtitle
     footnote = first.footnote(with_inputs=False)
     return Scene(
         _title(first),
-        f"Each line is the rounding error of one element on its way round the ring ({drawn}{source})." + footnote,
+        f"Each line is the rounding error of one element on its way round the ring ({method})." + footnote,
         f"Rounding errors of the sum on a ring of {ranks} ranks ({source}). {results} {trouble or ''}".strip()
         + first.note()
         + first.scope(),
