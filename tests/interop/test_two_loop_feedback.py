@@ -104,3 +104,17 @@ def test_an_error_in_the_second_header_renumbers_no_round(check, header):
     verdict = check("mpi4py", ("for j in range(p - 1)", header))
     assert re.findall(r"round (\d):.* k = (\d)", str(verdict)) == [("0", "0"), ("1", "1"), ("2", "2")]
     assert verdict.round == 2
+
+
+@pytest.mark.parametrize(
+    ("style", "in_trace", "named"), [("plain", 3, ["3"]), ("plain in turns", 7, []), ("mpi4py in turns", 7, [])]
+)
+def test_the_replay_names_only_the_round_of_the_verdict(check, monkeypatch, style, in_trace, named):
+    verdict = check(style, ("[:] = got", " += got"))
+    assert (verdict.round, verdict.trace.failure["round"]) == (3, in_trace)
+    outputs = []
+    monkeypatch.setattr("ringlab.classroom.judge.verdict.in_jupyter", lambda: True)
+    monkeypatch.setattr("IPython.display.display", lambda output, **options: outputs.append(output))
+    verdict._ipython_display_()
+    heading = re.search(r"<summary.*?</summary>", outputs[-1]["text/html"])[0]
+    assert re.findall(r"round (\d+)", heading) == named
