@@ -4,6 +4,7 @@ import importlib
 import sys
 
 import pytest
+from test_annotations import RUN, run_script
 
 import ringlab as rl
 
@@ -26,7 +27,6 @@ STORES = {
     "plain": "class Store: ...",
     "lock": "class Store:\n    shared = threading.Lock()",
     "large": "class Store:\n    table = np.zeros(2**21 + 1)",
-    "not loadable": "class Base:\n    def __init_subclass__(cls, key): ...\nclass Store(Base, key=1): ...",
 }
 HANDLES = ["Handle = typing.NewType('Handle', Store)"]
 if sys.version_info >= (3, 12):
@@ -70,3 +70,15 @@ def test_a_type_that_can_be_neither_copied_nor_imported_is_refused(module_with, 
     (tmp_path / f"{module.__name__}.py").unlink()
     with pytest.raises(rl.BadInput, match="lock"):
         rl.run(module.ring, INPUTS)
+
+
+@pytest.mark.parametrize("handle", HANDLES)
+def test_a_type_is_imported_if_a_rank_cannot_rebuild_its_class(tmp_path, handle):
+    store = "class Base:\n    def __init_subclass__(cls, key): ...\nclass Store(Base, key=1): ..."
+    (tmp_path / "own.py").write_text(MODULE.format(store=store, handle=handle, name="own"))
+    programs = """
+own.SCALE = 3
+for wire in ("pipe", "virtual"):
+    assert tuple(rl.launch(own.program, ranks=2, wire=wire)[0][:2]) == (3, 3)
+"""
+    run_script(tmp_path, "import own\nring = own.ring\n" + RUN + programs)
