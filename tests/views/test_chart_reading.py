@@ -307,3 +307,9 @@ def test_plotly_selects_a_line_by_its_long_name(kind):
     figure = CHARTS[kind](names).to_plotly()
     for name in names:
         assert {trace.legendgroup for trace in figure.select_traces({"name": name})} == {name}
+
+
+@pytest.mark.parametrize("count", [12, 32])
+def test_more_long_names_than_colours_still_look_different(count):
+    chart = rl.plot(lines={LONG_NAMES[0].format(layer): [1, 2] for layer in range(count)})
+    assert len({(trace["line"]["color"], trace["line"].get("dash")) for trace in chart.data}) == count
