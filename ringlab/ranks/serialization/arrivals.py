@@ -6,7 +6,6 @@ Such a module is as the kernel had it, not as its file is now, and holds what th
 
 import functools
 import itertools
-import pickletools
 import sys
 
 from .user_modules import ShippedModule, complete_eager
@@ -23,6 +22,8 @@ def load(data):
     try:
         thing = cloudpickle.loads(data)
     except Exception:
+        import pickletools
+
         end = 1 + max(position for _, _, position in pickletools.genops(data))
         if end == len(data):
             raise
