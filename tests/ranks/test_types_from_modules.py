@@ -82,3 +82,20 @@ for wire in ("pipe", "virtual"):
     assert tuple(rl.launch(own.program, ranks=2, wire=wire)[0][:2]) == (3, 3)
 """
     run_script(tmp_path, "import own\nring = own.ring\n" + RUN + programs)
+
+
+def test_a_program_runs_if_its_argument_can_be_pickled_only_once(module_with):
+    class Model:
+        def __init__(self):
+            self.cache, self.weight = {}, 3
+
+        def __getstate__(self):
+            del self.cache
+            return vars(self)
+
+    handle = module_with("plain").Handle
+
+    def program(comm, model):
+        return f"{handle.__name__} {model.weight}"
+
+    assert list(rl.launch(program, ranks=2, args=(Model(),))) == ["Handle 3"] * 2
