@@ -66,6 +66,24 @@ def test_a_send_is_not_called_a_collective(check):
     assert hints(verdict)[0].endswith("comm.Recv(got, left)")
 
 
+@pytest.mark.parametrize(
+    "exchange",
+    [
+        "comm.Send(parts[s], right); comm.Recv(got, left)",
+        "out = parts[s].copy(); sent = comm.Isend(out, right); out[:] = 0; comm.Recv(got, left); sent.Wait()",
+        "comm.Isend(parts[s].copy(), right); comm.Recv(got, left)",
+        "pending = comm.Irecv(got, left); comm.Send(parts[s], right)",
+    ],
+    ids=["blocking send", "changed buffer", "freed buffer", "no wait"],
+)
+def test_a_missing_table_is_not_blamed_on_deterministic_homework(check, exchange):
+    verdict = check("mpi4py", (EXCHANGES["mpi4py"], f"got = np.zeros_like(parts[r]); {exchange}"))
+    assert not verdict and verdict._report.table is None
+    (remark,) = [line for line in verdict.lines if "no table" in line]
+    assert "ringlab could not record" in remark
+    assert "differently" not in str(verdict)
+
+
 def test_ranks_that_all_receive_first_in_a_later_round_are_told_the_order(check):
     _, why, fix = hints(check("mpi4py in turns", ("rank % 2", "k % 2")))
     assert "circular wait" in why
