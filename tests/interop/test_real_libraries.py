@@ -3,6 +3,7 @@
 import importlib.util
 import os
 import random
+import sys
 
 import psutil
 import pytest
@@ -59,6 +60,25 @@ def test_a_pass_is_confirmed(library, name, tmp_path):
     verdict = rl.check(read(Variant(library, "chunked", "rank 0 first"), tmp_path), ranks=(1, 2), confirm=True)
     assert verdict.confirmed and verdict.to_dict()["confirmed"]
     assert verdict.lines[-1] == f"confirmed on real {name} with 2 ranks and small and large messages"
+
+
+TYPED_HOMEWORK = """
+import typing
+Buffer = typing.NewType("Buffer", object)
+def exchange(send: Buffer, recv: Buffer, comm):
+    recv[:] = send + comm.sendrecv(send, 1 - comm.rank)
+"""
+
+
+def test_real_mpi_gets_a_copy_of_a_type_whose_file_is_half_edited(tmp_path, monkeypatch, request):
+    path = tmp_path / "typed_homework.py"
+    path.write_text(TYPED_HOMEWORK)
+    monkeypatch.syspath_prepend(tmp_path)
+    module = importlib.import_module(path.stem)
+    request.addfinalizer(lambda: sys.modules.pop(path.stem))
+    path.write_text(TYPED_HOMEWORK + "def half_typed(")
+    verdict = rl.check(adapted(module.exchange), ranks=2, confirm=True)
+    assert verdict.confirmed, verdict
 
 
 def hangs_when_long(send, recv, comm):
