@@ -127,12 +127,14 @@ def test_only_ones_own_ring_finishes_the_lesson_and_it_finishes_no_other(tmp_pat
 
 
 @pytest.mark.slow
-def test_the_students_ring_sums_the_buckets_and_trains_gloos_model(torch):
+def test_the_students_ring_sums_the_buckets_and_trains_gloos_model(torch, capsys):
     backwards = RING.translate(str.maketrans("+-", "-+")).replace("-=", "+=").replace("p + 1", "p - 1")
     backwards = backwards.replace(":\n", ":\n    chunks = [chunk.copy() for chunk in chunks]\n", 1)
+    backwards = backwards.replace(":\n", ":\n    print('leftover')\n", 1)
     names = vars(definitions("17"))
     for cell in (backwards, *(CELLS[f"l17-{name}"] for name in ("drift", "train", "21"))):
         exec(cell, names)
+    assert "leftover" not in capsys.readouterr().out
     sends = [event for event in names["bucket"].events if event.kind == "send"]
     assert {(event.rank - event.peer) % 4 for event in sends} == {1}  # the built-in ring turns the other way
     assert names["bucket"].state(2).count("0123") == 4 and names["bucket"].state(5).count("0123") == 16

@@ -320,6 +320,19 @@ def test_the_finished_trainer_survives_a_real_kill(capsys, seed, victim, message
     assert distances[0] < min(1e-3, distances[1] / 3) and distances[1] < 0.03
 
 
+def test_measuring_and_training_hide_a_leftover_print(capsys):
+    def prints(comm, *_):
+        print("leftover")
+        return comm.rank
+
+    lesson = definitions("19", naive=range(2), network=rl.Network(alpha=1e-3, beta=1e-7))
+    lesson.timed_step = lesson.worker = prints
+    assert list(lesson.measure(1, None)) == list(lesson.measure(1, None, "pipe")) == [0, 1]
+    replicas, _ = lesson.supervise(None, 2, [])
+    assert list(replicas) == [0, 1]
+    assert capsys.readouterr().out == ""
+
+
 def test_most_of_the_blocking_step_is_communication():
     model, (images, labels) = rl.training.model, rl.training.digits()
     params = [array.astype(np.float32) for array in model.start((64, 128, 128, 128, 10))]
