@@ -3,6 +3,7 @@
 import importlib.util
 import os
 import random
+import socket
 import sys
 
 import psutil
@@ -132,3 +133,16 @@ def test_without_a_launcher_a_pass_stands_unconfirmed(monkeypatch, tmp_path, cap
     words += ["--ranks", "2", "--adapter", "mpi4py"]
     assert main(words) == 0 and "not confirmed on real MPI: no MPI launcher" in capsys.readouterr().out
     assert main([*words, "--no-confirm"]) == 0 and "confirmed" not in capsys.readouterr().out
+
+
+def test_the_name_of_the_host_is_that_of_real_mpi():
+    host = socket.gethostname()
+
+    def exchange(send, recv, comm):
+        from mpi4py import MPI
+
+        assert MPI.Get_processor_name().partition(".")[0] == host.partition(".")[0]
+        recv[:] = send + comm.sendrecv(send, 1 - comm.rank)
+
+    verdict = rl.check(adapted(exchange), ranks=2, confirm=True)
+    assert verdict.confirmed, verdict
