@@ -1,10 +1,12 @@
 """A function that carries too much is refused, and the search for its large variable always ends."""
 
+import gc
 import importlib
 import itertools
 import random
 import re
 import sys
+import weakref
 from types import SimpleNamespace
 
 import numpy as np
@@ -83,6 +85,26 @@ def test_the_search_follows_only_a_short_chain(length, expected, monkeypatch):
     for _ in range(length):
         head = SimpleNamespace(next=head)
     assert blamed(lambda chunks, rank, send, recv: head) == expected
+
+
+def test_the_search_frees_each_copy_without_a_garbage_collection(request):
+    copies, alive = [], []
+
+    class Copying:
+        """Like a tensor, it copies its data whenever it is pickled."""
+
+        def __reduce__(self):
+            alive.append(sum(copy() is not None for copy in copies))
+            data = np.zeros(2**21 + 1)
+            copies.append(weakref.ref(data))
+            return np.asarray, (data,)
+
+    loader = SimpleNamespace(dataset=SimpleNamespace(data=Copying()))
+    request.addfinalizer(gc.enable)
+    gc.disable()
+    assert blamed(lambda chunks, rank, send, recv: loader) == "loader.dataset.data"
+    assert len(copies) > 3
+    assert max(alive) == 1, "only the copy in the pickle that is being refused"
 
 
 LARGE_TYPE = """
