@@ -1,5 +1,7 @@
 """A passing check shows one run's prints, and from its other runs only lines that say something new."""
 
+import re
+
 import numpy as np
 import pytest
 from bank.mistakes import RING, check
@@ -29,6 +31,17 @@ def test_arrays_of_other_runs_are_not_shown(text):
 def test_a_line_that_only_another_run_prints_is_kept():
     lines = printed_by("print('got', got)\nif rank == 0 and not got.size:\n    print(f'{got.shape=}')")
     assert lines == [*on_four_ranks("got [1111. 1111.]"), "[rank 0] got.shape=(0,)"]
+
+
+@pytest.mark.slow
+def test_long_prints_leave_no_tails_of_other_runs():
+    prints = "whole = np.concatenate(chunks)\nprint('got', got)\nprint('before', whole)\nprint('mean', whole / p)"
+    prints = f"import numpy as np\ngot = recv(left)\n{prints}\nprint('abs', abs(whole))"
+    edits = {6: f"{prints}\nchunks[(rank - k - 1) % p] += got", 9: f"{prints}\nchunks[(rank - k) % p] = got"}
+    verdict = check(RING, edits, ranks=(1, 2, 3, 4, 5, 8))
+    assert verdict
+    numbers = re.findall(r"\d+\.\d*(?:e[+-]\d+)?", verdict._report.printed)
+    assert max(map(float, numbers)) == 1111
 
 
 @pytest.mark.parametrize("seed", range(5))
