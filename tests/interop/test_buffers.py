@@ -34,6 +34,7 @@ def test_a_correct_order_passes(check, library, order):
 def test_an_order_that_misuses_a_buffer_fails_although_it_can_give_the_sum(check, library, order):
     verdict = check(source_of(order, library))
     assert (verdict.verdict, verdict.family) == ("WRONG_RESULT", "unfinished_send")
+    assert "it works if" not in str(verdict)
 
 
 @pytest.mark.parametrize("order", sample(EARLY_READ, 2, 20))
