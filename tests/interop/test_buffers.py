@@ -176,3 +176,26 @@ def test_a_long_receive_buffer_may_cover_a_send_that_its_message_does_not_reach(
         recv[:] = both.sum(axis=0)
 
     assert rl.check(rl.interop.from_mpi4py(exchange), ranks=2, wire="virtual")
+
+
+def test_a_write_straight_after_a_barrier_can_meet_the_message(check, library):
+    rest = ("isend", "sent", "received", "add", "swap")
+    assert check(source_of(("irecv", "fill", "barrier", *rest), library))
+    assert check(source_of(("irecv", "barrier", "fill", *rest), library)).family == "unfinished_send"
+
+
+LAST_OF_16_IS_WRITTEN = """\
+    slots = [blank(data) for _ in range(16)]
+    jobs = [irecv(slot, 1 - rank) for slot in slots]
+    slots[15][:] = -1
+    jobs += [isend(data, 1 - rank) for _ in slots]
+    for job in jobs:
+        job.wait()
+    result[:] = data + slots[15]
+"""
+
+
+def test_the_16th_pending_receive_is_watched(check, library):
+    source = HEADS[library] + ALIASES[library] + LAST_OF_16_IS_WRITTEN
+    assert check(source, ranks=2).family == "unfinished_send"
+    assert check(source.replace("slots[15][:] = -1", "pass"), ranks=2)
