@@ -199,3 +199,37 @@ def test_the_16th_pending_receive_is_watched(check, library):
     source = HEADS[library] + ALIASES[library] + LAST_OF_16_IS_WRITTEN
     assert check(source, ranks=2).family == "unfinished_send"
     assert check(source.replace("slots[15][:] = -1", "pass"), ranks=2)
+
+
+LARGE_SCRATCH = """\
+    import tracemalloc
+    scratch = {module}.empty({shape}, dtype=data.dtype)
+    flat, in_2_mib = scratch.reshape(-1), 2 * 2**20 // scratch.itemsize
+    flat[: in_2_mib + 1] = 0
+    tracemalloc.start()
+    receiving = irecv(scratch, 1 - rank)
+    {write}
+    sending = isend(data, 1 - rank)
+    peak = tracemalloc.get_traced_memory()[1]
+    tracemalloc.stop()
+    assert peak < 4 * 2 * 2**20, peak  # a write briefly takes three copies of the watched part
+    receiving.wait()
+    sending.wait()
+    result[:] = data + flat[: len(data)]
+"""
+
+
+def with_scratch(library, shape, write="pass"):
+    module = "torch" if library == "torch" else "np"
+    return HEADS[library] + ALIASES[library] + LARGE_SCRATCH.format(module=module, shape=shape, write=write)
+
+
+@pytest.mark.parametrize("shape", [20_000_000, (2, 10_000_000)], ids=["flat", "rows"])
+@pytest.mark.parametrize("write", ["pass", "flat[0] = -1; barrier()"], ids=["untouched", "written"])
+def test_a_large_receive_buffer_is_not_copied_whole(check, library, shape, write):
+    assert check(with_scratch(library, shape, write), ranks=2)
+
+
+def test_the_first_2_mib_of_a_receive_buffer_are_watched(check, library):
+    assert check(with_scratch(library, 1_000_000, "flat[in_2_mib - 1] = -1"), ranks=2).family == "unfinished_send"
+    assert check(with_scratch(library, 1_000_000, "flat[in_2_mib] = -1"), ranks=2)
