@@ -1,0 +1,88 @@
+"""A check that runs out of time says so, and names the timeout with which slow code passes."""
+
+import textwrap
+
+import pytest
+from buffer_orders import LIBRARIES, adapted
+from ring_variants import HEADS
+
+import ringlab as rl
+from ringlab.classroom.judge.learnerfile import LearnerFunction
+
+pytestmark = pytest.mark.slow
+
+TIMEOUT = 0.5
+FOR = "for step in range(2 * size - 2):"
+WHILE = "while step < 2 * size - 2:"
+PLAIN = "def ring(chunks, rank, send, recv):\n    size = len(chunks)\n"
+SPLIT = "    result[:] = data\n    chunks = split(result, size)\n"
+LOOP = """\
+    left, right, step = (rank - 1) % size, (rank + 1) % size, 0
+    {loop}
+        {first}
+        out, into = chunks[(rank - step) % size], chunks[(rank - step - 1) % size]
+{exchange}
+        into[:] = got + (into if step < size - 1 else 0)
+        step += 1
+"""
+EXCHANGES = {
+    "plain": "send(out, right)\ngot = recv(left)",
+    "torch": "got = blank(into)\njob = isend(out, right)\ndist.recv(got, left)\njob.wait()",
+    # This rank waits in the header of a `while` loop that does end.
+    "mpi4py": "got = blank(into)\njob = comm.Irecv(got, left)\ncomm.Send(out, right)\nwhile not job.Test(): pass",
+}
+EVERY_ROUND = "time.sleep(4 / size / (2 * size - 2))"  # 4 s for all ranks in turn
+ONE_PAUSE = "if (rank, step) == (1, 3): time.sleep(2)"
+ON_LONG_INPUTS = "if (rank, step) == (1, 3) and len(chunks[0]) > 1000: time.sleep(2)"
+in_every_library = pytest.mark.parametrize("library", ["plain", *LIBRARIES])
+
+
+def source_of(first, library="plain", loop=FOR):
+    """Return a correct ring, each of whose rounds begins with the statement `first`."""
+    body = LOOP.format(loop=loop, first=first, exchange=textwrap.indent(EXCHANGES[library], " " * 8))
+    if library == "plain":
+        return f"import time\n{PLAIN}{body}    return chunks\n"
+    return f"import time\n{HEADS[library]}{SPLIT}{body}"
+
+
+def ring_with(folder, first, library="plain", loop=FOR):
+    source = source_of(first, library, loop)
+    if library == "plain":
+        (folder / "answer.py").write_text(source)
+        return LearnerFunction.read(str(folder / "answer.py"), "ring")
+    ring = adapted(folder, source, library)
+    ring.startup_seconds = 0.0  # PyTorch's allowance would add 45 s to each deadline
+    return ring
+
+
+def hints_of(verdict):
+    return verdict.to_dict()["hints"]
+
+
+@in_every_library
+def test_a_slow_ring_is_told_its_deadline_and_passes_with_a_larger_timeout(tmp_path, library):
+    ring = ring_with(tmp_path, EVERY_ROUND, library)
+    verdict = rl.check(ring, ranks=6, timeout=TIMEOUT)
+    assert (verdict.verdict, verdict.rank) == ("STALL", None)
+    assert f"within {3 * TIMEOUT:g} s" in verdict.lines[0]
+    assert "timed out" in hints_of(verdict)[1]
+    assert "timeout=" in hints_of(verdict)[-1] and "--timeout" in hints_of(verdict)[-1]
+    assert rl.check(ring, ranks=6, timeout=30, confirm=False)
+
+
+@pytest.mark.parametrize("pause", [ONE_PAUSE, ON_LONG_INPUTS], ids=["always", "long inputs"])
+def test_a_rank_that_pauses_passes_with_a_larger_timeout(tmp_path, pause):
+    ring = ring_with(tmp_path, pause)
+    verdict = rl.check(ring, ranks=3, timeout=TIMEOUT)
+    assert (verdict.verdict, verdict.rank) == ("STALL", 1)
+    assert "timeout=" in hints_of(verdict)[-1]
+    assert rl.check(ring, ranks=3, timeout=30)
+
+
+@in_every_library
+@pytest.mark.parametrize(("mistake", "family"), [("step = 0", "endless"), ("if rank and step: break", "peer_finished")])
+def test_more_time_is_not_offered_for_a_proven_mistake(tmp_path, library, mistake, family):
+    verdict = rl.check(ring_with(tmp_path, mistake, library, WHILE), ranks=2)
+    assert verdict.family == family
+    assert "What your code did" in repr(verdict)
+    assert "timeout" not in hints_of(verdict)[-1]
