@@ -1,5 +1,7 @@
 """A check that runs out of time says so, and names the timeout with which slow code passes."""
 
+import importlib
+import sys
 import textwrap
 
 import pytest
@@ -86,3 +88,57 @@ def test_more_time_is_not_offered_for_a_proven_mistake(tmp_path, library, mistak
     assert verdict.family == family
     assert "What your code did" in repr(verdict)
     assert "timeout" not in hints_of(verdict)[-1]
+
+
+@in_every_library
+@pytest.mark.parametrize("loop", [FOR, WHILE], ids=["for", "while"])
+def test_a_slow_ring_has_no_table_of_a_run_that_was_stopped(tmp_path, library, loop):
+    verdict = rl.check(ring_with(tmp_path, EVERY_ROUND, library, loop), ranks=9, timeout=TIMEOUT)
+    assert f"within {3 * TIMEOUT:g} s" in verdict.lines[0]
+    assert "What your code did" not in repr(verdict) and "Case:" not in repr(verdict)
+    assert "timed out" in hints_of(verdict)[1]
+
+
+@pytest.mark.parametrize("pause", [ONE_PAUSE, ON_LONG_INPUTS], ids=["always", "long inputs"])
+def test_a_pause_is_not_blamed_on_a_receive(tmp_path, pause):
+    verdict = rl.check(ring_with(tmp_path, pause), ranks=9, timeout=TIMEOUT)
+    assert (verdict.verdict, verdict.rank) == ("STALL", 1)
+    assert verdict.lines[0].endswith(verdict.finding.text)
+    assert "waits" not in repr(verdict) and "message" not in " ".join(hints_of(verdict))
+
+
+def test_an_endless_ring_on_many_ranks_is_not_blamed_on_a_receive(tmp_path):
+    verdict = rl.check(ring_with(tmp_path, "step = 0", loop=WHILE), ranks=9, timeout=30)
+    assert verdict.family == "endless" and verdict.finding.text in verdict.lines[0]
+
+
+def test_a_rank_that_is_stuck_in_a_for_loop_has_a_table(tmp_path):
+    verdict = rl.check(ring_with(tmp_path, "for step in range(10**15): size += 1"), ranks=2, timeout=1)
+    assert (verdict.verdict, verdict.rank) == ("STALL", 0)
+    assert "What your code did" in repr(verdict)
+
+
+@in_every_library
+@pytest.mark.parametrize(
+    ("mistake", "condition"),
+    [("step = 0; time.sleep(0.01)", "step < 2 * size - 2"), ("while step == 0: size += 1", "step == 0")],
+    ids=["sending", "silent"],
+)
+def test_an_endless_while_loop_that_times_out_is_named(tmp_path, library, mistake, condition):
+    verdict = rl.check(ring_with(tmp_path, mistake, library, WHILE), ranks=2, timeout=2)
+    assert verdict.family == "stalled"
+    assert f"`{condition}` stays true" in verdict.lines[0]
+    assert "What your code did" in repr(verdict)
+
+
+def test_a_timeout_says_if_the_file_has_changed_since_its_import(tmp_path, monkeypatch):
+    path = tmp_path / "slow_ring.py"
+    path.write_text(source_of(EVERY_ROUND))
+    monkeypatch.syspath_prepend(tmp_path)
+    ring = importlib.import_module("slow_ring").ring
+    path.write_text(source_of("pass"))
+    try:
+        verdict = rl.check(ring, ranks=9, timeout=TIMEOUT)
+    finally:
+        del sys.modules["slow_ring"]
+    assert verdict.verdict == "STALL" and "importlib.reload" in repr(verdict)

@@ -37,3 +37,4 @@ class Account:
     source: Step | None = None
     has_symptom: bool = False
     is_aside: bool = False
+    blames_a_loop: bool = False
