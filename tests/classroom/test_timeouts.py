@@ -142,3 +142,9 @@ def test_a_timeout_says_if_the_file_has_changed_since_its_import(tmp_path, monke
     finally:
         del sys.modules["slow_ring"]
     assert verdict.verdict == "STALL" and "importlib.reload" in repr(verdict)
+
+
+def test_a_timeout_on_a_single_rank_is_reported(tmp_path):
+    verdict = rl.check(ring_with(tmp_path, "time.sleep(60)", loop="while True:"), ranks=1, timeout=TIMEOUT)
+    assert (verdict.verdict, verdict.rank) == ("STALL", 0)
+    assert "timeout=" in hints_of(verdict)[-1]
