@@ -11,6 +11,7 @@ from unittest import mock
 import numpy as np
 import psutil
 import pytest
+from processes import forget_other_tests
 
 import ringlab as rl
 from ringlab import verdicts
@@ -116,6 +117,35 @@ def test_a_refused_process_names_the_limit(start, number, remedy):
     with mock.patch(target, side_effect=OSError(number, os.strerror(number))), rl.World(2, start=start) as world:
         with pytest.raises(verdicts.NoResource, match=remedy):
             world.ready()
+
+
+@pytest.mark.linux
+@pytest.mark.parametrize("start", STARTS)
+def test_a_start_that_runs_out_of_descriptors_at_any_point_closes_what_it_opened(start):
+    import resource
+
+    def open_descriptors():
+        return psutil.Process().num_fds()
+
+    with rl.World(1, start=start) as world:
+        world.ready()  # spawning starts a resource tracker, which stays
+    forget_other_tests()
+    before, limits = open_descriptors(), resource.getrlimit(resource.RLIMIT_NOFILE)
+    errors = []  # kept, as a notebook keeps the last one, so that the garbage collector cannot close anything
+    for limit in range(before + 100):
+        resource.setrlimit(resource.RLIMIT_NOFILE, (limit, limits[1]))
+        try:
+            with rl.World(2, start=start) as world:
+                world.ready()
+            break
+        except verdicts.RinglabError as error:
+            errors.append(error)
+        finally:
+            resource.setrlimit(resource.RLIMIT_NOFILE, limits)
+            rl.close()
+        assert open_descriptors() <= before, errors[-1]
+    assert len(errors) == limit, "the last start must succeed"
+    assert any("ulimit -n" in str(error) for error in errors)
 
 
 def test_blocking_sends_deadlock_only_when_the_link_is_full():

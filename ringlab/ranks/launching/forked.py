@@ -128,17 +128,20 @@ class Server:
     def __init__(self):
         self.loaded = set()  # names of libraries that it was asked to load
         self._lock = threading.Lock()  # one request after the other, from whatever thread
-        self._line, theirs = pair()
-        self._line.settimeout(ANSWER_SECONDS)
-        self._identity = identity(self._line.fileno())
-        self._words = nameless_file()  # what it says on its way up, for `last_words`
-        errors = _descriptor_of_errors()
-        now = here()
-        paths = [os.path.join(now["folder"], entry) for entry in now["path"]]
-        numbers = [str(number) for number in (theirs.fileno(), errors, os.getpid())]
-        with contextlib.closing(theirs), contextlib.ExitStack() as cleanup, without_debugger():
+        with contextlib.ExitStack() as on_failure, contextlib.ExitStack() as cleanup, without_debugger():
+            self._line, theirs = pair()
+            on_failure.enter_context(self._line)
+            cleanup.enter_context(theirs)
+            self._line.settimeout(ANSWER_SECONDS)
+            self._identity = identity(self._line.fileno())
+            self._words = nameless_file()  # what it says on its way up, for `last_words`
+            on_failure.callback(os.close, self._words)
+            errors = _descriptor_of_errors()
             if errors != 2:
                 cleanup.callback(os.close, errors)
+            now = here()
+            paths = [os.path.join(now["folder"], entry) for entry in now["path"]]
+            numbers = [str(number) for number in (theirs.fileno(), errors, os.getpid())]
             self._process = subprocess.Popen(
                 [_python(), *_flags(), "-P", "-c", START, *numbers, *paths, PACKAGE],
                 stdin=subprocess.DEVNULL,
@@ -148,6 +151,7 @@ class Server:
                 cwd="/",
                 start_new_session=True,  # whoever ends this process's whole group leaves the ranks to the server
             )
+            on_failure.pop_all()
         self.pid = self._process.pid
 
     def last_words(self):
