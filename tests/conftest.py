@@ -7,6 +7,7 @@ import os
 import re
 import signal
 import sys
+import warnings
 from collections import Counter
 from importlib.util import find_spec
 from pathlib import Path
@@ -66,6 +67,18 @@ def pytest_collection_modifyitems(config, items):
 def pytest_collection_finish():
     """Ten thousand tests and their modules stay to the end, so no garbage collection needs to walk them again."""
     gc.collect()
+    gc.freeze()
+
+
+def pytest_runtest_logfinish():
+    """No test meets the garbage of another, whose finalizers could warn in the middle of it.
+
+    A test's garbage is collected when it ends, and what survives is frozen. So each collection is short, and a later
+    test can collect only what it has made itself.
+    """
+    with warnings.catch_warnings(action="default"):  # an error in a finalizer would be raised in the next test
+        warnings.filterwarnings("ignore", "unclosed", ResourceWarning)  # as in pyproject.toml
+        gc.collect()
     gc.freeze()
 
 

@@ -19,6 +19,60 @@ def test_slow(): pass
 @pytest.mark.night
 def test_night(): pass
 """
+GARBAGE = """
+import gc, socket, warnings
+import pytest
+
+kept = []
+
+class Cycle:
+    def __init__(self):
+        self.itself, self.socket = self, socket.socket()
+    def __del__(self):
+        warnings.warn("still running", ResourceWarning)
+
+@pytest.fixture
+def cycle():
+    return Cycle()
+
+@pytest.fixture(autouse=True)
+def leave_garbage(cycle):
+    gc.disable()
+    yield
+    Cycle()
+    kept.append(Cycle())
+
+def collect():
+    kept.clear()
+    gc.collect()
+
+def test_first(): pass
+
+def test_recording():
+    with warnings.catch_warnings(record=True, action="always") as caught:
+        collect()
+    assert not caught
+
+def test_recwarn(recwarn):
+    collect()
+    assert not recwarn
+
+def test_counting():
+    with pytest.warns(UserWarning) as caught:
+        warnings.warn("expected")
+        collect()
+    assert len(caught) == 1
+
+@pytest.mark.filterwarnings("error")
+@pytest.mark.parametrize("again", range(2))
+def test_errors(again):
+    collect()
+
+def test_own_garbage_still_warns():
+    with pytest.warns(ResourceWarning):
+        Cycle()
+        collect()
+"""
 
 
 def run_pytest(folder, files, *arguments):
@@ -47,6 +101,11 @@ def test_a_stuck_test_ends_the_run_and_is_named(tmp_path, workers):
     done = run_pytest(tmp_path, files, "-o", "faulthandler_timeout=3", "-n", workers, "--dist", "loadfile")
     assert done.returncode == 1
     assert done.stderr.count("test_stuck") == 1
+
+
+def test_no_test_is_warned_of_the_garbage_of_another(tmp_path):
+    done = run_pytest(tmp_path, {"tests/test_a.py": GARBAGE})
+    assert done.returncode == 0 and "7 passed" in done.stdout, done.stdout
 
 
 def test_the_full_tier_runs_each_test_that_the_quick_tier_does_not():
