@@ -6,6 +6,7 @@ import os
 import runpy
 import subprocess
 import sys
+import tracemalloc
 
 import numpy as np
 import pytest
@@ -14,6 +15,7 @@ from bank import handed_in
 import ringlab as rl
 from ringlab import __main__
 from ringlab.classroom.judge.learnerfile import LearnerFunction
+from ringlab.interop.homework.rehearsal import Rehearsal
 from ringlab.verdicts import BadInput
 
 RING = """\
@@ -192,6 +194,39 @@ def test_receives_from_any_source(function, ranks):
     assert rl.check(rl.interop.from_mpi4py(function), ranks)
     inputs = np.arange(3.0 * 2000).reshape(3, -1)
     assert np.array_equal(rl.run(rl.interop.from_mpi4py(function), inputs, wire="virtual").outputs[1], inputs.sum(0))
+
+
+def test_a_long_loop_of_receives_from_any_source_keeps_no_messages():
+    def ring(mailbox, data):
+        for _ in range(passes):
+            sending = mailbox.isend(data, (mailbox.rank + 1) % 3, 0)
+            mailbox.wait(mailbox.irecv(np.empty_like(data), None, 0))
+            mailbox.wait(sending)
+        return data
+
+    passes, inputs = 200, np.ones((3, 10_000))
+    tracemalloc.start()
+    try:
+        ranks = Rehearsal(ring, list(inputs)).ranks
+        _, peak = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
+    assert [rank.sources() for rank in ranks] == [[(rank - 1) % 3] * passes for rank in range(3)]
+    assert peak < 20 * inputs.nbytes  # every message and buffer together would take 400 times the inputs
+
+
+@pytest.mark.parametrize("waited", [(0, 1, 2), (2, 1, 0), (2,), (2, 2)])
+def test_senders_are_listed_in_the_order_of_the_receives_however_they_are_waited_for(waited):
+    def gather(mailbox, data):
+        if mailbox.rank:
+            mailbox.isend(data, 0, tag=mailbox.rank)
+        else:
+            receives = [mailbox.irecv(np.empty_like(data), None, tag) for tag in (2, 1, 3)]
+            for index in waited:
+                mailbox.wait(receives[index])
+        return data
+
+    assert Rehearsal(gather, list(np.ones((4, 4)))).ranks[0].sources() == [2, 1, 3]
 
 
 ONE_EACH = "got = np.empty(1); " + SENDRECV
