@@ -3,6 +3,7 @@
 import importlib
 import sys
 import textwrap
+import threading
 
 import pytest
 from buffer_orders import LIBRARIES, adapted
@@ -148,3 +149,22 @@ def test_a_timeout_on_a_single_rank_is_reported(tmp_path):
     verdict = rl.check(ring_with(tmp_path, "time.sleep(60)", loop="while True:"), ranks=1, timeout=TIMEOUT)
     assert (verdict.verdict, verdict.rank) == ("STALL", 0)
     assert "timeout=" in hints_of(verdict)[-1]
+
+
+@pytest.mark.parametrize("name", ["tour_ring", "my_ring", "my_allreduce", "ring_sum", "homework"])
+def test_only_a_lessons_exercise_is_told_that_it_needs_the_default_timeout(name):
+    def blocked(chunks, rank, send, recv):
+        threading.Event().wait()
+
+    blocked.__name__ = name
+    hint = hints_of(rl.check(blocked, ranks=2, timeout=TIMEOUT))[-1]
+    assert "larger timeout=" in hint
+    assert ("exercise must pass with the default timeout" in hint) == (name != "homework")
+
+
+def test_an_exercise_that_fails_in_time_is_told_nothing_about_timeouts():
+    def my_ring(chunks, rank, send, recv):
+        recv(1 - rank)
+
+    verdict = rl.check(my_ring, ranks=2)
+    assert verdict.verdict == "DEADLOCK" and "timeout" not in " ".join(hints_of(verdict))
