@@ -5,11 +5,15 @@ import sys
 import textwrap
 import threading
 
+import numpy as np
 import pytest
 from buffer_orders import LIBRARIES, adapted
 from ring_variants import HEADS
 
 import ringlab as rl
+from ringlab.classroom._feedback.repeat import repeat
+from ringlab.classroom._feedback.waits import explain_wait
+from ringlab.classroom.judge._explanation import _job
 from ringlab.classroom.judge.learnerfile import LearnerFunction
 
 pytestmark = pytest.mark.slow
@@ -168,3 +172,39 @@ def test_an_exercise_that_fails_in_time_is_told_nothing_about_timeouts():
 
     verdict = rl.check(my_ring, ranks=2)
     assert verdict.verdict == "DEADLOCK" and "timeout" not in " ".join(hints_of(verdict))
+
+
+@pytest.mark.parametrize(("ranks", "all_recorded"), [(8, True), (9, False)])
+def test_a_wait_is_explained_only_if_every_rank_was_recorded(ranks, all_recorded):
+    def waits(chunks, rank, send, recv):
+        if rank == 0:
+            recv(1)
+        return chunks
+
+    case = (waits, list(np.ones((ranks, ranks))), "sum")
+    execution = repeat(_job, case, ranks, timeout=30, endless=True, about=[1]).execution
+    assert (len(execution.ranks) == ranks) == all_recorded
+    account = explain_wait(execution, execution.ranks[0], "STALL")
+    if all_recorded:
+        assert "for rank 1, which has returned" in " ".join(account.sentences)
+    else:
+        assert account is None
+
+
+def test_a_blocked_rank_has_its_line_and_its_case_but_no_table():
+    def blocked(chunks, rank, send, recv):
+        if rank == 1:
+            threading.Event().wait()
+        return chunks
+
+    verdict = rl.check(blocked, ranks=3, timeout=TIMEOUT)
+    assert (verdict.verdict, verdict.rank) == ("STALL", 1)
+    assert "threading.Event().wait()" in repr(verdict) and "What your code did" not in repr(verdict)
+    assert "starting with 1, 10 and 100" in repr(verdict) and "[111, 111, 111]" in repr(verdict)
+
+
+def test_a_slow_ring_is_shown_the_numbers_that_it_printed(tmp_path):
+    ring = ring_with(tmp_path, f"print('holds', chunks[0][0] + 6); {EVERY_ROUND}")
+    verdict = rl.check(ring, ranks=6, timeout=TIMEOUT)
+    assert (verdict.verdict, verdict.rank) == ("STALL", None)
+    assert "[rank 0] holds 7" in repr(verdict)  # rank 0 starts with 1
