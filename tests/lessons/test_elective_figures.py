@@ -56,6 +56,9 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
         and len(set(y["one-bit"])) == 2
         and y["int8"] == pytest.approx(y["uncompressed"], abs=max(abs(y["uncompressed"])) / 250)
     ),
+    "Error feedback delays a small element": lambda x, y: (
+        y["sent with feedback"][-1] > 0.9 * y["computed"][-1] and not y["sent without feedback"].any()
+    ),
     "Compression shortens a step only on slow links": lambda x, y: all(
         np.sign(y[name] - y["uncompressed"]).tolist() == [-1, 1]
         and y[name] == pytest.approx(y[f"{name}, line"][[0, -1]], rel=0.01)
