@@ -41,7 +41,7 @@ def test_the_hierarchical_sum_survives_failures_in_every_phase(victims, total):
         results = lesson.hierarchical_sum(job, [[0, 1], [2, 3, 4]], x)
     sums = {member: y.tolist() for member, y in results.items()}
     assert sums == {member: [total] * 3 for member in set(range(5)) - set(victims)}
-    assert {phase for phase, event in job.log if "lost" in event} == set(victims.values())
+    assert {phase for phase, _, lost, _ in job.log if lost} == set(victims.values())
 
 
 @pytest.mark.slow
@@ -55,4 +55,4 @@ def test_the_solution_drops_the_damaged_group_without_a_retry():
         job = lesson.Job(team, {4: 1})
         results = lesson.hierarchical_sum(job, [range(3), range(3, 6)], [np.full(6, 10**rank) for rank in range(6)])
     assert {member: y[0] for member, y in results.items()} == dict.fromkeys([0, 1, 2, 3, 5], 111)
-    assert [phase for phase, _ in job.log].count(1) == 2  # one attempt for each group
+    assert [phase for phase, *_ in job.log].count(1) == 2  # one attempt for each group
