@@ -76,7 +76,7 @@ def test_the_ring_overtakes_the_tree_later_on_more_hosts():
 
 
 @pytest.mark.parametrize(
-    ("count", "size", "saved_ms", "for_a_bucket"), [(8, 12e6, 0.1, "ring"), (128, 3.2e9, 2.3, "tree")]
+    ("count", "size", "saved_ms", "for_a_bucket"), [(4, 2.1e6, 0.04, "ring"), (16, 57e6, 0.24, "tree")]
 )
 def test_the_sizes_from_which_the_ring_wins_in_problem_3(count, size, saved_ms, for_a_bucket):
     sizes = np.geomspace(1e3, 1e12, 10_000)
@@ -87,12 +87,12 @@ def test_the_sizes_from_which_the_ring_wins_in_problem_3(count, size, saved_ms, 
     assert float(f"{sizes[first]:.2g}") == size
 
     latency = LESSON.model_times(0, count)
-    assert round(1e3 * (latency["ring"] - latency["tree"]), 1) == saved_ms
+    assert round(1e3 * (latency["ring"] - latency["tree"]), 2) == saved_ms
     bucket = LESSON.model_times(25 * 2**20, count)
     assert min(bucket, key=bucket.get) == for_a_bucket
 
 
-@pytest.mark.parametrize(("count", "size"), [(8, 1.3e9), (128, 460e9)])
+@pytest.mark.parametrize(("count", "size"), [(4, 230e6), (16, 6e9)])
 def test_without_the_square_root_the_ring_wins_much_later(count, size):
     latency = LESSON.model_times(0, count)
     saved_per_byte = 2 / (8 * count) / (8 * 50e9)  # the ring sends 2S/P less than the tree, through eight NICs
