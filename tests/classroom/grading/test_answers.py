@@ -65,6 +65,19 @@ def test_500_harmless_rewrites_pass(exercise, tmp_path):
         assert found.verdict == "PASSED", (seed, found, [cell["source"] for cell in cells])
 
 
+@pytest.mark.parametrize(
+    "line", ["from IPython.display import HTML, display", "from IPython import display, get_ipython", "display = print"]
+)
+@pytest.mark.parametrize("name", ["my_ring", "mean"])
+def test_an_unused_name_of_ipython_changes_no_mark(name, line, tmp_path):
+    exercise = next(one for one in EXERCISES if one.name == name)
+    unused = code(line, count=98)
+    found = grade_in_lesson(tmp_path, exercise, [unused, code(submissions.SOLVED[name], count=99)])
+    assert (found.share, found.verdict, found.flagged) == (1, "PASSED", False), found
+    found = grade_in_lesson(tmp_path, exercise, [unused, code(exercise.stub, count=99)])
+    assert (found.share, found.verdict) == (0, "NOT_WRITTEN"), found
+
+
 TWO = STAR.replace("2 *", "two *")
 
 
