@@ -5,7 +5,9 @@ import os
 import subprocess
 import sys
 import threading
+import traceback
 from concurrent.futures import ThreadPoolExecutor
+from types import SimpleNamespace
 from unittest import mock
 
 import numpy as np
@@ -16,6 +18,7 @@ from processes import forget_other_tests
 import ringlab as rl
 from ringlab import verdicts
 from ringlab.programs.team import WIRES, Team
+from ringlab.ranks.backend import Backend
 from ringlab.wires.record import EVENTS, PHASE, RECEIVING, own_block
 
 STARTS = ["forkserver", "spawn"] if sys.platform == "linux" else ["spawn"]
@@ -146,6 +149,38 @@ def test_a_start_that_runs_out_of_descriptors_at_any_point_closes_what_it_opened
         assert open_descriptors() <= before, errors[-1]
     assert len(errors) == limit, "the last start must succeed"
     assert any("ulimit -n" in str(error) for error in errors)
+
+
+@pytest.mark.parametrize(
+    ("place", "arguments", "raised"),
+    [
+        ("ringlab.ranks.launching.launcher.pair", (errno.ENOENT, "no such file"), verdicts.StartupFailed),
+        ("multiprocess.process.BaseProcess.start", ("raised by a signal handler",), OSError),
+    ],
+)
+def test_only_a_refused_spawn_loses_the_variables_in_its_traceback(place, arguments, raised):
+    error = OSError(*arguments)
+
+    def fail(*args, clue=42):
+        raise error
+
+    with mock.patch(place, fail), pytest.raises(raised), rl.World(2, start="spawn") as world:
+        world.ready()
+    *_, (frame, _) = traceback.walk_tb(error.__traceback__)
+    assert frame.f_locals.get("clue") == 42
+
+
+class Unplugged(Backend):
+    def link(self, size, temporary):
+        raise OSError(errno.ENOENT, "no such device")
+
+
+def test_a_users_backend_keeps_its_variables_for_the_debugger(monkeypatch):
+    monkeypatch.setitem(sys.modules, "my_wire", SimpleNamespace(Unplugged=Unplugged))
+    with pytest.raises(verdicts.StartupFailed, match="no such device") as caught:
+        rl.run("ring", ranks=2, wire="my_wire:Unplugged")
+    *_, (frame, _) = traceback.walk_tb(caught.value.__context__.__traceback__)
+    assert frame.f_locals.keys() == {"self", "size", "temporary"}
 
 
 def test_blocking_sends_deadlock_only_when_the_link_is_full():
