@@ -217,6 +217,16 @@ def test_cables_count_what_leaves_a_host(drawn):
     assert html.count(f'stroke="{PHASES["transfer"]}"') == 2 + 2
 
 
+def test_the_key_compares_only_orange_links_since_grey_ones_have_another_scale(drawn):
+    hosts = rl.Network(1, 0, groups=(2, 2, 0))
+    page = rl.cables(run("ring", network=hosts), run("leader", network=hosts))._repr_html_()
+    html = drawn(page)
+    ring, _, leader, _ = map(float, re.findall(rf'stroke-width="([\d.]+)" stroke="{PHASES["transfer"]}"', html))
+    within_host = float(re.search(r'stroke-width="([\d.]+)" stroke-opacity=".6"', html)[1])
+    assert ring > leader > within_host  # they carry 1.5, 1 and 1.5 buffers
+    assert re.search(r"Orange links[^.;]* widen with traffic", page)
+
+
 def test_cables_need_hosts():
     with pytest.raises(BadInput, match="share no hosts"):
         rl.cables(run("ring"))
