@@ -176,7 +176,7 @@ def test_the_words_of_a_figure_follow_an_edit(lesson, cells, edits, words):
 
 
 def test_the_split_matrices_have_the_shapes_of_the_shards():
-    cells = ["def shard", "def block_backward", "def gradient_errors", "still_image"]
+    cells = ["def shard", "def block_backward", "def gradient_errors", "show_plotly"]
     _, variables = edited("18", cells, {"32, 64, 128": "8, 64, 30", "ranks=4": "ranks=3, wire='virtual'"})
     boxes = [(np.ptp(box.y), np.ptp(box.x)) for box in variables["figure"].data if box.fill]
     X, A, H, B = (8, 64), (64, 10), (8, 10), (10, 64)

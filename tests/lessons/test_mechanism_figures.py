@@ -39,7 +39,10 @@ def run_cells(lesson, ids, edits, **variables):
     tree = ast.parse(source)
     last = ast.Expression(tree.body.pop().value)
     variables["__name__"] = "__main__"
-    with mock.patch("IPython.display.display") as display:
+    with (
+        mock.patch("ringlab.views.figures.still_image.in_jupyter", return_value=True),
+        mock.patch("IPython.display.display") as display,
+    ):
         exec(compile(tree, lesson, "exec"), variables)
         value = eval(compile(last, lesson, "eval"), variables)
     return value, [call.args[0] for call in display.call_args_list]
