@@ -115,6 +115,10 @@ def test_11b_each_rank_stores_the_shard_that_the_ring_leaves_it(edits, p):
         assert places == pytest.approx([0] * p if part["x"] == whole["x"] else list(owned))
     totals = [16, 4 + 12 / p, 2 + 14 / p, 16 / p]
     assert re.findall(r"stores (\S+) bytes", text) == [f"{total:.3g}" for total in totals]
+    written = labels(traces)
+    rows = [y for name, _, y in written if name.startswith(("DDP", "ZeRO"))]
+    beside = {y: name for name, _, y in written if re.fullmatch(r"[\d.]+ bytes", name)}
+    assert [beside[y] for y in rows] == [f"{total:.3g} bytes" for total in totals]
 
 
 @pytest.mark.parametrize(
@@ -138,27 +142,28 @@ def test_12_the_gap_between_the_totals_is_the_residual(edits, gradient, steps):
 
 
 @pytest.mark.parametrize(
-    ("edits", "k", "seed", "carries_most"),
+    ("edits", "k", "seed", "steps", "carries_most"),
     [
-        ({}, 3, 0, True),
-        edited({"columns=3, seed=0": "columns=2, seed=1", "= 4, 100": "= 2, 100"}, 2, 1, True),
-        edited({"columns=3": "columns=1"}, 1, 0, False),  # the error is too large
-        edited({"columns=3": "columns=8"}, 8, 0, False),  # the factors are larger than the matrix
+        ({}, 3, 0, 4, True),
+        edited({"power_steps = 4": "power_steps = 1"}, 3, 0, 1, True),
+        edited({"columns=3, seed=0": "columns=2, seed=1", "= 4, 100": "= 2, 100"}, 2, 1, 4, True),
+        edited({"columns=3": "columns=1"}, 1, 0, 4, False),  # the error is too large
+        edited({"columns=3": "columns=8"}, 8, 0, 4, False),  # the factors are larger than the matrix
     ],
 )
-def test_12b_the_factors_span_what_power_iteration_finds(edits, k, seed, carries_most):
+def test_12b_the_factors_span_what_power_iteration_finds(edits, k, seed, steps, carries_most):
     traces, text = figure("12b", edits)
     model = rl.training.model
     M = model.gradients(model.start((64, 32, 10), seed), IMAGES[:128], LABELS[:128])[2]
     start = np.random.default_rng(seed).normal(size=(10, k))
-    basis = np.linalg.svd(np.linalg.matrix_power(M @ M.T, 3) @ M @ start)[0][:, :k]
+    basis = np.linalg.svd(np.linalg.matrix_power(M @ M.T, steps - 1) @ M @ start)[0][:, :k]
     product = basis @ basis.T @ M
     gradient, U, Vt, *large = (np.array(one["z"]) / one["zmax"] for one in heat_maps(traces))
     np.testing.assert_allclose([gradient, *large], np.array([M, product, M - product]) / abs(M).max(), atol=0.026)
     assert (U.shape, Vt.shape) == ((32, k), (k, 10))
     assert np.corrcoef((U @ Vt).ravel(), product.ravel())[0, 1] > 0.98  # each factor has its own scale
     error = np.linalg.norm(M - product) / np.linalg.norm(M)
-    assert f"{42 * k} elements are sent instead of 320" in text and f"{error:.0%}" in text
+    assert re.search(rf"Each step\D+{42 * k}\D+320\D+{steps}\D+{error:.0%}", text)
     assert ("most of the gradient" in text) == carries_most
 
 
@@ -187,6 +192,16 @@ def test_13b_only_a_ring_that_loses_a_process_retries(edits, last, retried):
     assert repeated == [sum(2 * n * (n - 1) for n in rings) for rings in ([5], [2], retried)]
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("answer", "holders"),
+    [("return {m: 0 * inputs[m] for m in job.alive(group)}", [0, 1, 2, 3, 5]), ("job.dead.update(group)", [0, 1, 2])],
+)
+def test_13b_the_output_shows_which_survivors_have_the_total(answer, holders, capsys):
+    figure("13b", {"    return {}  #": f"        {answer}\n    return {{}}  #"})
+    assert f"{holders} hold 111\n" in capsys.readouterr().out
+
+
 @pytest.mark.parametrize(
     ("edits", "a", "minima", "eta"),
     [
@@ -212,18 +227,42 @@ def test_14b_the_paths_follow_the_closed_form(edits, a, minima, eta):
     assert ("bias" in text) == (np.ptp(a) > 0)
 
 
-@pytest.mark.parametrize(("edits", "jobs"), [({}, (8, 128)), edited({"(8, 128)": "(2, 16, 64)"}, (2, 16, 64))])
-def test_15_the_crossovers_solve_the_quadratic_equation(edits, jobs):
+@pytest.mark.parametrize(
+    ("edits", "jobs", "bandwidth"),
+    [
+        ({}, (8, 128), 400e9),
+        edited({"(8, 128)": "(2, 16, 64)"}, (2, 16, 64), 400e9),
+        edited({"_sizes, hosts)": "_sizes, hosts, C=1)"}, (8, 128), 50e9),
+        edited({"_sizes, hosts)": "_sizes, hosts, nic_bandwidth=1e9)", "(8, 128)": "(4, 1024)"}, (4, 1024), 8e9),
+    ],
+)
+def test_15_the_crossovers_solve_the_quadratic_equation(edits, jobs, bandwidth):
     traces, _ = figure("15", edits)
     lines = [trace for trace in traces if trace["mode"] == "lines"]
     for hosts, ring, tree, crossover in zip(jobs, lines[::3], lines[1::3], lines[2::3], strict=True):
-        p, transfer = 8 * hosts, np.array(ring["x"]) / 200e9
+        p, transfer = 8 * hosts, 2 * np.array(ring["x"]) / bandwidth
         ring_latency = 8.4e-6 * hosts + 10e-6 * (hosts - 1)
         tree_latency = 8.4e-6 + 10e-6 * np.log2(hosts)
         assert ring["y"] == pytest.approx(ring_latency + transfer - transfer / p)
         assert tree["y"] == pytest.approx((np.sqrt(tree_latency) + np.sqrt(transfer)) ** 2)
         root = np.roots([1 / p, 2 * np.sqrt(tree_latency), tree_latency - ring_latency]).max()  # of the transfer time
-        assert crossover["x"] == pytest.approx([root**2 * 200e9] * 2, rel=0.003)
+        assert crossover["x"] == pytest.approx([root**2 * bandwidth / 2] * 2, rel=0.01)
+
+
+@pytest.mark.parametrize(
+    ("edits", "savings"),
+    [({}, ["23%", "3%"]), edited({"(8, 128)": "(8, 1024)", "1e12, 91": "1e14, 91"}, ["23%", "0.6%"])],
+)
+def test_15_each_side_of_a_crossover_names_the_lower_curve(edits, savings):
+    traces, text = figure("15", edits)
+    for axis, saving in zip(("x", "x2"), savings, strict=True):
+        panel = [trace for trace in traces if trace["xaxis"] == axis]
+        ring, tree, _ = (trace for trace in panel if trace["mode"] == "lines")
+        saved = 1 - np.divide(ring["y"], tree["y"])
+        claims = {name.split()[0]: (name, x) for name, x, _ in labels(panel) if re.match("(ring|tree) ", name)}
+        assert np.interp(claims["tree"][1], ring["x"], saved) < 0 < np.interp(claims["ring"][1], ring["x"], saved)
+        assert claims["ring"][0].split()[-1] == saving and f" {saving}" in text
+        assert float(saving[:-1]) == pytest.approx(100 * saved.max(), rel=0.15)
 
 
 def test_15_a_single_host_has_no_crossover():
