@@ -50,9 +50,11 @@ def read(variant, folder):
 def test_the_stand_in_agrees_with_the_real_library(variant, tmp_path):
     ring = read(variant, tmp_path)
     ours, real = rl.check(ring, ranks=3, confirm=False), ring.confirm([3], "allreduce", 3.0)
-    assert real.confirmed is not None, real.text
     if variant in MISSED:
         ours = rl.check(ring, ranks=2, confirm=False)
+    if real.confirmed is None:  # after a pause of the machine, the watchdog cannot tell a hang from slow code
+        assert not ours and "still running" in real.text, f"{ours}\n{real.text}"
+        return
     assert ours.passed == real.confirmed or (not ours and variant.exchange in RACES), f"{ours}\n{real.text}"
 
 

@@ -124,8 +124,11 @@ def test_a_refused_process_names_the_limit(start, number, remedy):
 
 @pytest.mark.linux
 @pytest.mark.parametrize("start", STARTS)
-def test_a_start_that_runs_out_of_descriptors_at_any_point_closes_what_it_opened(start):
+def test_a_start_that_runs_out_of_descriptors_at_any_point_closes_what_it_opened(start, monkeypatch):
     import resource
+
+    # The preflight check would raise the limit, or not, depending on how recently it last ran.
+    monkeypatch.setattr("ringlab.ranks.launching.preflight.free_memory_for", lambda ranks: None)
 
     def open_descriptors():
         return psutil.Process().num_fds()
