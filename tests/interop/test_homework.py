@@ -229,6 +229,19 @@ def test_senders_are_listed_in_the_order_of_the_receives_however_they_are_waited
     assert Rehearsal(gather, list(np.ones((4, 4)))).ranks[0].sources() == [2, 1, 3]
 
 
+def test_a_rehearsed_message_keeps_its_values_when_its_buffer_is_reused():
+    def swap(mailbox, data):
+        received = np.empty_like(data)
+        mailbox.wait(mailbox.isend(data, 1 - mailbox.rank, 0))
+        data[:] = -1
+        mailbox.wait(mailbox.irecv(received, None, 0))
+        return received
+
+    ranks = Rehearsal(swap, [np.array([1.0, 2.0]), np.array([10.0, 20.0])], watch=True).ranks
+    assert [rank.messages[0].tolist() for rank in ranks] == [[1, 2], [10, 20]]
+    assert [rank.result.tolist() for rank in ranks] == [[10, 20], [1, 2]]
+
+
 ONE_EACH = "got = np.empty(1); " + SENDRECV
 
 
@@ -239,6 +252,7 @@ def test_a_function_for_one_element_per_rank_has_the_trace_of_the_ring(mpi):
     assert rl.check(ring, ranks=(1, 3), at_most="ring")
     run = rl.run(ring)
     assert run.verdict is None and np.array_equal(run.outputs, ours.outputs) and run.sent == ours.sent
+    assert [run.trace.holds(k) for k in range(6)] == [ours.trace.holds(k) for k in range(6)]
     with pytest.raises(rl.verdicts.RinglabError, match="one element per rank"):
         rl.run(ring, size=8, wire="virtual")
     words = ["check", f"{ring.path}:ring", "--ranks", "2", "--adapter", "mpi4py", "--scalar-chunks"]
