@@ -15,6 +15,7 @@ ALLOWED = {
     "19": {"job": "The final run sets job.algorithm before it uses the job, and no other cell reads that."},
 }
 IN_CI = {"01", "03b", "11", "18b", "20"}
+MEASURED = {"l17-26"}  # cells that draw measured times, besides those whose output nbval ignores
 PLOTLY = "application/vnd.plotly.v1+json"
 
 
@@ -108,5 +109,5 @@ def test_every_figure_is_the_same_when_it_is_drawn_again_in_a_solved_lesson(less
         assert saved <= {cell.id for _, cell in figures}
         for number, cell in reversed(figures):
             again = client.execute_cell(copy.deepcopy(cell), number)
-            if "nbval-ignore-output" not in cell.metadata.get("tags", ()):  # those show measured times
+            if cell.id not in MEASURED and "nbval-ignore-output" not in cell.metadata.get("tags", ()):
                 assert shown(again) == shown(cell), cell.id

@@ -16,7 +16,7 @@ each_notebook = pytest.mark.parametrize("path", NOTEBOOKS, ids=lambda path: path
 MOST_CELLS_BETWEEN = 3  # a paragraph, the experiment and its figure
 CHECK = re.compile(r"\brl\.(?:exercises\.(\w+)\.)?check\((\w+)")
 # What students type from habit in any exercise, and in one with a given parameter.
-HABITS = {"p", "P"}
+HABITS = {"p", "P", "per_host"}
 HABITS_BY_PARAMETER = {"nbytes": {"S"}, "chunks": {"n", "size", "left", "right"}, "comm": {"rank", "size"}}
 
 
