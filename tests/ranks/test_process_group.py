@@ -180,10 +180,10 @@ class Unplugged(Backend):
 
 def test_a_users_backend_keeps_its_variables_for_the_debugger(monkeypatch):
     monkeypatch.setitem(sys.modules, "my_wire", SimpleNamespace(Unplugged=Unplugged))
-    with pytest.raises(verdicts.StartupFailed, match="no such device") as caught:
-        rl.run("ring", ranks=2, wire="my_wire:Unplugged")
+    with pytest.raises(verdicts.StartupFailed, match="no such device") as caught, rl.World(2) as world:
+        rl.run("ring", ranks=2, wire="my_wire:Unplugged", world=world)
     *_, (frame, _) = traceback.walk_tb(caught.value.__context__.__traceback__)
-    assert frame.f_locals.keys() == {"self", "size", "temporary"}
+    assert set(frame.f_locals) == {"self", "size", "temporary"}
 
 
 def test_blocking_sends_deadlock_only_when_the_link_is_full():
