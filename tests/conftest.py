@@ -3,10 +3,12 @@
 import base64
 import functools
 import gc
+import itertools
 import os
 import re
 import signal
 import sys
+import tempfile
 import warnings
 from collections import Counter
 from importlib.util import find_spec
@@ -120,6 +122,23 @@ def shipped_lessons_are_parsed_once():
         for name, function in (("grading.asked", "lesson"), ("progress", "asked_in")):
             if module := sys.modules.get(f"ringlab.classroom.{name}"):
                 patch.setattr(module, function, once(getattr(module, function)))
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def kernels_use_unix_sockets():
+    """Jupyter picks a kernel's TCP ports a second before the kernel binds them, so a parallel test can take one."""
+    jupyter = sys.modules.get("jupyter_client")
+    if jupyter is None or sys.platform != "linux":
+        yield
+        return
+    initialize, numbers = jupyter.KernelManager.__init__, itertools.count()
+    with tempfile.TemporaryDirectory(dir="/tmp") as folder, pytest.MonkeyPatch.context() as patch:  # a short path
+
+        def with_unix_sockets(manager, *args, **options):
+            initialize(manager, *args, transport="ipc", ip=f"{folder}/{next(numbers)}", **options)
+
+        patch.setattr(jupyter.KernelManager, "__init__", with_unix_sockets)
         yield
 
 
