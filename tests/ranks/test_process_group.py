@@ -186,6 +186,26 @@ def test_a_users_backend_keeps_its_variables_for_the_debugger(monkeypatch):
     assert set(frame.f_locals) == {"self", "size", "temporary"}
 
 
+class Mistyped(Backend):
+    def link(self, size, temporary):
+        raise NameError("sise")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("backend", [Unplugged, Mistyped])
+def test_a_backend_that_failed_to_link_does_not_fail_later_ranks(backend, monkeypatch):
+    monkeypatch.setitem(sys.modules, "my_wire", SimpleNamespace(Broken=backend))
+    try:
+        with pytest.raises((verdicts.StartupFailed, NameError), match=r"no such device|sise"):
+            rl.run("ring", ranks=2, wire="my_wire:Broken")
+        for _ in range(3):  # a failure replaces the ranks, and the next ones may have been started already
+            with pytest.raises(rl.RinglabError, match="ZeroDivisionError"):
+                rl.launch(lambda comm: 1 / 0, 2)
+            assert rl.launch(total, 2) == [11, 11]
+    finally:
+        rl.close()
+
+
 def test_blocking_sends_deadlock_only_when_the_link_is_full():
     def exchange(comm, size):
         comm.send(np.zeros(size, np.uint8), 1 - comm.rank)
