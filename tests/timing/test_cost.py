@@ -23,6 +23,14 @@ def network_for(name, ranks, ports, gamma=0, **fields):
     return rl.Network(ALPHA, BETA, gamma, ports="per-neighbour", **fields)
 
 
+def simulated(name, inputs, network):
+    """The virtual run, which warns if it has a switch with one port for several workers."""
+    if name in closed_forms.WITH_SWITCH and len(inputs) > 2 and not network.multiport:
+        with pytest.warns(UserWarning, match="multiport="):
+            return rl.run(name, inputs, wire="virtual", network=network)
+    return rl.run(name, inputs, wire="virtual", network=network)
+
+
 def own_ports(name):
     return "per-neighbour" if name in closed_forms.OWN_PORTS else 1
 
@@ -63,7 +71,7 @@ def test_the_bytes_of_every_form_are_those_that_a_run_counts(name, ports, counts
     for ranks in counts:
         inputs = [np.ones(4 * ranks)] * ranks
         network = network_for(name, ranks, ports)
-        run = rl.run(name, inputs, wire="virtual", network=network)
+        run = simulated(name, inputs, network)
         claim = cost.cost(name, ranks, inputs[0].nbytes, ports=ports)
         assert max(workers(run, name)) == claim.sent, ranks
         assert max(port_bytes(run.trace, network).values()) == claim.port, ranks
@@ -88,7 +96,7 @@ def test_times_are_exact_or_within_their_bound(name, ports, gamma):
     exact = 0
     for ranks in RANKS:
         inputs = [np.ones(4 * ranks)] * ranks
-        run = rl.run(name, inputs, wire="virtual", network=network_for(name, ranks, ports, gamma))
+        run = simulated(name, inputs, network_for(name, ranks, ports, gamma))
         claim = cost.cost(name, ranks, inputs[0].nbytes, ALPHA, BETA, gamma, ports=ports)
         if claim.least == claim.most == 1:
             assert run.seconds == claim.seconds
