@@ -50,3 +50,20 @@ def test_a_formula_still_names_the_ports_that_it_ignores(algorithm, multiport, p
 @pytest.mark.parametrize("name", ["switch", "nvls"])
 def test_an_audit_gives_no_advice_on_a_network_that_is_not_the_users(name):
     assert rl.audit("seconds > 0 if P == 3", name, tries=0).stands
+
+
+@pytest.mark.parametrize(("ports", "winner"), [(1, "ring"), ("per-neighbour", "two_way_ring")])
+def test_the_map_of_winners_agrees_with_the_simulation_of_a_two_way_ring(ports, winner):
+    network, names = NETWORK.but(ports=ports), ["two_way_ring", "ring"]
+    assert {rl.compare(names, nbytes, network, 8).fastest for nbytes in (10**4, 10**8)} == {winner}
+    text = str(rl.winners(network, names, ranks=[8], smallest=10**4, largest=10**8, tolerance=0))
+    assert ["P", "=", "8", winner] in [line.split() for line in text.splitlines()]
+    (loser,) = set(names) - {winner}
+    assert f"nowhere: {loser}" in text
+
+
+def test_the_map_says_that_only_the_two_way_ring_uses_the_ports():
+    network = NETWORK.but(ports="per-neighbour")
+    for names in (["ring", "two_way_ring"], ["ring", "direct"]):
+        note = str(rl.winners(network, names, ranks=[8])).partition("ports=")[2]
+        assert note and ("two_way_ring" in note) == ("two_way_ring" in names)
