@@ -1,5 +1,6 @@
 """algorithm="auto": what it takes for which size, and that it says so."""
 
+import re
 from fractions import Fraction
 
 import numpy as np
@@ -51,6 +52,25 @@ def test_a_run_says_what_was_taken_and_why():
     )
     assert run.choice.why == "64 bytes on 8 ranks: doubling 3 rounds, 3 s; halving 6 rounds, 6 s; ring 14 rounds, 14 s"
     assert rl.run("ring", wire="virtual").choice is None
+
+
+@pytest.mark.parametrize("ranks", [3, 4, 8])
+def test_it_gives_the_rounds_that_direct_takes_beside_those_that_it_counts(ranks):
+    rounds = rl.run("direct", ranks=ranks, wire="virtual").rounds
+    estimates, _, remark = choose(ranks, 64, REAL["pipe"]).why.partition("(")
+    assert f"direct {ranks} rounds" in estimates
+    assert "direct" in remark and re.findall(r"\d+", remark) == [str(rounds), str(ranks)]
+
+
+def test_there_is_no_remark_on_direct_where_its_count_is_true_or_absent():
+    assert "(" not in choose(2, 64, REAL["pipe"]).why + choose(4, 64, NETWORK).why
+
+
+def test_it_says_that_it_does_not_use_further_ports():
+    networks = (NETWORK, NETWORK.but(ports="per-neighbour"))
+    one, many = (rl.run("auto", wire="virtual", network=network).choice for network in networks)
+    assert one.name == many.name and many.why.startswith(one.why)
+    assert "port" not in one.why and "one port" in many.why and "rl.compare" in many.why
 
 
 def test_a_program_may_leave_the_choice_to_comm():
