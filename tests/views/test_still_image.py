@@ -1,6 +1,7 @@
 """Still pictures of the figures that notebooks build with Plotly."""
 
 import base64
+import datetime
 import json
 import re
 from pathlib import Path
@@ -27,6 +28,24 @@ def test_each_marker_keeps_its_colour_and_opacity_and_text_stays_text():
 def test_what_cannot_be_drawn_is_refused(figure, cause):
     with pytest.raises(BadInput, match=cause):
         rl.views.still_image(figure, "")
+
+
+@pytest.mark.parametrize(
+    "trace",
+    [
+        go.Scatter(x=[datetime.date(2026, 1, day) for day in (1, 2)], y=[1, 2]),
+        go.Scatter(x=np.array(["2026-01-01", "2026-01-02"], "datetime64[D]"), y=[1, 2]),
+        go.Scatter(y=[1e308, -1e308]),
+    ],
+)
+def test_values_that_cannot_be_drawn_are_refused_with_the_call_that_shows_them(trace):
+    with pytest.raises(BadInput, match=r"rl\.show_plotly"):
+        rl.still_image(go.Figure(trace), "")
+
+
+def test_a_figure_with_many_points_gets_only_the_text():
+    html = rl.still_image(go.Figure(go.Scatter(y=np.random.default_rng(0).random(20_000))), "noise")
+    assert "noise" in html and "<img" not in html
 
 
 def picture(*traces, **layout):
@@ -74,3 +93,9 @@ def test_the_saved_animations_have_a_picture_for_previews(lesson):
     outputs = [output.get("data", {}) for cell in cells for output in cell.get("outputs", ())]
     previews = ["".join(data["text/html"]) for data in outputs if "application/vnd.plotly.v1+json" in data]
     assert previews and all(preview.startswith("<img") for preview in previews)
+
+
+def test_a_coloraxis_is_drawn_in_the_default_blues():
+    values = [[1, 2], [3, 4]]
+    on_axis = picture(go.Heatmap(z=values, coloraxis="coloraxis"), coloraxis={"colorscale": "Reds"})
+    assert on_axis == picture(go.Heatmap(z=values)) != picture(go.Heatmap(z=values, colorscale="Reds"))
