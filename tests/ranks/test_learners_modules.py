@@ -166,6 +166,15 @@ def test_display_prints_on_a_rank(imports, wire, capsys):
     assert shell.user_ns.get("display") is not print
 
 
+def test_a_users_own_display_is_not_replaced():
+    from IPython.core.interactiveshell import InteractiveShell
+
+    shell = InteractiveShell()
+    shell.run_cell("def display(x): return 2 * x\ndef shows(comm): return display(500 + comm.rank)")
+    with shell.builtin_trap:
+        assert rl.launch(shell.user_ns["shows"], ranks=2) == [1000, 1002]
+
+
 def test_a_world_in_a_function_is_named_as_its_author_writes_it():
     with rl.World(ranks=1) as world, pytest.raises(BadInput) as caught:
         rl.launch(lambda comm: world.run("ring"))
