@@ -17,6 +17,7 @@ import os
 import subprocess
 import sys
 import tempfile
+import zipfile
 from pathlib import Path
 
 from common import COMMANDS, ROOT, UV, cached_python, newest_python_version
@@ -31,6 +32,14 @@ TESTS = {
 
 def uv(*arguments):
     subprocess.run([*UV, *arguments], cwd=ROOT, check=True)
+
+
+def check_pages(wheel: Path) -> None:
+    """The wheel has the pages that the lessons link to, and not the capstone's code."""
+    with zipfile.ZipFile(wheel) as archive:
+        names = archive.namelist()
+    assert {f"ringlab/classroom/lab/lessons/{page}.md" for page in ("claims", "solutions")} <= set(names)
+    assert not [name for name in names if "capstone-solutions" in name]
 
 
 def install(kind, version, folder, with_tests):
@@ -50,7 +59,9 @@ def install(kind, version, folder, with_tests):
         if kind == "lowest":
             uv(*pip, "--resolution", "lowest-direct", "-r", "pyproject.toml")
         uv("build", "--python", python, "--out-dir", folder)  # a source archive, then a wheel from that
-        uv(*pip, f"{max(folder.glob('ringlab-*.whl'))}{extra}")
+        wheel = max(folder.glob("ringlab-*.whl"))
+        check_pages(wheel)
+        uv(*pip, f"{wheel}{extra}")
     return python
 
 
