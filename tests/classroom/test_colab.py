@@ -187,6 +187,14 @@ def test_every_lesson_is_folded_linked_free_of_answers_and_known_to_the_grader(t
     assert links == {f"{OPEN}/fall/for%20students/{path.name}" for path in folder.glob("*.ipynb")}
 
 
+def test_a_link_to_a_solution_opens_its_heading_on_github(tmp_path):
+    own = written(tmp_path / "own.ipynb", text("See [the solution](solutions.md#my_ring)."))
+    linked = f"[the solution]({REPOSITORY}/blob/HEAD/notebooks/solutions.md#my_ring)"
+    for address, link in (REPOSITORY, linked), (f"https://example.org/{WHEEL}", "the solution"):
+        assert main(["export", str(own), "--colab", address, "-o", str(tmp_path / "out")]) == 0
+        assert nbformat.read(tmp_path / "out" / "own.ipynb", 4).cells[2].source == f"See {link}."
+
+
 def test_with_a_wheel_links_need_the_published_folder(tmp_path, capsys):
     cells = text(f"See [the ring]({RING}#why), not `f[0](x)` or $[a](b)$."), code("x = 1", "1\n")
     words = ["export", str(written(tmp_path / "own.ipynb", *cells)), "-o", str(tmp_path / "out")]

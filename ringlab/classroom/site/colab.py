@@ -44,7 +44,8 @@ def export(paths: Sequence[Path], folder: Path, source: Source, published: GitHu
             return None
         if source.project and name.startswith("../"):
             return source.project.link(name.removeprefix("../"))
-        return source.project.child("notebooks").link(name) if source.project else None
+        anchor = "".join(target.partition("#")[1:]) if name.endswith(".md") else ""  # a page opens on GitHub
+        return source.project.child("notebooks").link(name) + anchor if source.project else None
 
     books = {path.name: notebook(path, source, link) for path in paths}
     texts = {name: json.dumps(book, indent=1, ensure_ascii=False) + "\n" for name, book in books.items()}
