@@ -73,6 +73,18 @@ def test_untouched_copies_follow_a_dropped_lesson_and_work_stays(course, names, 
     assert "03b_from_scratch" in linked_notebooks(mine)
 
 
+def test_the_links_to_the_solutions_follow_their_page(course, names, tmp_path):
+    page, lesson = tmp_path / "mine" / "solutions.md", tmp_path / "mine" / f"{names[0]}.ipynb"
+    copies.make()
+    withheld = lesson.read_text(encoding="utf-8")
+    assert not page.exists() and "solutions.md" not in withheld
+    shutil.copy(SHIPPED / page.name, course)
+    copies.make()
+    assert page.read_bytes() == (SHIPPED / page.name).read_bytes()
+    assert "](solutions.md#my_ring)" in lesson.read_text(encoding="utf-8")
+    assert re.sub(r"\[([^][]*)\]\(solutions\.md[^)]*\)", r"\1", lesson.read_text(encoding="utf-8")) == withheld
+
+
 @every_course
 def test_the_advice_after_an_update_works_as_typed(course, names, tmp_path, monkeypatch):
     mine = tmp_path / "mine"

@@ -1,8 +1,10 @@
-"""The ledger of claims in JupyterLab: its page is read, not edited, and an experiment comes in a cell of its own."""
+"""The course's pages in JupyterLab are read, not edited, and a claim's experiment comes in a cell of its own."""
 
 import harness
 import pytest
 from playwright.sync_api import expect
+
+from ringlab.classroom import ledger
 
 pytestmark = pytest.mark.browser
 
@@ -23,3 +25,23 @@ def test_an_experiment_of_the_ledger_comes_in_a_new_cell_and_the_page_of_claims_
     page.get_by_role("link", name="The list of common misconceptions").click()
     page.locator(".jp-MarkdownViewer").get_by_role("heading", name="Common misconceptions").wait_for()
     expect(page.locator(".jp-MarkdownViewer details").first).to_be_visible()
+
+
+def test_each_link_to_a_solution_opens_the_preview_at_its_heading_and_records_nothing(lab, server):
+    page = harness.Lesson(lab, server, "06_time_alpha_beta_gamma").open().page
+    viewer = page.locator(".jp-MarkdownViewer")
+    for name in ("fit", "torus_cost"):  # the second link finds the page open
+        page.get_by_role("tab", name="06_time").click()
+        page.locator(f'.jp-Notebook a[href$="#{name}"]').click()
+        expect(viewer.get_by_role("heading", name=name)).to_be_in_viewport()
+        page.wait_for_function(
+            "heading => heading.getBoundingClientRect().top < 150",
+            arg=viewer.get_by_role("heading", name=name).element_handle(),
+        )
+    expect(viewer.locator("details[open], mjx-merror")).to_have_count(0)
+    fold = viewer.locator("details", has_text="def torus_cost(")
+    fold.locator("summary").click()
+    expect(fold.locator("mjx-container").first).to_be_visible()
+    code, below = fold.locator("pre").first.bounding_box(), fold.locator("pre + p").first.bounding_box()
+    assert below["y"] - (code["y"] + code["height"]) >= 10
+    assert not (server.folder / "my-lessons" / ledger.FILE).exists()

@@ -122,6 +122,22 @@ def test_every_page_withholds_answers_plays_offline_fits_a_phone_and_is_accessib
     assert played["figures"] == texts.count('"application/vnd.plotly.v1+json": {') >= 30
 
 
+def test_every_link_to_a_solution_lands_on_a_heading_above_closed_folds(opened, site):
+    lessons = "".join(path.read_text(encoding="utf-8") for path in copies.masters_folder().glob("*.ipynb"))
+    exported = "".join(path.read_text(encoding="utf-8") for path in site.glob("*.html"))
+    anchors = re.findall(r'href="solutions\.html#([^"]+)"', exported)
+    assert sorted(anchors) == sorted(re.findall(r"\(solutions\.md#([^)]+)\)", lessons))
+    page = opened(site / "solutions.html")
+    assert set(anchors) == set(page.locator("main h3").evaluate_all("nodes => nodes.map((node) => node.id)"))
+    page.goto(f"{page.url}#torus_cost")
+    expect(page.locator("#torus_cost")).to_be_in_viewport()
+    expect(page.locator("main details[open]")).to_have_count(0)
+    fold = page.locator("main details", has_text="def torus_cost(")
+    fold.locator("summary").click()
+    expect(fold.locator("pre")).to_be_visible()
+    expect(fold.locator(".katex").first).to_be_visible()
+
+
 LIVE_TEXTS = """(nodes) => nodes.filter((node) => node.getAttribute("aria-live") !== "off")
     .map((node) => node.textContent.trim()).filter(Boolean)"""
 
