@@ -42,6 +42,6 @@ def test_each_link_to_a_solution_opens_the_preview_at_its_heading_and_records_no
     fold = viewer.locator("details", has_text="def torus_cost(")
     fold.locator("summary").click()
     expect(fold.locator("mjx-container").first).to_be_visible()
-    code, below = fold.locator("pre").first.bounding_box(), fold.locator("pre + p").first.bounding_box()
+    code, below = fold.locator("pre").bounding_box(), fold.locator("p", has_text="Why it works").bounding_box()
     assert below["y"] - (code["y"] + code["height"]) >= 10
     assert not (server.folder / "my-lessons" / ledger.FILE).exists()
