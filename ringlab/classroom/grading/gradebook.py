@@ -8,7 +8,7 @@ from typing import NamedTuple
 from ...verdicts.wording import plural
 from .assignment import Key, labels
 from .decisions import Decision
-from .files import File
+from .files import COURSE_PAGE, File
 from .identity import Owner
 from .marks import MAX_MESSAGE, NOT_IN_COPY, Mark, short
 from .roster import Roster, Student
@@ -87,7 +87,8 @@ def grade(
     result = Grade(student)
     attempts: dict[Key, list[Entry]] = {key: [] for key in points}
     excused: dict[Key, str] = {}
-    for file, late in files.items():
+    work = {file: late for file, late in files.items() if file.skipped is not COURSE_PAGE}
+    for file, late in (work or files).items():  # a page of the course counts only if there is nothing else
         if decision.days_late is not None:
             late = Lateness(decision.days_late, "set by the teacher")
         own = [mark for mark in marks[file] if mark.verdict != NOT_IN_COPY]
