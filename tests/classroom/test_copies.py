@@ -234,6 +234,20 @@ def test_an_update_keeps_a_learners_work(masters, tmp_path, known):
     assert copies.outdated(masters, tmp_path / "mine") == (["00_start_here"] if known == "as it was" else [])
 
 
+@pytest.mark.parametrize("field", ["copy", "master"])
+@pytest.mark.parametrize("mark", [[], {"a": 1}, 3, True, None])
+def test_an_entry_whose_mark_is_not_text_is_ignored(masters, tmp_path, field, mark):
+    mine = tmp_path / "mine"
+    copies.make(masters, mine)
+    index = json.loads((mine / copies.WRITTEN).read_text())
+    index["00_start_here.ipynb"][field] = mark
+    (mine / copies.WRITTEN).write_text(json.dumps(index))
+    renew(masters)
+    assert set(copies.read_written(mine)) == {"03_the_ring_step_by_step.ipynb", "pictures/ring.svg"}
+    assert copies.outdated(masters, mine) == []
+    assert copies.make(masters, mine) == []
+
+
 def test_copies_that_could_not_be_looked_up_once_follow_their_masters_all_the_same(masters, tmp_path, monkeypatch):
     copies.make(masters, tmp_path / "mine")
     (masters / "04_bytes.ipynb").write_text(json.dumps(notebook()))
