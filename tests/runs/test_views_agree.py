@@ -206,6 +206,25 @@ def exact_result(inputs, promise):
     return [Fraction(total) / divisor for total in inputs.sum(axis=0)]
 
 
+RESULT_NOTE = re.compile(
+    r"result: (?P<held>\S+) "
+    r"(?:exact (?P<goal>\w+): (?P<exact>[\d.]+…?)|the (?P<plain_goal>\w+) of (?P<inputs>\d+) inputs)"
+    r"(?: in element (?P<element>\d+))?(?: on rank (?P<rank>\d+))?"
+)
+
+
+def number(text):
+    return Fraction(text.rstrip("…"))
+
+
+def is_rounded_from(text, value, goal):
+    """Whether every digit shown is right. A mean must have four digits, unless it is exact, and a sum all of them."""
+    if goal == "sum":
+        return number(text) == value
+    decimals = max(1, len(text.rstrip("…").partition(".")[2]))
+    return abs(number(text) - value) <= Fraction(1, 2 * 10**decimals)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("name", COLLECTIVES)
 @pytest.mark.parametrize("ranks", [4, *(pytest.param(ranks, marks=pytest.mark.night) for ranks in (2, 3, 5, 8))])
@@ -217,6 +236,7 @@ def test_followed_chunks_and_plotly_frames_end_as_promised(name, ranks, dtype):
     run = rl.run(collective, inputs, dtype=dtype, wire="virtual")
     trace = rl.Trace.from_dict(json.loads(json.dumps(run.trace.to_dict())))
     assert trace._assessment.promise == promise
+    goal = "mean" if promise == "mean" else "sum"
     outputs, step = np.array(run.outputs), inputs.shape[1] // trace.nchunks
     if not trace.provenance:
         assert promise == "mean"
@@ -239,17 +259,20 @@ def test_followed_chunks_and_plotly_frames_end_as_promised(name, ranks, dtype):
         assert (note is None) == (follow is None or promise in ("broadcast", "all_gather")), case
         if note is None:
             continue
-        found = re.fullmatch(
-            r"result: (\S+) exact (\w+): ([\d.]+)…?(?: in element (\d+))?(?: on rank (\d+))?", " ".join(note)
-        )
-        element = int(found[4] or follow * step)
-        held, exact = outputs[int(found[5] or 0), element], exact_result(inputs, promise)[element]
-        assert float(found[1].rstrip("…")) == pytest.approx(held, rel=1e-5) and element // step == follow, case
-        assert float(found[3]) == pytest.approx(float(exact), rel=1e-5) and (found[2] == "mean") == (
-            promise == "mean"
-        ), case
+        found = RESULT_NOTE.fullmatch(" ".join(note))
+        element = int(found["element"] or follow * step)
+        held, exact = outputs[int(found["rank"] or 0), element], exact_result(inputs, promise)[element]
+        held = Fraction(float(held))
+        assert element // step == follow and (found["goal"] or found["plain_goal"]) == goal, case
+        assert int(found["inputs"] or ranks) == ranks, case
+        shown_held, shown_exact = found["held"], found["exact"] or found["held"]  # one number stands for both
+        assert is_rounded_from(shown_held, held, goal) and is_rounded_from(shown_exact, exact, goal), (note, case)
+        if found["exact"]:
+            assert np.sign(number(shown_held) - number(shown_exact)) == np.sign(held - exact), (note, case)
+        else:
+            assert float(held) == pytest.approx(float(exact), rel=1e-14), case
         if side := re.search(r"(above|below|equal to) the exact", caption):
-            assert side[1] == {1: "above", -1: "below", 0: "equal to"}[np.sign(float(Fraction(held) - exact))], case
+            assert side[1] == {1: "above", -1: "below", 0: "equal to"}[np.sign(held - exact)], case
 
 
 @pytest.mark.parametrize("name", COLLECTIVES)
