@@ -334,6 +334,19 @@ def test_a_short_format_does_not_hide_a_lost_input(dtype, skipped):
     assert answers_of(setting)["Steps"].text == "wrong result"
 
 
+@pytest.mark.parametrize("dtype", ["fp8", "e5m2"])
+@pytest.mark.parametrize("skipped", [None, 0, 15])
+def test_a_lost_input_is_found_without_a_dry_run(dtype, skipped):
+    """Without a dry run, `rl.run` cannot tell one lost input in 16 from the rounding of an 8-bit format."""
+
+    def only_8_bits(chunks, rank, send, recv):
+        assert chunks[0].itemsize == 1
+        return add_in_fp32(chunks, rank, send, recv, skipped)
+
+    setting = Setting(Algorithm.of(only_8_bits, "algorithm"), RING, 16, dtype=dtype)
+    assert ("30 rounds" in answers_of(setting)["Steps"].text) == (skipped is None)
+
+
 def test_the_code_reproduces_a_failure_that_only_the_format_causes():
     def no_halves(chunks, rank, send, recv):
         assert chunks[0].dtype != np.float16, "too short"
