@@ -4,6 +4,7 @@ import json
 import re
 from dataclasses import dataclass
 
+import pytest
 from lesson_definitions import NOTEBOOKS
 
 PAGE = NOTEBOOKS / "solutions.md"
@@ -13,6 +14,15 @@ LESSONS = {
     path.stem.partition("_")[0]: path for path in [NOTEBOOKS / "tour.ipynb", *sorted(NOTEBOOKS.glob("[0-9]*.ipynb"))]
 }
 LINK = re.compile(r"\]\(solutions\.md#([^)]+)\)")
+
+
+def is_withheld(page):
+    return not page.exists() or "Your teacher has withheld" in page.read_text(encoding="utf-8")
+
+
+needs_solutions = pytest.mark.skipif(
+    is_withheld(PAGE) or is_withheld(CAPSTONE_PAGE), reason="this fork withholds the solutions"
+)
 
 
 @dataclass(frozen=True)

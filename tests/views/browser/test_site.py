@@ -7,6 +7,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from made_notebooks import asked, code, hostile, text, written
 from playwright.sync_api import expect
+from solution_pages import needs_solutions
 
 import ringlab as rl
 from ringlab.classroom.claims import CLAIMS
@@ -122,6 +123,7 @@ def test_every_page_withholds_answers_plays_offline_fits_a_phone_and_is_accessib
     assert played["figures"] == texts.count('"application/vnd.plotly.v1+json": {') >= 30
 
 
+@needs_solutions
 def test_every_link_to_a_solution_lands_on_a_heading_above_closed_folds(opened, site):
     lessons = "".join(path.read_text(encoding="utf-8") for path in copies.masters_folder().glob("*.ipynb"))
     exported = "".join(path.read_text(encoding="utf-8") for path in site.glob("*.html"))
