@@ -11,6 +11,7 @@ import pytest
 
 from ringlab import __main__
 from ringlab.classroom import ledger, progress, resetting
+from ringlab.classroom.grading import files
 from ringlab.classroom.lab import copies, masters, start
 from ringlab.classroom.poll.codes import read_code
 
@@ -83,6 +84,28 @@ def test_the_links_to_the_solutions_follow_their_page(course, names, tmp_path):
     assert page.read_bytes() == (SHIPPED / page.name).read_bytes()
     assert "](solutions.md#my_ring)" in lesson.read_text(encoding="utf-8")
     assert re.sub(r"\[([^][]*)\]\(solutions\.md[^)]*\)", r"\1", lesson.read_text(encoding="utf-8")) == withheld
+
+
+@pytest.mark.slow
+def test_the_manuals_note_withholds_the_solutions_until_they_are_restored(course, names, tmp_path):
+    manual = (SHIPPED.parent / "docs" / "teaching.md").read_text(encoding="utf-8")
+    (note,) = re.findall(r"^```markdown\n(.*?)^```", manual, re.M | re.S)
+    solutions = "# Solutions\n\n### my_ring\n\n```python\nthe_answer\n```\n"
+    mine, site = tmp_path / "mine", tmp_path / "site"
+
+    def publish(text):
+        """Return the names of the files in which students can then find the answer."""
+        (course / "solutions.md").write_text(text, encoding="utf-8")
+        copies.make()
+        assert __main__.main(["export", "-o", str(site)]) == 0
+        published = [*mine.rglob("*.*"), *site.rglob("*.*")]
+        return {path.name for path in published if b"the_answer" in path.read_bytes()}
+
+    assert publish(solutions) >= {"solutions.md", "solutions.html"}
+    assert publish(note) == set()
+    assert "](solutions.md#my_ring)" in (mine / f"{names[0]}.ipynb").read_text(encoding="utf-8")
+    assert [file.skipped for file in files.collect([str(mine / "solutions.md")], tmp_path)] == [files.COURSE_PAGE]
+    assert publish(solutions) >= {"solutions.md", "solutions.html"}
 
 
 @every_course
