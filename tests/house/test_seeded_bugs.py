@@ -25,7 +25,7 @@ def test_a_bug_has_one_place_and_a_test_that_exists(bug):
     assert (ROOT / "ringlab" / bug.file).read_text().count(bug.old) == 1
     assert bug.new != bug.old
     file, _, name = bug.test.partition("::")
-    assert f"def {name}" in (ROOT / "tests" / file).read_text()
+    assert f"def {name.partition('[')[0]}" in (ROOT / "tests" / file).read_text()
 
 
 def test_there_are_thirty_or_more():
