@@ -116,6 +116,12 @@ def test_an_option_of_the_algorithm_points_to_partial(keyword):
     assert rl.run(functools.partial(rl.hierarchical_allreduce, group=4), ranks=8, wire="virtual").verdict is None
 
 
+@pytest.mark.parametrize("keyword", ["rounding", "title", "group", "servers"])
+def test_the_advice_to_use_partial_states_its_condition(keyword):
+    with pytest.raises(rl.BadInput, match=r"if your algorithm has that option.*functools\.partial"):
+        rl.run("ring", **{keyword: 2})
+
+
 def test_a_function_with_further_parameters_points_to_partial():
     with pytest.raises(rl.BadInput, match=r"functools\.partial"):
         rl.run(lambda chunks, rank, send, recv, scale: chunks)
