@@ -8,7 +8,7 @@ import sys
 
 import psutil
 import pytest
-from processes import nothing_left_in_shared_memory
+from processes import nothing_left_in_shared_memory, survivors
 from ring_variants import VARIANTS, Variant
 
 import ringlab as rl
@@ -90,23 +90,25 @@ def hangs_when_long(send, recv, comm):
     recv[:] = send + comm.sendrecv(send, 1 - comm.rank)
 
 
-def mpi_processes():
-    """Those of this test only: the folder of a job is on their command lines."""
-    children = psutil.Process().children(recursive=True)
-    return [one for one in children if one.status() != psutil.STATUS_ZOMBIE and "on_mpi" in " ".join(one.cmdline())]
+@pytest.fixture
+def mpi_processes(monkeypatch, tmp_path):
+    """A function that lists this test's MPI launchers and ranks, including orphans."""
+    monkeypatch.syspath_prepend(tmp_path)  # sys.path is on their command lines
+    words = {confirmation.MPI_RANK, str(tmp_path)}
+    return lambda: [one for one in psutil.process_iter(["cmdline"]) if words.issubset(one.info["cmdline"] or ())]
 
 
-def test_the_real_library_has_the_last_word():
+def test_the_real_library_has_the_last_word(mpi_processes):
     ring = adapted(hangs_when_long)
     assert rl.check(ring, ranks=2).confirmed is None
     with nothing_left_in_shared_memory():
         verdict = rl.check(ring, ranks=2, confirm=True, timeout=3)
     assert (verdict.verdict, verdict.confirmed) == ("DEADLOCK", False) and verdict.credit < 1
     assert "65537 elements: on real MPI" in verdict.lines[0] and "comm.Recv(recv, 1 - comm.rank)" in verdict.lines[1]
-    assert verdict.hint and not mpi_processes()
+    assert verdict.hint and not survivors(mpi_processes())
 
 
-def test_ctrl_c_leaves_no_rank_running(monkeypatch):
+def test_ctrl_c_leaves_no_rank_running(monkeypatch, mpi_processes):
     ring, started = adapted(hangs_when_long), []
 
     def interrupted(process, timeout=None):
@@ -121,8 +123,7 @@ def test_ctrl_c_leaves_no_rank_running(monkeypatch):
     monkeypatch.setattr(confirmation.subprocess.Popen, "wait", interrupted)
     with nothing_left_in_shared_memory(), pytest.raises(KeyboardInterrupt):
         ring.confirm([2], "allreduce", 60.0)
-    _, alive = psutil.wait_procs(started, timeout=10)
-    assert len(started) >= 3 and all(one.status() == psutil.STATUS_ZOMBIE for one in alive)
+    assert len(started) >= 3 and not survivors(started)
 
 
 def test_without_a_launcher_a_pass_stands_unconfirmed(monkeypatch, tmp_path, capsys):

@@ -12,6 +12,7 @@ import numpy as np
 import psutil
 import pytest
 from lesson_definitions import define, definitions
+from processes import survivors
 
 from ringlab.classroom.exercises import pipes
 from ringlab.views import palette
@@ -66,8 +67,7 @@ def test_a_deadlock_leaves_no_process_even_if_the_launcher_hangs(capsys, monkeyp
     assert ("was stopped" if hangs else "timed out") in capsys.readouterr().out
     monkeypatch.undo()
     started = [process for process in psutil.process_iter(["cwd"]) if process.info["cwd"] == str(tmp_path)]
-    _, alive = psutil.wait_procs(started, timeout=5)
-    assert [process for process in alive if process.status() != psutil.STATUS_ZOMBIE] == []
+    assert survivors(started, 5) == []
     assert list(tmp_path.iterdir()) == []
 
 

@@ -12,6 +12,7 @@ import textwrap
 import threading
 import time
 
+import psutil
 import pytest
 
 import ringlab as rl
@@ -36,6 +37,17 @@ def left_after(mark, seconds=10.0):
     while (found := alive(mark)) and time.monotonic() < end:
         wake.wait(0.02)
     return found
+
+
+def survivors(processes, seconds=10.0):
+    """Wait up to `seconds` for these psutil processes to exit, and return those still running. Zombies have exited."""
+    _, remaining = psutil.wait_procs(processes, timeout=seconds)
+    running = []
+    for process in remaining:
+        with contextlib.suppress(psutil.NoSuchProcess):
+            if process.status() != psutil.STATUS_ZOMBIE:
+                running.append(process)
+    return running
 
 
 def wait_for_more_than(count, mark, seconds=60.0):
