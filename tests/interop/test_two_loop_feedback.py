@@ -39,7 +39,7 @@ EXCHANGES = {
 def check(tmp_path):
     numbers = itertools.count()
 
-    def checked(style, *edits):
+    def checked(style, *edits, ranks=4, **options):
         library = style.split()[0]
         source = RING.format(head=HEADS[library], exchange=textwrap.indent(EXCHANGES[style], " " * 8))
         for old, new in edits:
@@ -50,7 +50,7 @@ def check(tmp_path):
         ring = runpy.run_path(str(path), run_name="__main__")["f"]
         if library == "mpi4py":
             ring = rl.interop.from_mpi4py(ring)
-        return rl.check(ring, ranks=4, wire="virtual", confirm=False)
+        return rl.check(ring, ranks=ranks, wire="virtual", confirm=False, **options)
 
     return checked
 
@@ -124,15 +124,66 @@ def test_an_error_in_the_second_header_renumbers_no_round(check, header):
     assert verdict.round == 2
 
 
-@pytest.mark.parametrize(
-    ("style", "in_trace", "named"), [("plain", 3, ["3"]), ("plain in turns", 7, []), ("mpi4py in turns", 7, [])]
-)
-def test_the_replay_names_only_the_round_of_the_verdict(check, monkeypatch, style, in_trace, named):
+@pytest.mark.parametrize("style", ["plain", "plain in turns", "mpi4py in turns"])
+def test_the_replay_names_the_round_of_the_verdict(check, monkeypatch, style):
     verdict = check(style, ("[:] = got", " += got"))
-    assert (verdict.round, verdict.trace.failure["round"]) == (3, in_trace)
+    assert (verdict.round, verdict.trace.failure["round"]) == (3, 3)
     outputs = []
     monkeypatch.setattr("ringlab.classroom.judge.verdict.in_jupyter", lambda: True)
     monkeypatch.setattr("IPython.display.display", lambda output, **options: outputs.append(output))
     verdict._ipython_display_()
     heading = re.search(r"<summary.*?</summary>", outputs[-1]["text/html"])[0]
-    assert re.findall(r"round (\d+)", heading) == named
+    assert re.findall(r"round (\d+)", heading) == ["3"]
+
+
+MISTAKES = {
+    "stores too soon": ("parts[r] += got", "parts[r][:] = got"),
+    "adds too long": ("[:] = got", " += got"),
+    "fixed index": ("(rank - k) % p", "rank"),
+    "stale counter": ("- j)", "- k)"),
+    "typo in the all-gather": ("[:] = got", "[:] = gott"),
+}
+
+
+@pytest.mark.parametrize("mistake", MISTAKES.values(), ids=MISTAKES)
+@pytest.mark.parametrize(("library", "ranks", "seed"), [("plain", 3, None), ("plain", 4, 1), ("mpi4py", 4, None)])
+def test_taking_turns_changes_no_round_of_a_report(check, library, ranks, seed, mistake):
+    def rounds(verdict):
+        columns = re.findall(r"(?m)^  round (\d+):", str(verdict))
+        return verdict.round, verdict.trace.failure["round"], verdict.trace.rounds, columns, verdict.credit
+
+    together = check(library, mistake, ranks=ranks, seed=seed)
+    in_turns = check(f"{library} in turns", mistake, ranks=ranks, seed=seed)
+    assert rounds(in_turns) == rounds(together)
+
+
+def test_the_replay_of_ranks_that_take_turns_has_each_rounds_sums(check):
+    together, in_turns = (check(style, MISTAKES["adds too long"]).trace for style in ("plain", "plain in turns"))
+    for round in range(4):
+        assert in_turns.holds(round) == together.holds(round)
+
+
+def test_a_failure_on_unequal_chunks_has_the_same_rounds(check):
+    uneven = ("[:] = got", "[:] = got\n        assert j < 1 or len(parts[0]) == len(parts[-1])")
+    together, in_turns = (check(style, uneven) for style in ("plain", "plain in turns"))
+    assert in_turns.verdict == "EXCEPTION"
+    assert re.findall(r"(?m)^  round (\d+):", str(in_turns)) == list("01234")
+    assert in_turns.round == together.round
+
+
+def test_the_cost_of_taking_turns_counts_every_turn(check):
+    verdict = check("plain in turns", at_most={"rounds": 6})
+    assert verdict.verdict == "OVER_BOUND"
+    assert verdict.grades[4].rounds == verdict.trace.rounds == 12
+
+
+def test_a_chain_keeps_a_round_for_each_hop():
+    def chain(parts, rank, send, recv):
+        if rank > 0:
+            parts[0] += recv(rank - 1)
+        send(parts[0], (rank + 1) % 4)
+        if rank == 0:
+            parts[0] += recv(3)
+
+    verdict = rl.check(chain, ranks=4, wire="virtual")
+    assert [event.round for event in verdict.trace.events if event.kind == "send"] == [0, 1, 2, 3]
