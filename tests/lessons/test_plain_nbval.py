@@ -200,14 +200,15 @@ def test_saved_progress_bars_are_ignored_and_nothing_else(tmp_path):
 
     one, two, three = (nbformat.v4.new_output("stream", name="stdout", text=f"{n}\n") for n in (1, 2, 3))
     trainer = widget("  0%|          | 0/2 [00:00<?, ?epoch/s]")
-    earlier = [widget(" 50%|#####     | 1/2 [00:00<?, ?epoch/s]"), widget("a call: 7 events [00:00, ? events/s]")]
+    ours = widget("HTML(value='ring on 4 ranks: 7 events [00:00, ? events/s]')")
     own_bar = "from tqdm.notebook import tqdm\ntqdm(total={}, unit='epoch').close()"
     cells = [
-        ("import ringlab\nprint(1); print(2)", [one, shown(""), trainer, *earlier, two], "PASSED"),
-        ("print(1); print(2)", [one, shown(""), trainer, three], "FAILED"),
+        ("import ringlab\nprint(1); print(2)", [one, shown(""), ours, two], "PASSED"),
+        ("print(1); print(2)", [one, shown(""), ours, three], "FAILED"),
         ("display({'text/plain': ''}, raw=True)", [shown(""), shown("")], "PASSED"),
         (own_bar.format(2), [shown(""), trainer], "PASSED"),
         (own_bar.format(3), [trainer], "FAILED"),
+        ("pass", [trainer], "FAILED"),
         ("pass", [widget("IntSlider(value=3)")], "FAILED"),
         ("display(2)", [shown(""), shown("1")], "FAILED"),
     ]
