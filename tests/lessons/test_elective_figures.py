@@ -50,6 +50,16 @@ def most_held(x):
     return max(((starts <= at) & (at < ends)).sum() for at in starts)
 
 
+def amplitude(values, repeats):
+    """Of the wave that repeats so often around the ring."""
+    return 2 * abs(np.fft.rfft(values)[repeats]) / len(values)
+
+
+def pauses_of_the_last_stage(x):
+    """The milliseconds between each backward pass and the next forward pass. That stage has the last bars."""
+    return bars(x["forward"])[-7:, 0] - bars(x["backward"])[-8:-1, 1]
+
+
 CLAIMS = {  # the beginning of a title, and what it says of the x and y values of the series
     "Top-k and one-bit send only a rough copy": lambda x, y: (
         np.array_equal(y["top-k"] != 0, abs(y["uncompressed"]) >= np.sort(abs(y["uncompressed"]))[-4])
@@ -82,6 +92,9 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     "The ring shrinks only when": lambda x, y: (
         y["spares = 1"][[0, 6, -1]].tolist() == [4, 4, 3] and y["spares = 0"][[0, 6, -1]].tolist() == [4, 3, 2]
     ),
+    "Gossip removes a short wave": lambda x, y: (
+        amplitude(y["after round 4"], 8) < 0.02 and amplitude(y["after round 4"], 1) > 0.9
+    ),
     "The ranks agree fastest on the exponential": lambda x, y: (
         y["ring"][-1] > 100 * y["grid"][-1] > 1e4 * y["exponential"][-1]
     ),
@@ -113,6 +126,7 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
         seconds_by_lane(x["waiting"], y["waiting"]).tolist() == [90] * 4 and most_held(x) == 8
     ),
     "One step of the 1F1B schedule": lambda x, y: most_held(x) == 4,
+    "Slow messages leave gaps": lambda x, y: pauses_of_the_last_stage(x).max() > 5,
     "More microbatches leave": lambda x, y: rises(-y["formula"]) and y["measured"][-1] < y["measured"][0],
 }
 

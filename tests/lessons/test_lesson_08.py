@@ -158,3 +158,14 @@ def test_replicas_stay_close_but_a_high_rate_drives_two_runs_apart(seed):
     for ring, pass_around, _ in (low, high):
         assert ring == 0 < pass_around < 1e-5
     assert 0 < 1000 * low[-1] < high[-1]
+
+
+@pytest.mark.slow
+@pytest.mark.night
+def test_the_high_rate_usually_ends_worse_and_with_two_different_losses():
+    images, labels = rl.training.digits()
+    lesson = definitions("08", model=rl.training.model, images=images, labels=labels)
+    low = np.array([lesson.final_loss("ring", 0.25, seed) for seed in range(8)])
+    ring, tree = (np.array([lesson.final_loss(name, 1, seed) for seed in range(8)]) for name in ("ring", "tree"))
+    assert np.mean(np.minimum(ring, tree) > low) > 0.5
+    assert abs(np.log2(ring / tree)).max() > 1

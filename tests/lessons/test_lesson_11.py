@@ -36,6 +36,12 @@ def test_a_cost_per_added_gpu_describes_the_benchmark_and_the_bandwidth_term_can
         assert (last - first) / 248 == pytest.approx((second - first) / 8)
 
 
+def test_every_doubling_but_the_last_raises_the_throughput_by_70_percent():
+    speedups = np.array([speedup for speedup, _ in efficiencies().values()])
+    *earlier, last = np.round(100 * (speedups[1:] / speedups[:-1] - 1))
+    assert (min(earlier), last) == (70, 19)
+
+
 def convolution(inputs, outputs, size):
     return inputs * outputs * size**2
 

@@ -351,6 +351,40 @@ def test_on_different_digits_one_bit_loses_its_lead_and_needs_feedback_if_it_com
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("seed", [3, *(pytest.param(seed, marks=pytest.mark.night) for seed in (4, 5, 6))])
+def test_one_bit_copes_with_a_second_compression_or_with_different_digits(lesson, seed):
+    same_images = rl.launch(lesson.train, 4, args=(lesson.via_all_to_all, lesson.OneBit(), 16, seed))
+    assert steps_needed(same_images[0]) < 50
+    once = steps_on_different_digits(lesson, lesson.via_all_gather, lesson.OneBit(), 24, seed=seed)
+    with_feedback = steps_on_different_digits(
+        lesson, lesson.via_all_gather, lesson.Feedback(lesson.OneBit()), 6, seed=seed
+    )
+    assert 1.4 * once < with_feedback < 100
+
+
+@pytest.mark.slow
+@pytest.mark.night
+@pytest.mark.parametrize("by_digit", [False, True])
+def test_the_table_on_feedback_has_the_best_rates(lesson, by_digit):
+    def steps(add, compressor, lr):
+        def program(comm, train, seed):
+            with np.errstate(all="ignore"):
+                return train(comm, add, compressor, lr, seed, by_digit)
+
+        return np.median([steps_needed(rl.launch(program, 4, args=(lesson.train, seed))[0]) for seed in SEEDS])
+
+    entries = []
+    table = definitions("12", one_bits=lesson.one_bits)
+    table.steps_by_seed = lambda *entry: entries.append(entry) or ""
+    table.compare_feedback()
+    assert len(entries) == 10
+    for add, compressor, chosen, sorted_images in entries:
+        if sorted_images == by_digit:
+            by_rate = {lr: steps(add, compressor, lr) for lr in RATES}
+            assert by_rate[chosen] == min(by_rate.values())
+
+
+@pytest.mark.slow
 @pytest.mark.night
 def test_the_all_to_all_costs_one_bit_no_steps_without_its_second_compression(lesson):
     def first_stage_only(comm, x, compressors):

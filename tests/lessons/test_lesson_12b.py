@@ -69,22 +69,6 @@ def test_one_bit_gains_from_shared_momentum_and_int8_needs_none(ranks, steps, by
 
 @pytest.mark.slow
 @pytest.mark.night
-@pytest.mark.parametrize(("ranks", "by_digit"), [(4, False), (4, True), (16, False)])
-def test_top_k_gains_from_sharing_but_less_on_sorted_images_and_the_schedule_ties(ranks, by_digit):
-    lesson = load(ranks)
-    loss = partial(best_loss, lesson, by_digit=by_digit)
-    shared, after = loss(lesson.top_k, "shared"), loss(lesson.top_k, "after")
-    assert loss(lesson.layer_wise, "shared") == pytest.approx(shared, abs=0.04)  # the lesson's ties: a few hundredths
-    if by_digit:
-        assert after / 2 < shared < after < loss(lesson.top_k, "local")
-    else:
-        assert shared < after / 2
-    if (ranks, by_digit) == (4, False):
-        assert shared < loss(lesson.top_k, "local") < after
-
-
-@pytest.mark.slow
-@pytest.mark.night
 @pytest.mark.parametrize("place", ["after", "local", "shared"])
 def test_no_rate_beyond_the_grid_does_better(lesson, place):
     loss = partial(best_loss, lesson, lesson.one_bit, place)
@@ -105,21 +89,16 @@ def with_edits(function, *edits):
 @pytest.mark.slow
 @pytest.mark.night
 @pytest.mark.parametrize("by_digit", [False, True])
-def test_with_one_bit_shared_momentum_also_beats_nesterov_momentum_after_compression(lesson, by_digit):
-    nesterov = with_edits("train", ("(1 - mu) * velocity", "(1 - mu) * (velocity + mean)"))
-    shared = best_loss(lesson, lesson.one_bit, "shared", by_digit=by_digit)
-    assert shared < best_loss(nesterov, lesson.one_bit, "after", by_digit=by_digit) / 1.3
+def test_nesterov_momentum_closes_only_part_of_the_gap_to_shared_momentum(lesson, by_digit):
+    loss = partial(best_loss, lesson, lesson.one_bit, by_digit=by_digit)
+    assert 1.3 * loss("shared") < loss("after", nesterov=True) < loss("after")
 
 
 @pytest.mark.slow
 @pytest.mark.night
-@pytest.mark.parametrize("by_digit", [False, True])
-@pytest.mark.parametrize("step", ["velocity + mean", "mean + mu * velocity"], ids=["the lesson's", "PyTorch's"])
-def test_with_top_k_nesterov_momentum_after_compression_ties_with_shared_momentum(lesson, step, by_digit):
-    nesterov = with_edits("train", ("(1 - mu) * velocity", f"(1 - mu) * ({step})"))
-    shared = best_loss(lesson, lesson.top_k, "shared", by_digit=by_digit)
-    after = best_loss(nesterov, lesson.top_k, "after", by_digit=by_digit)
-    assert after == pytest.approx(shared, abs=0.06)  # 0.05 behind on shuffled images, and 0.03 ahead on sorted ones
+def test_nesterov_momentum_also_helps_uncompressed_training(lesson):
+    loss = partial(best_loss, lesson, lesson.uncompressed, "after")
+    assert loss(nesterov=True) < loss()
 
 
 @pytest.mark.slow
@@ -174,7 +153,9 @@ def test_powersgd_with_32_columns_is_uncompressed_training_with_the_authors_step
         update = model.flatten(model.gradients(model.unflatten(w, initial), lesson.images[batch], lesson.labels[batch]))
         momentum = 0.9 * momentum + update
         w = w - 0.15 * (update + momentum)
-    assert lesson.powersgd(lesson.OneRank(), 32, 1.5, 5) == pytest.approx(lesson.loss_of(model.unflatten(w, initial)))
+    expected = pytest.approx(lesson.loss_of(model.unflatten(w, initial)))
+    assert lesson.powersgd(lesson.OneRank(), 32, 1.5, 5) == expected
+    assert lesson.train(lesson.uncompressed, "after", 1.5, 5, nesterov=True) == expected
 
 
 @pytest.mark.parametrize(("delta", "mu", "rate"), [(1 / 3, 0.9, 0.8), (0.1, 0.5, 0.2), (0.8, 0.95, 3)])
@@ -220,9 +201,9 @@ def test_on_shuffled_images_merging_or_weakening_the_two_momenta_helps(lesson, s
 @pytest.mark.slow
 @pytest.mark.night
 @pytest.mark.parametrize("by_digit", [False, True])
-def test_top_k_does_better_with_less_momentum(lesson, by_digit):
-    loss = partial(best_loss, lesson, lesson.top_k, "shared", by_digit=by_digit)
-    assert loss(mu=0.5) < loss()
+def test_momentum_after_compression_does_better_if_it_is_lower(lesson, by_digit):
+    loss = partial(best_loss, lesson, lesson.one_bit, "after", by_digit=by_digit)
+    assert loss(mu=0.5) < loss() / 1.3
 
 
 @pytest.mark.slow
@@ -235,11 +216,6 @@ def test_powersgd_is_worse_without_the_newest_update_in_its_step(lesson):
         return np.mean(runs, axis=0).min()
 
     assert best(with_edits("powersgd", ("(velocity[i] + update)", "velocity[i]"))) > 1.4 * best(lesson)
-
-
-def test_the_schedule_has_the_budget_of_top_1_percent(lesson):
-    x = np.random.default_rng(0).normal(size=(2, 2410))
-    assert np.count_nonzero(lesson.layer_wise(x)) == np.count_nonzero(lesson.top_k(x)) == 2 * 24
 
 
 def test_a_rank_sees_three_or_four_digits_of_the_sorted_images(lesson):

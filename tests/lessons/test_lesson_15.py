@@ -211,6 +211,17 @@ def test_the_tree_wins_on_small_buffers_and_no_number_of_pieces_helps_on_large_o
         assert tree.seconds > 1.5 * ring_large
 
 
+@pytest.mark.parametrize(("size", "count"), [(2**20, 15), (2**18, 8), (2**19, 31)])
+def test_no_simulated_tree_reaches_the_formula_for_a_large_buffer(size, count, capsys):
+    LESSON.compare_with_formula(size, count)
+    formula, two_trees, ring = (
+        1e-6 * int(line[22:-3].replace(",", "")) for line in capsys.readouterr().out.splitlines()
+    )
+    assert formula == pytest.approx((np.sqrt(2e-5 * np.log2(count)) + np.sqrt(2e-9 * size)) ** 2, abs=1e-6)
+    one_tree = min(run_tree(np.ones((count, size // 8)), pieces).seconds for pieces in (1, 2, 8, 32))
+    assert max(formula, ring) < two_trees < one_tree
+
+
 @pytest.mark.parametrize("pieces", [1, 8, 32])
 def test_the_simple_tree_takes_the_time_of_over_four_buffers_even_without_latency(pieces):
     x, per_byte = np.ones(64), rl.Network(alpha=0, beta=1)

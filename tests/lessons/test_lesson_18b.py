@@ -148,7 +148,9 @@ def test_the_exercise_names_the_mistake(schedule, feedback):
 @pytest.mark.parametrize(("p", "latency"), [(4, 0.005), (2, 0.001), (3, 0.01)])
 def test_slow_messages_delay_1f1b_throughout_unless_it_doubles_its_warmup(p, latency):
     source = inspect.getsource(LESSON.one_f_one_b)
-    eager = answered("18b", source, "p - 1 - stage", "2 * (p - 1 - stage)").one_f_one_b
+    doubled = answered("18b", source, "p - 1 - stage", "2 * (p - 1 - stage)").one_f_one_b
+    eager = LESSON.eager_1f1b
+    assert all(eager(stage, p, m) == doubled(stage, p, m) for stage in range(p) for m in (1, 3, 12))
 
     def delays(schedule):
         return [LESSON.simulate(schedule, p, m, latency).seconds - (m + p - 1) * 0.03 for m in (12, 24)]
@@ -158,3 +160,8 @@ def test_slow_messages_delay_1f1b_throughout_unless_it_doubles_its_warmup(p, lat
     short, long = delays(LESSON.one_f_one_b)
     assert fill_and_drain < short < long / 1.5
     assert LESSON.simulate(eager, p, 12, latency)[0] == 2 * p - 1
+
+
+def test_a_message_longer_than_a_forward_pass_delays_gpipe_throughout():
+    short, long = (LESSON.simulate(LESSON.gpipe, 4, m, 0.015).seconds - (m + 3) * 0.03 for m in (12, 24))
+    assert long - short == pytest.approx(12 * (0.015 - 0.010))

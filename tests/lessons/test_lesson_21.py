@@ -80,6 +80,30 @@ def test_sorted_tokens_are_slower_although_the_experts_are_as_balanced(seed, p):
     assert uneven > {4: 1.1, 8: 1.5}[p] * even  # a rank's largest message
 
 
+@pytest.mark.parametrize("seed", [2, 3, 4])
+def test_a_capacity_brings_the_time_close_to_even_routing_by_dropping_tokens(seed):
+    rng, experts = np.random.default_rng(seed), [(np.ones((64, 1)), np.ones((1, 64)))]
+    network = rl.Network(alpha=1e-5, beta=1e-9)
+    lesson = definitions("21", tokens=TOKENS, experts=experts, network=network, gpus=8, n=448)
+    choice, _ = lesson.route(TOKENS[rng.integers(len(TOKENS), size=8 * 448)], rng.standard_normal((64, 8)) / 8)
+    kept = lesson.drop_excess(choice)
+    for before, after in zip(choice.reshape(8, -1), kept.reshape(8, -1)):
+        assert np.bincount(after[after >= 0]).tolist() == np.bincount(before).clip(max=70).tolist()
+    even, uneven, limited = (
+        lesson.simulate(one.reshape(8, -1), 8, 2e-6).seconds for one in (np.arange(8 * 448) % 8, choice, kept)
+    )
+    assert limited < 1.25 * even < uneven / 1.5
+    assert np.mean(kept < 0) > 0.2
+
+
+def test_a_dropped_token_skips_the_layer():
+    def program(comm, layer=LESSON.moe_layer):
+        return layer(comm, np.ones((3, 2)), np.array([0, -1, 1]), np.ones(3), (np.eye(2), np.eye(2)))
+
+    for outputs in rl.launch(program, 2, "virtual"):
+        assert outputs.tolist() == [[1, 1], [0, 0], [1, 1]]
+
+
 def test_the_animation_takes_every_token_to_its_expert_and_back():
     lesson, shown = definitions("21"), {}
     lesson.play = lambda frames, *text, **layout: shown.update({frame.name: frame.data[-1] for frame in frames})
