@@ -1,6 +1,5 @@
 """The trace of a launched program: its events, labelled from the call logs of its ranks."""
 
-import functools
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -10,12 +9,12 @@ from ..algorithms import movement
 from ..runs import recording
 from ..runs.outcome import to_program
 from ..runs.probe import MAX_RANKS, probe_of
-from ..runs.tracer import trace_provenance
 from ..trace import source
 from ..trace.calls import Collective, Region
 from ..trace.trace import Trace
 from ..wires.call_log import CallLog, Doing
 from ..wires.matching import COLLECTIVE, context_of, user_tag
+from ..wires.network import Network
 from ..wires.record import RECV, SEND, RankRecord, log_entries
 
 Function = Callable[..., Any]
@@ -79,7 +78,8 @@ def build(record: ProgramRecord, info: recording.TraceInfo, functions: Sequence[
     }
     regions = [Region(rank, *region) for rank, log in enumerate(record.logs) for region in log.regions]
     regions.sort(key=lambda region: (region.rank, region.start))
-    trace.label([[label[tag] for _, tag in rows] for rows in tagged], collectives, regions, Schedules(trace, functions))
+    schedules = Schedules(trace, functions, info.ports)
+    trace.label([[label[tag] for _, tag in rows] for rows in tagged], collectives, regions, schedules)
     return trace
 
 
@@ -102,8 +102,8 @@ def _collective(call: Doing, group: tuple[int, ...], events: Sequence[Any]) -> C
 class Schedules:
     """For each collective, a trace with its rounds and chunks. Each distinct pattern is probed once, on demand."""
 
-    def __init__(self, trace: Trace, functions: Sequence[Function]) -> None:
-        self._trace, self._functions = trace, functions
+    def __init__(self, trace: Trace, functions: Sequence[Function], ports: Network) -> None:
+        self._trace, self._functions, self._ports = trace, functions, ports
         self._known: dict[object, Trace] = {}
 
     def __getitem__(self, index: int) -> Trace:
@@ -114,16 +114,19 @@ class Schedules:
             for events in self._trace.events_of(index)
         )
         op = next((word for word in collective.detail.split()[:2] if word in ("mean", "max", "min")), "sum")
-        key = collective.algorithm, op, programs
+        ports = self._ports.but(multiport=[ranks[rank] for rank in self._ports.multiport if rank in ranks])
+        key = collective.algorithm, op, programs, ports
         if key not in self._known:
-            probe, lines = self._probe(collective.algorithm, len(ranks))
+            probe, lines = self._probe(collective.algorithm, len(ranks), ports)
             # Ranks are renumbered here, so a failure keeps only what marks the schedule as possibly incomplete.
             failure = self._trace.failure and self._trace.failure | {"rank": None, "round": None, "waiting": []}
-            info = recording.TraceInfo(algorithm=collective.algorithm, op=op, source=lines, failure=failure)
+            info = recording.TraceInfo(
+                algorithm=collective.algorithm, op=op, source=lines, failure=failure, ports=ports
+            )
             self._known[key] = recording.build(probe, programs, info)
         return self._known[key]
 
-    def _probe(self, algorithm: str, ranks: int) -> tuple[Any, Any]:
+    def _probe(self, algorithm: str, ranks: int, ports: Network) -> tuple[Any, Any]:
         """Return the provenance of an algorithm such as "reduce root=2", and its source if it is the user's."""
         name, _, option = algorithm.partition(" ")
         function = next((one for one in (*self._functions, *BUILT_IN) if source.name_of(one) == name), None)
@@ -132,5 +135,6 @@ class Schedules:
         if option:
             keyword, _, value = option.partition("=")
             built_in = next(one for one in BUILT_IN if source.name_of(one) == name)
-            return trace_provenance(functools.partial(built_in, **{keyword: int(value)}), ranks), None
-        return probe_of(function, ranks), None if source.is_builtin(function) else source.source_of(function)
+            function = source.builtin_with(built_in, **{keyword: int(value)})
+        lines = None if source.is_builtin(function) else source.source_of(function)
+        return probe_of(function, ranks, network=ports), lines

@@ -13,8 +13,9 @@ from ..trace.trace import Trace
 from ..trace.traits import traits_of
 from ..verdicts import RinglabError
 from ..verdicts.given import Limits
+from ..wires.network import Network
 from .outcome import Outcome, Programs
-from .probe import probe_in_worker
+from .probe import probe_in_worker, with_ports
 from .recording import TraceInfo, build, rounds_reached
 from .spec import RunSpec
 from .tracer import Function
@@ -35,7 +36,7 @@ def _trace(
     error: RinglabError, function: Function, probe: Provenance | None, programs: Programs, info: TraceInfo
 ) -> Trace:
     if probe is None and not source.is_builtin(function):
-        probe = _partial_dry_run(function, len(programs))
+        probe = _partial_dry_run(function, len(programs), info.ports)
     trace = build(probe, programs, dataclasses.replace(info, failure=failure_of(error)))
     trace.rounds = rounds_reached(trace)
     return trace
@@ -53,11 +54,11 @@ def failure_of(error: RinglabError) -> dict[str, Any]:
     }
 
 
-def _partial_dry_run(function: Function, ranks: int) -> Provenance | None:
+def _partial_dry_run(function: Function, ranks: int, ports: Network) -> Provenance | None:
     """Trace code whose dry run fails too, up to that failure. None if its worker hangs or dies."""
     if traits_of(function).pieces != 1:
         return None
     try:
-        return probe_in_worker(ship(function), ranks, Limits.of(1.0), Story(None), diagnose=True)
+        return with_ports(probe_in_worker(ship(function), ranks, Limits.of(1.0), Story(None), diagnose=True), ports)
     except RinglabError:
         return None

@@ -6,6 +6,9 @@ edges, some ranks or some time. Nothing here is measured, unless `source` says s
 """
 
 import contextlib
+import itertools
+import math
+from collections.abc import Sequence
 from dataclasses import KW_ONLY, InitVar, dataclass, fields, replace
 from typing import TYPE_CHECKING, Any
 
@@ -329,6 +332,25 @@ def need(network):
         'use rl.Network(latency=5e-6, bandwidth="100 Gb/s"), a speed such as "25 GB/s", or one of the presets: '
         + ", ".join(NAMED),
     )
+
+
+def group_size(ranks: Sequence[int], per_host: int) -> int:
+    """Return the size of the largest equal groups of these ranks that each stay on one host.
+
+    >>> group_size(range(16), 8), group_size(range(12), 8), group_size((2, 3, 4, 5), 4)
+    (8, 4, 2)
+    """
+    if ranks != range(len(ranks)):
+        hosts = itertools.groupby(rank // per_host for rank in ranks)
+        return math.gcd(*(len(list(members)) for _, members in hosts))
+    return len(ranks) if len(ranks) <= per_host else math.gcd(len(ranks), per_host)  # a formula may ask for millions
+
+
+def counting_rounds(network: Network) -> Network:
+    """Return a network with the same ports, whose clock counts rounds."""
+    if network.ports == 1 and not network.multiport:
+        return ROUNDS
+    return Network(1, 0, ports=network.ports, multiport=network.multiport)
 
 
 def must_wait(nbytes, eager):

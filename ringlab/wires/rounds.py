@@ -25,7 +25,7 @@ def square(p: int) -> tuple[int, int]:
 
 
 class Rounds(NamedTuple):
-    """`times` rounds in which `share` of the buffer crosses each of `links`; in `adding` of them it is added."""
+    """`times` rounds in which `share` of the buffer crosses each of `links`; a rank adds `adding` such shares."""
 
     times: int
     adding: int

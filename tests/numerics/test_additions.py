@@ -7,7 +7,7 @@ import ringlab as rl
 from ringlab import numerics
 from ringlab.numerics.additions import reduction_of, replay
 from ringlab.views.figures.drift_player import default_data
-from ringlab.views.scenes.drift_sums import FORMATS, in_format
+from ringlab.views.scenes.drift_sums import FORMATS, Sums, in_format, traced
 
 pytestmark = pytest.mark.filterwarnings("ignore::ringlab.ranks.remarks.LowPrecision")
 
@@ -19,7 +19,7 @@ def test_the_replay_has_the_bits_of_every_rank_for_every_algorithm(algorithm, ra
     run = rl.run(algorithm, list(np.tile(inputs, 2 * ranks)), wire="virtual", accumulate="bf16")
     reduction = reduction_of(run.trace)
     first_chunk = np.array(run.outputs)[:, :64]
-    assert replay(reduction, inputs).outputs.tobytes() == first_chunk.tobytes()
+    assert replay(reduction, inputs).tobytes() == first_chunk.tobytes()
     assert len(reduction.additions) == len(reduction.arrivals) == ranks - 1
     assert reduction.additions[-1].rank == run.trace.owner(0)
 
@@ -37,12 +37,12 @@ def test_additions_are_on_the_ranks_that_make_them():
 def test_every_partial_sum_is_rounded_as_pytorch_rounds_it(algorithm):
     import torch
 
-    reduction = reduction_of(rl.run(algorithm, ranks=32, wire="virtual").trace)
+    order = traced(rl.ALGORITHMS[algorithm], 32)
     for values in default_data().values():
         for name, dtype in zip(FORMATS, (torch.float32, torch.float16, torch.bfloat16)):
             inputs = in_format(values[:32], name)
             nodes = list(torch.from_numpy(inputs.astype(np.float32)).to(dtype))
-            for left, right, _ in reduction.additions:
+            for left, right, _ in order.reduction.additions:
                 nodes.append(nodes[left] + nodes[right])
-            ours = replay(reduction, inputs).nodes.astype(np.float32)
+            ours = Sums(order, values[:32], name).stored.astype(np.float32)
             assert ours.tobytes() == torch.stack(nodes).float().numpy().tobytes()

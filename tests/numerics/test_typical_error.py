@@ -41,9 +41,9 @@ def test_every_sum_has_the_bits_of_the_formats_own_addition(form, dtype):
     with np.errstate(all="ignore"):
         values = np.hstack([scales * ties, scales * rng.uniform(-4, 4, (4, 300))]).astype(dtype)
     values = values[:, np.isfinite(values).all(axis=0)]
-    wanted = {Summation(form, order(name, ranks)): name for name in ADD for ranks in (2, 4)}
+    wanted = {Summation(form, (order(name, ranks),)): name for name in ADD for ranks in (2, 4)}
     for column in values.T:
-        for summation, totals in measure([column[:, None]], wanted).items():
+        for summation, totals in measure([column[:, None]], wanted, 1).items():
             terms = column[: summation.ranks]
             with np.errstate(all="ignore"):
                 inputs = terms.astype(dtype_of(form))

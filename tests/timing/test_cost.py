@@ -12,6 +12,7 @@ from ringlab.verdicts import BadInput
 
 ALPHA, BETA = Fraction(7, 10**6), Fraction(3, 10**9)
 RANKS = [1, 2, 3, 4, 5, 6, 8, 9]
+OWN_PORTS = ("two_way_ring", *closed_forms.WITH_SWITCH)  # made for a port per neighbour, or per worker
 
 
 def port_bytes(trace, network):
@@ -37,7 +38,7 @@ def simulated(name, inputs, network):
 
 
 def own_ports(name):
-    return "per-neighbour" if name in closed_forms.OWN_PORTS else 1
+    return "per-neighbour" if name in OWN_PORTS else 1
 
 
 def workers(run, name):
@@ -108,7 +109,7 @@ def test_times_are_exact_or_within_their_bound(name, ports, gamma):
             exact += 1
         else:
             assert claim.least * claim.seconds <= run.seconds <= claim.most * claim.seconds
-    estimated = name in ("double_tree", "parameter_server") or (gamma and ports == 1 and name in closed_forms.OWN_PORTS)
+    estimated = name in ("double_tree", "parameter_server") or (gamma and ports == 1 and name in OWN_PORTS)
     assert exact >= (1 if estimated and name != "switch" else 3)  # with one rank all are exact
 
 
@@ -335,7 +336,7 @@ def test_other_collectives_take_the_time_and_the_bytes_of_their_form(name, gamma
 # --- bounds, switch points, rates ---------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize("name", sorted(set(rl.ALGORITHMS) - set(closed_forms.OWN_PORTS)))
+@pytest.mark.parametrize("name", sorted(set(rl.ALGORITHMS) - set(OWN_PORTS)))
 def test_nothing_beats_the_lower_bounds(name):
     for ranks in RANKS:
         for nbytes in (0, 8, 10**6):
@@ -345,7 +346,7 @@ def test_nothing_beats_the_lower_bounds(name):
 
 
 def test_two_ranks_alone_meet_the_bounds_of_latency_and_bandwidth_together():
-    names = sorted(set(rl.ALGORITHMS) - set(closed_forms.OWN_PORTS))
+    names = sorted(set(rl.ALGORITHMS) - set(OWN_PORTS))
     for p in range(2, 65):
         latency, bandwidth, _ = cost.lower_bounds(p, p, 1, 1)
         both = [n for n in names if (cost.rounds(n, p), cost.critical_bytes(n, p, p)) == (latency, bandwidth)]

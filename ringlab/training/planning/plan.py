@@ -2,7 +2,8 @@
 
 from typing import TYPE_CHECKING, Any
 
-from ...verdicts import BadInput, given
+from ...timing.hosts import need_full_hosts
+from ...verdicts import given
 from ...verdicts.door import door
 from ..scaling import Chip
 from .estimate import Estimate
@@ -135,11 +136,7 @@ def plan(
     links = Interconnect(network, inside, nvlink, per_host, nics, alpha)
 
     per_host = min(ranks, links.cluster.per_host)
-    if ranks % per_host:
-        fewer = ranks - ranks % per_host
-        raise BadInput(
-            f"{ranks} ranks do not fill hosts of {per_host}", f"use {fewer} or {fewer + per_host}, or other hosts"
-        )
+    need_full_hosts(ranks, per_host)
     if not context and shape.attention_width:
         shape = shape._replace(notes=(*shape.notes, "attention FLOPs are not counted, as no context length was given"))
     elif shape.estimated_shape:

@@ -7,7 +7,7 @@ import numpy as np
 
 from ...numerics.additions import Array
 from ..palette import CYAN, colour_of
-from ..scenes.drift_spread import PATHS
+from ..scenes.drift_spread import PATHS, counted_from
 from ..scenes.drift_sums import Sums, colour_of_format
 from ..scenes.drift_ticks import Walk, typical_element
 from .figures import Figure, layout, painted, title
@@ -29,21 +29,24 @@ def rounding_chart(finding: str, pair: Sequence[Sums]) -> Figure:
         data.append(trace)
     subject = "One element's running sum on its way round the ring, with the inputs rounded first"
     heading = f"{finding}\n{subject} ({pair[0].algorithm.source}).{pair[0].note()}"
-    return Figure(heading, data, layout(heading, _rank_axis(pair[0]), _error_axis("stored sum − exact sum")))
+    axis = _rank_axis(pair[0])
+    if walk.ranks[0]:
+        axis["labelalias"] = {str(place): str(rank) for place, rank in enumerate(walk.ranks)}
+    return Figure(heading, data, layout(heading, axis, _error_axis("stored sum − exact sum")))
 
 
 def spread_chart(finding: str, pair: Sequence[Sums]) -> Figure:
     """The relative errors of some elements at each rank. Each format is one trace, with a gap between elements."""
     data = []
     for sums in pair:
-        errors = sums.drawn[sums.chain] / sums.size
+        errors = sums.drawn.take(sums.chain) / sums.size
         trace: Spec = {"type": "scatter", "mode": "lines", "name": _name(sums.form, sums), "x": [], "y": []}
         trace["line"] = {"color": colour_of_format(sums.form), "width": 1}
         for element in np.unique(np.linspace(0, errors.shape[1] - 1, PATHS).astype(int)):
             trace["x"] += [*range(sums.ranks), None]
             trace["y"] += [*_with_gaps(errors[:, element]), None]
         data.append(trace)
-    heading = _heading(finding, "Each line is one element on its way round the ring", pair[0])
+    heading = _heading(finding, "Each line is one element on its way round the ring", pair[0], counted_from(pair[0]))
     return Figure(heading, data, layout(heading, _rank_axis(pair[0]), _error_axis(RELATIVE)))
 
 
@@ -59,8 +62,8 @@ def order_chart(finding: str, pair: Sequence[Sums]) -> Figure:
     return Figure(heading, data, layout(heading, _error_axis(RELATIVE), title("elements"), barmode="overlay"))
 
 
-def _heading(finding: str, subject: str, sums: Sums) -> str:
-    return f"{finding}\n{subject} ({sums.algorithm.in_subtitle}).{sums.note()}"
+def _heading(finding: str, subject: str, sums: Sums, remark: str = "") -> str:
+    return f"{finding}\n{subject} ({sums.algorithm.in_subtitle}).{remark}{sums.note()}"
 
 
 def _name(name: str, sums: Sums) -> str:

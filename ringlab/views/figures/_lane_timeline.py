@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bisect import bisect_left, bisect_right
+from bisect import bisect_left
 from collections.abc import Mapping
 from itertools import pairwise
 from typing import Any
@@ -57,23 +57,25 @@ class LaneTimeline(CallTimeline):
 def _summary(trace: Trace, rank: int, row: int) -> list[Bar]:
     """What a rank does at each moment: its innermost region, else sending or receiving, else waiting.
 
-    A region that holds a message is no computation, and is shown as the transfers and waits in it. A rank that
-    finishes early waits for the last.
+    The time that it spends in a call of send or recv is no computation, even within a region. A rank that finishes
+    early waits for the last.
     """
     direct = [event for event in trace.events if event.call is None and rank in (event.rank, event.peer)]
-    own = sorted(float(event.start + event.end) / 2 for event in direct if event.rank == rank)
     sends = [event for event in direct if event.kind == "send"]
     spans = [(float(one.start), float(one.end), False, "sending" if one.rank == rank else "receiving") for one in sends]
     regions = [(float(start), float(end), True, name) for owner, name, start, end in trace.regions if owner == rank]
-    for start, end, compute, name in sorted(regions, key=lambda region: region[0] - region[1]):
-        if bisect_left(own, end) <= bisect_right(own, start):
-            spans.append((start, end, compute, name))
+    spans += sorted(regions, key=lambda region: region[0] - region[1])
+    # A simulated send has the times of its transfer, during which the rank goes on.
+    calls = [one for one in direct if one.rank == rank and (one.kind == "recv" or trace.clock != "virtual")]
     last = max((float(one.end) for part in (trace.events, trace.regions) for one in part), default=0.0)
-    edges = sorted({0.0, last, *(at for span in spans for at in span[:2])})
+    blocked = [(float(one.start), float(one.end)) for one in calls]
+    edges = sorted({0.0, last, *(at for span in spans for at in span[:2]), *(at for span in blocked for at in span)})
+    in_call = {piece for start, end in blocked for piece in range(bisect_left(edges, start), bisect_left(edges, end))}
     doing = [(False, "waiting")] * (len(edges) - 1)
     for start, end, compute, name in spans:
-        low, high = bisect_left(edges, start), bisect_left(edges, end)
-        doing[low:high] = [(compute, name)] * (high - low)
+        for piece in range(bisect_left(edges, start), bisect_left(edges, end)):
+            if not (compute and piece in in_call):
+                doing[piece] = compute, name
     bars: list[Bar] = []
     for (start, end), (compute, name) in zip(pairwise(edges), doing, strict=True):
         if bars and bars[-1].name == name:

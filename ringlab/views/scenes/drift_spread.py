@@ -45,7 +45,7 @@ def _scene(pair: tuple[Sums, Sums], panels: list[Histogram]) -> Scene:
     results = " ".join(f"Typical error in {sums.form}: {sums.typical()}." for sums in pair)
     source, trouble = first.algorithm.in_text, first.trouble() or pair[1].trouble()
     method = drawn + first.algorithm.in_subtitle
-    footnote = first.footnote(with_inputs=False)
+    footnote = counted_from(first) + first.footnote(with_inputs=False)
     return Scene(
         _title(first),
         f"Each line is the rounding error of one element on its way round the ring ({method})." + footnote,
@@ -59,6 +59,11 @@ def _scene(pair: tuple[Sums, Sums], panels: list[Histogram]) -> Scene:
         opens=ranks,
         key="Each line is the rounding error of one element on its way round the ring." + footnote,
     )
+
+
+def counted_from(sums: Sums) -> str:
+    """After a space, what the ranks along the lines mean if the chunks start at different ranks."""
+    return " Ranks are counted from where its chunk starts." if len(sums.algorithm.orders) > 1 else ""
 
 
 def _title(sums: Sums) -> str:
@@ -124,14 +129,14 @@ def _steps(pair: tuple[Sums, Sums]) -> list[Step]:
 
 def _panel(sums: Sums, histogram: Histogram, ys: Array, steps: list[Step]) -> Iterator[Mark]:
     colour, centre, half, result = colour_of_format(sums.form), histogram.centre, histogram.half, steps[-1]
-    errors = sums.drawn[sums.chain] / sums.size
+    errors = sums.drawn.take(sums.chain) / sums.size
     paths, lost = [], []
     for element in np.unique(np.linspace(0, errors.shape[1] - 1, PATHS).astype(int)):
         finite = int(np.isfinite(errors[:, element]).cumprod().sum())
         path = np.round(histogram.x(errors[:finite, element]))
         if finite < sums.ranks:  # it leaves the picture
             lost.append(finite)
-            path = np.append(path, centre + (-half if sums.stored[sums.chain[finite], element] < 0 else half))
+            path = np.append(path, centre + (-half if sums.stored.take(sums.chain[finite, element]) < 0 else half))
         paths.append(tuple(path))
     paths = list(dict.fromkeys(paths))
     growing = {"upto": [(steps[1].begin, 0), (result.begin, sums.ranks - 1)]}

@@ -27,6 +27,7 @@ class Walk:
     """One element's running sum in one format, with an entry for each rank."""
 
     form: str
+    ranks: list[int]  # in the order in which they add
     inputs: Array
     stored: Array
     exact: Array
@@ -37,9 +38,10 @@ class Walk:
     @classmethod
     def of(cls, sums: Sums, element: int) -> Walk:
         """That element of a ring's sums."""
-        stored, exact, errors = (values[sums.chain, element] for values in (sums.stored, sums.exact, sums.errors))
-        inputs, original = sums.stored[: sums.ranks, element], sums.original[sums.chain, element]
-        return cls(sums.form, inputs, stored, exact, errors, original, float(sums.converted[element]))
+        ranks, chain = sums.way(element), sums.chain[:, element]
+        stored, exact, errors = (values.take(chain) for values in (sums.stored, sums.exact, sums.errors))
+        inputs, original = sums.stored[ranks, element], sums.original.take(chain)
+        return cls(sums.form, ranks, inputs, stored, exact, errors, original, float(sums.converted[element]))
 
     @property
     def finite(self) -> int:
@@ -93,11 +95,11 @@ def _gap(form: str, size: float) -> float:
 
 def ticks_scene(ring: Traced, values: Array, form: str = "fp16", whole: Gradients | None = None) -> Scene:
     """The figure for one data set, with a row per rank, in `form` beside fp32."""
-    sums = Sums(ring, values, form, whole), Sums(ring, values, "fp32")
+    sums = Sums(ring, values, form, whole), Sums(ring, values, "fp32", whole)
     element = typical_element(*sums)
     low, high = (Walk.of(one, element) for one in sums)
     ranks = len(values)
-    largest = float(np.abs(values[:, element].cumsum()).max())
+    largest = float(np.abs(values[low.ranks, element].cumsum()).max())
     largest = min(largest, format_of(form).largest) if low.finite > 1 else largest
     gap = _gap(form, largest)
     if not low.inputs.any():  # zoom in until zero is visibly apart from the exact sum
@@ -134,7 +136,7 @@ def _finding(walk: Walk, sums: Sums) -> tuple[str, str]:
     """The title, and the caption of the result."""
     rows = "Each row zooms in on the number line around that rank's exact sum."
     if walk.finite < len(walk.errors):
-        overflow = f"At rank {walk.finite}, the {walk.form} sum overflows: {_limit(walk.form)}."
+        overflow = f"At rank {walk.ranks[walk.finite]}, the {walk.form} sum overflows: {_limit(walk.form)}."
         return f"This sum is too large for {walk.form}", overflow
     if not walk.inputs.any():
         return f"These inputs are too small for {walk.form}", "They underflow to zero before anything is added."
@@ -174,13 +176,14 @@ def _outcome(walk: Walk, *compared: Walk) -> str:
 
 def _steps(low: Walk, high: Walk, zoom: float, summary: str) -> list[Step]:
     ranks = len(low.errors)
-    first = "Rank 0 starts the sum. Nothing has been added yet."
-    steps = [Step(0, 0, "rank 0", first, detail=_bits((low, high), 0))]
+    first = f"Rank {low.ranks[0]} starts the sum. Nothing has been added yet."
+    steps = [Step(0, 0, f"rank {low.ranks[0]}", first, detail=_bits((low, high), 0))]
     for rank in range(1, ranks):
         rest, seconds = (1.5, 1.2) if rank == 1 else (0.8, 1.2) if rank < 4 else (0.0, min(0.8, 10 / ranks))
         begin = round(steps[-1].end + rest, 2)
         said, bits = _addition(low, rank), _bits((low, high), rank)
-        steps.append(Step(begin, round(begin + seconds, 2), f"rank {rank}", said, detail=bits, clicked=rank < 3))
+        name = f"rank {low.ranks[rank]}"
+        steps.append(Step(begin, round(begin + seconds, 2), name, said, detail=bits, clicked=rank < 3))
     rounded = high.errors[: high.finite].any()
     fate = "snaps to them" if rounded else "overflows too" if high.finite < ranks else "lands exactly on them"
     magnified = f"Magnified {number(zoom, 9)} times, fp32 has ticks too, and its sum {fate}."
@@ -190,9 +193,9 @@ def _steps(low: Walk, high: Walk, zoom: float, summary: str) -> list[Step]:
 
 
 def _addition(walk: Walk, rank: int) -> str:
-    adds = f"Rank {rank} adds {number(walk.inputs[rank], 3)}."
+    adds = f"Rank {walk.ranks[rank]} adds {number(walk.inputs[rank], 3)}."
     if not walk.inputs[rank] and walk.original[rank] != walk.original[rank - 1]:
-        return f"The input of rank {rank} underflows to zero in {walk.form}, so it adds nothing."
+        return f"The input of rank {walk.ranks[rank]} underflows to zero in {walk.form}, so it adds nothing."
     if rank >= walk.finite:
         return f"{adds} The sum has overflowed: {_limit(walk.form)}."
     if walk.unrounded(rank) == walk.stored[rank]:
@@ -241,8 +244,9 @@ def _rows(walk: Walk, ys: Array) -> Iterator[Mark]:
     for rank in range(len(ys) - 1, -1, -math.ceil(len(ys) / 17)):
         y, fixed = ys[rank] + 4, f"{walk.centres[rank]:,.{max(0, 3 - len(str(int(size))))}f}".replace("-", "−")
         words = fixed if 0.1 <= size < 1e5 else number(walk.centres[rank], 2, plain=1e-2)
-        yield text(0, y, f"rank {rank}", dx=-RANK_COLUMN, anchor="start", size=12, colour="soft", only="wide")
-        yield text(0, y, str(rank), dx=-74, anchor="start", size=12, colour="soft", only="narrow")
+        name = str(walk.ranks[rank])
+        yield text(0, y, f"rank {name}", dx=-RANK_COLUMN, anchor="start", size=12, colour="soft", only="wide")
+        yield text(0, y, name, dx=-74, anchor="start", size=12, colour="soft", only="narrow")
         yield text(0, y, words, dx=-14, only="wide", **look)
         yield text(0, y, words, dx=-6, only="narrow", **look)
 
