@@ -49,13 +49,12 @@ def test_the_three_numbers_are_those_of_a_run(name):
         x = _gradients.exact(ranks, dtype)
         inputs = x.astype(rl.numerics.dtype_of(dtype))
         whole = rl.run(name, [np.resize(row, size) for row in inputs], **options)
-        total = rl.run(name, list(inputs), **options).outputs[0].astype(float)
+        totals = np.array(rl.run(name, list(inputs), **options).outputs, float)
         steps, time, drift = answers_of(setting).values()
-        rounds = rl.cost.rounds(name, ranks) if name in WITH_SWITCH else whole.trace.rounds
-        assert steps.text.startswith(f"{rounds} round")
+        assert steps.text.startswith(f"{whole.rounds} round")
         assert steps.value == pytest.approx(max(whole.sent[:-1] if name in WITH_SWITCH else whole.sent))
         assert time.value == pytest.approx(whole.seconds)
-        assert drift.value == np.linalg.norm(total - x.sum(0)) / np.linalg.norm(x.sum(0))
+        assert drift.value == max(np.linalg.norm(total - x.sum(0)) for total in totals) / np.linalg.norm(x.sum(0))
 
 
 @pytest.mark.parametrize("ranks", [1, 2, 6, 7, pytest.param(72, marks=pytest.mark.slow)])

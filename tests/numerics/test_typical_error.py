@@ -22,8 +22,13 @@ def order(name, ranks):
     return traced(rl.ALGORITHMS[name], ranks).reduction
 
 
-def true_errors(values, form, name):
-    """The typical error without and with the rounding of the inputs, by the format's own additions."""
+def true_errors(values, form, name, part=slice(None)):
+    """The typical error of a part of the buffer, without and with the rounding of the inputs, by the format's sums."""
+    values = values.copy()
+    if name == "ring":
+        for chunk, columns in enumerate(np.array_split(values, len(values), axis=1)):
+            columns[:] = np.roll(columns, -chunk, axis=0)  # chunk c starts at rank c
+    values = values[:, part]
     with np.errstate(all="ignore"):
         inputs = values.astype(dtype_of(form))
         computed = ADD[name](inputs).astype(float)
@@ -86,19 +91,20 @@ def test_the_table_and_the_winner_are_those_of_all_elements(kind, monkeypatch):
     monkeypatch.setattr(_gradients, "BLOCK", 2**15)
     layers = model(kind, np.random.default_rng(0))
     figure = rl.show_drift(by_rank(layers))
-    layers["all 3 layers"] = np.hstack(list(layers.values()))
+    buffer = np.hstack(list(layers.values()))
+    parts = {"all 3 layers": slice(None), "body.weight": slice(6000), "head.weight": slice(6000, -3)}
     rows = [re.split(r"\s\s+", line) for line in repr(figure).splitlines()[2:8]]
     assert {row[0] for row in rows} == {"all 3 layers", "body.weight", "head.weight"}
     for name, algorithm, *cells in rows:
-        expected = [true_errors(layers[name], form, algorithm)[0] for form in ("fp32", "fp16", "bf16")]
-        expected.append(true_errors(layers[name], "fp16", algorithm)[1])
+        expected = [true_errors(buffer, form, algorithm, parts[name])[0] for form in ("fp32", "fp16", "bf16")]
+        expected.append(true_errors(buffer, "fp16", algorithm, parts[name])[1])
         assert [float(cell.removesuffix("%").replace(",", "")) / 100 for cell in cells] == pytest.approx(
             expected, rel=0.05
         )
     orders = figure.script_data()["figures"][2]
     names, others = (menu["choices"] for menu in orders["menus"])
     for name, scene in zip(names, orders["scenes"][:: len(others)], strict=True):
-        ring, tree = (true_errors(layers[name], "fp16", algorithm)[0] for algorithm in ADD)
+        ring, tree = (true_errors(buffer, "fp16", algorithm, parts[name])[0] for algorithm in ADD)
         if "tree drifts less" in scene["title"]:
             assert 1.15 * tree <= ring
         if "ring drifts less" in scene["title"]:

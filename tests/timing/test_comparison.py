@@ -57,12 +57,12 @@ def test_own_functions_are_compared_too():
 
 
 def test_a_switch_comes_with_a_port_per_worker():
-    found = rl.compare(["ring", "switch", "nvls"], 10**8, NETWORK, 8)
+    found = rl.compare(["ring", "switch", "nvls"], 10**8, NETWORK, 9)  # 8 workers
     assert found["switch"].port_bytes == 2 * 10**8
     assert found["nvls"].port_bytes == 2 * Fraction(10, 9) * 10**8
     assert found["ring"].seconds / found["switch"].seconds > 1.5
-    in_bytes_alone = rl.compare(["ring", "nvls"], 72, rl.Network(0, 1), 8)  # 9 chunks: one is the switch's own
-    assert [in_bytes_alone[name].seconds for name in ("ring", "nvls")] == [126, 19 * 8]
+    in_bytes_alone = rl.compare(["ring", "nvls"], 72, rl.Network(0, 1), 9)  # 9 chunks: one is the switch's own
+    assert [in_bytes_alone[name].seconds for name in ("ring", "nvls")] == [16 * 8, 19 * 8]
     two = rl.compare(["ring", "switch"], 10**8, NETWORK, 2)
     assert two["ring"].port_bytes == two["switch"].port_bytes
 

@@ -54,12 +54,12 @@ def test_closed_form_virtual_wire_and_real_processes_agree(name, ranks):
     ports = own_ports(name)
     network = network_for(name, ranks, ports)
     real, virtual = rl.run(name, inputs), rl.run(name, inputs, wire="virtual", network=network)
-    claim = cost.cost(name, ranks, inputs[0].nbytes, ALPHA, BETA)
+    claim = cost.cost(name, ranks, inputs[0].nbytes, ALPHA, BETA, ports=ports)
     assert (real.messages, real.sent, real.received) == (virtual.messages, virtual.sent, virtual.received)
-    assert real.rounds == virtual.rounds
+    assert real.rounds == rl.run(name, inputs, wire="virtual").rounds
     if claim.least == claim.most == 1:
         assert virtual.seconds == claim.seconds
-        assert real.rounds == cost.rounds(name, ranks, ports=1)
+        assert (real.rounds, virtual.rounds) == (cost.rounds(name, ranks), cost.rounds(name, ranks, ports))
     else:
         assert claim.least <= virtual.seconds / claim.seconds <= claim.most
     for run in (real, virtual):

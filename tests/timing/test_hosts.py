@@ -40,7 +40,7 @@ def test_a_hundred_thousand_ranks():
 @pytest.mark.parametrize(
     ("arguments", "says"),
     [
-        (("ring", 10, 8, rl.Network(1, 0, groups=(4, 1, 1))), "10 ranks do not fill hosts of 4\nuse 12"),
+        (("ring", 10, 8, rl.Network(1, 0, groups=(4, 1, 1))), "10 ranks do not fill hosts of 4\nuse 8 or 12"),
         (("halving", 12, 8, rl.Network(1, 0, groups=(4, 1, 1))), "halving needs powers of two"),
         (("ring", 8, 8, rl.Network(1, 0, slow={1: 2})), "hosts are known by two kinds of links only"),
         (("star", 8, 8, rl.Network(1, 0)), "algorithm='star' is not known"),

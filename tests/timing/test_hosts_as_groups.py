@@ -12,23 +12,23 @@ NETWORK = rl.Network(*NEAR, groups=(8, *FAR))
 NBYTES = 2**14
 
 
-def compared(algorithm, ranks):
-    return rl.compare([algorithm], NBYTES, NETWORK, ranks).rows[0].seconds
+def compared(algorithm, ranks, nbytes=NBYTES):
+    return rl.compare([algorithm], nbytes, NETWORK, ranks).rows[0].seconds
 
 
-def run(algorithm, ranks):
-    return rl.run(algorithm, ranks=ranks, size=NBYTES // 8, wire="virtual", network=NETWORK).seconds
+def run(algorithm, ranks, nbytes=NBYTES):
+    return rl.run(algorithm, ranks=ranks, size=nbytes // 8, wire="virtual", network=NETWORK).seconds
 
 
-def launched(algorithm, ranks):
+def launched(algorithm, ranks, nbytes=NBYTES):
     def program(comm):
-        comm.allreduce(np.ones(NBYTES // 8), algorithm=algorithm)
+        comm.allreduce(np.ones(nbytes // 8), algorithm=algorithm)
 
     return rl.launch(program, ranks, "virtual", network=NETWORK).seconds
 
 
-def formula(algorithm, ranks):
-    return rl.cost.seconds(algorithm, ranks, NBYTES, network=NETWORK)
+def formula(algorithm, ranks, nbytes=NBYTES):
+    return rl.cost.seconds(algorithm, ranks, nbytes, network=NETWORK)
 
 
 @pytest.mark.parametrize("seconds", [compared, run, launched, formula])
@@ -47,15 +47,22 @@ def test_a_partial_keeps_its_own_groups_or_takes_the_hosts(seconds):
 
 
 @pytest.mark.parametrize("seconds", [compared, run, launched, formula])
-def test_hosts_that_are_not_full_are_refused(seconds):
-    with pytest.raises(rl.RinglabError, match="12 ranks do not fill hosts of 8"):
-        seconds("hierarchical", 12)
+def test_on_hosts_that_are_not_full_the_groups_are_the_largest_that_fit(seconds):
+    expected = rl.cost.seconds("hierarchical", 12, 12 * 2**10, *NEAR, group=4, across=FAR)
+    assert seconds("hierarchical", 12, 12 * 2**10) == pytest.approx(expected)
 
 
-def test_a_comparison_of_all_algorithms_leaves_out_those_that_do_not_fit():
-    with pytest.warns(UserWarning, match="hierarchical and leader"):
-        names = {row.algorithm for row in rl.compare(network=NETWORK, ranks=12).rows}
-    assert set(rl.ALGORITHMS) - names == {"hierarchical", "leader"}
+@pytest.mark.parametrize(("members", "group"), [(range(6), 2), (range(2, 6), 2), (range(1, 8), 1), (range(4, 8), 4)])
+def test_so_are_those_of_a_subgroup(members, group):
+    def program(comm, algorithm):
+        if mine := comm.split(0 if comm.rank in members else None):
+            return mine.allreduce(np.ones(84), algorithm=algorithm).tolist()
+
+    network = NETWORK.but(groups=(4, *FAR))
+    algorithms = "hierarchical", functools.partial(rl.hierarchical_allreduce, group=group)
+    found, chosen = (rl.launch(program, 8, "virtual", (one,), network=network) for one in algorithms)
+    assert found[members[0]] == [len(members)] * 84
+    assert (found.seconds, found.sent) == (chosen.seconds, chosen.sent)
 
 
 @pytest.mark.parametrize("wire", ["virtual", "pipe", "shm"])

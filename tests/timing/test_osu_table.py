@@ -1,4 +1,4 @@
-"""An OSU table ends where its sizes stop growing."""
+"""An OSU table ends at other output."""
 
 import pytest
 
@@ -19,8 +19,12 @@ OTHER = "\nStep Kelvin\n" + "".join(f"{100 * step} 290.5\n" for step in range(1,
         (TITLE + TABLE + OTHER + TITLE + TABLE, [SIZES, SIZES]),
         (TITLE + TABLE + "# Datatype: MPI_FLOAT.\n" + TABLE, [SIZES * 2]),
         (TITLE + HEADER + "".join(ROWS[:4]) + "1 2 nodes\n" + "".join(ROWS[4:]), [SIZES]),
+        (TITLE + HEADER + "".join(ROWS[:4]) + "a warning\n" + "".join(ROWS[4:]), [SIZES]),
+        (TITLE + TABLE + "JobID NCPUS\n4812345 8\n", [SIZES]),
+        (TITLE + TABLE + "4812345 8 COMPLETED\n", [SIZES]),
+        (TITLE + TABLE + "#bytes MB/s\n" + "".join(f"{2**k} 5.0\n" for k in range(1, 20)), [SIZES]),
+        ((TITLE + TABLE).replace(" ", "\xa0"), [SIZES]),
     ],
-    ids=["another table", "two runs", "two datatypes", "a stray line"],
 )
 def test_only_the_tables_own_rows_are_read(log, sizes):
     sections = [section for section in parse(log, "job.out") if section.records]

@@ -24,14 +24,14 @@ def simulated(algorithm, network, ranks=8):
 def test_with_a_port_per_worker_the_run_equals_the_formula(algorithm, ranks, network):
     formula = rl.cost.seconds(algorithm, ranks, NBYTES, network=network)
     assert simulated(algorithm, network, ranks) == formula
-    assert rl.compare([algorithm], NBYTES, NETWORK, ranks - 1).rows[0].seconds == formula
+    assert rl.compare([algorithm], NBYTES, NETWORK, ranks).rows[0].seconds == formula
 
 
 def test_a_switch_has_its_ports_without_a_network_and_inside_a_partial():
     assert simulated("switch", None) == rl.cost.rounds("switch", 8)
     in_halves = functools.partial(rl.switch_allreduce, pieces=2)
     formula = rl.cost.seconds("switch", 8, NBYTES, network=NETWORK, pieces=2)
-    assert simulated(in_halves, NETWORK) == rl.compare([in_halves], NBYTES, NETWORK, 7).rows[0].seconds == formula
+    assert simulated(in_halves, NETWORK) == rl.compare([in_halves], NBYTES, NETWORK, 8).rows[0].seconds == formula
 
 
 def test_one_worker_needs_only_one_port():
@@ -61,8 +61,28 @@ def test_the_map_of_winners_agrees_with_the_simulation_of_a_two_way_ring(ports, 
     assert f"nowhere: {loser}" in text
 
 
-def test_the_map_says_that_only_the_two_way_ring_uses_the_ports():
+@pytest.mark.parametrize("wire", ["virtual", "pipe"])
+def test_the_run_its_trace_and_its_player_count_the_rounds_of_a_switch_alike(wire):
+    run = rl.run("switch", ranks=8, wire=wire)
+    assert run.rounds == run.trace.rounds == rl.show(run).data()["R"] == 9
+    assert [(event.rank, event.peer) for event in run.trace.events if event.round == 0 and event.kind == "send"] == [
+        (worker, 7) for worker in range(7)
+    ]
+
+
+def test_rounds_use_the_ports_of_any_function_program_or_failure():
+    def mine(chunks, rank, send, recv):
+        return rl.direct_allreduce(chunks, rank, send, recv)
+
+    def stuck(chunks, rank, send, recv):
+        mine(chunks, rank, send, recv)
+        recv((rank + 1) % len(chunks))
+
     network = NETWORK.but(ports="per-neighbour")
-    for names in (["ring", "two_way_ring"], ["ring", "direct"]):
-        note = str(rl.winners(network, names, ranks=[8])).partition("ports=")[2]
-        assert note and ("two_way_ring" in note) == ("two_way_ring" in names)
+    assert rl.run(mine, wire="virtual", network=network).rounds == 2
+    assert rl.run("direct", ranks=65, size=65, wire="virtual", network=network).rounds == 2  # no dry run
+    done = rl.launch(lambda comm: comm.allreduce(np.ones(4), algorithm="direct"), 4, "virtual", network=network)
+    assert done.trace.rounds == done.trace.schedules[0].rounds == 2
+    with pytest.raises(rl.Deadlock) as caught:
+        rl.run(stuck, wire="virtual", network=network)
+    assert caught.value.round == caught.value.trace.rounds == 2

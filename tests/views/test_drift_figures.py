@@ -147,7 +147,7 @@ def test_a_sum_that_underflowed_is_drawn_away_from_the_exact_sum(tiny):
 @pytest.mark.parametrize("form", ["bf16", "fp8", "e5m2"])
 def test_other_formats_are_drawn_and_named(form):
     values = default_data()["positive"][:9, :64]
-    error = percent(rms(errors_of_run("ring", values, form)) / rms(in_format(values, form).astype(float).sum(axis=0)))
+    error = percent(rl.run("ring", list(in_format(values, form)), wire="virtual", dtype=form).error)
     assert f"{form}: {error}" in repr(rl.show_drift(values, dtype=form, view="spread"))
     for scale in (1, 1e6):
         said = json.dumps(rl.show_drift(scale * values, dtype=form, view="rounding").script_data(), allow_nan=False)
@@ -210,7 +210,7 @@ def test_a_learners_function_is_followed_and_checked_on_real_processes():
 
     values = numerics.normals(0, (3, 16))
     head, _, ring, own = repr(rl.show_drift(values, algorithm=mine)).split("\n")
-    assert "chunk 0" in head and "simulated" not in head
+    assert "own order" in head and "simulated" not in head
     assert own.split()[2:] == ["mine", *ring.split()[3:]]
     with pytest.raises(BadInput, match="rescaled"):
         rl.show_drift(values, algorithm=rescaled)
@@ -231,16 +231,38 @@ def test_the_views_of_many_elements_name_their_order(view, ranks):
     shown = rl.show_drift(numerics.normals(0, (ranks, 4)), view=view)
     many, simulated = view != "rounding", ranks > 8
     subtitles = [shown._scene.subtitle, shown.to_plotly().layout.title.subtitle.text.replace("<br>", " ")]
-    assert ["order of chunk 0" in text for text in subtitles] == [many, many]
-    assert ("order of chunk 0" in repr(shown)) == (many and not simulated)
+    assert ["own order" in text for text in subtitles] == [many, many]
+    assert ("own order" in repr(shown)) == (many and not simulated)
     for text in (*subtitles, repr(shown)):
         assert ("simulated" in text) == simulated
         assert ("same bits" in text) == (not many and not simulated)
 
 
-def test_the_error_shown_is_that_of_chunk_0_in_a_real_run():
+def test_the_error_shown_is_that_of_a_real_run_and_not_of_chunk_0():
     inputs = [np.full(4, value) for value in (1.5, 1.5, 1.5, 4096.0)]
     run = rl.run("ring", inputs, dtype="fp16")
     of_chunk_0 = percent(abs(run.outputs[0][0] / 4100.5 - 1))
     assert (of_chunk_0, percent(run.error)) == ("0.012%", "0.078%")
-    assert f"fp16: {of_chunk_0}" in repr(rl.show_drift(inputs, view="spread"))
+    assert f"fp16: {percent(run.error)}" in repr(rl.show_drift(inputs, view="spread"))
+
+
+@pytest.mark.parametrize("algorithm", ["ring", "halving", "two_way_ring", "double_tree", "hierarchical"])
+def test_the_errors_that_are_drawn_are_those_of_a_run(algorithm):
+    values = numerics.normals(0, (12, 3001))
+    values[-1] *= 100
+    values[:, 1000:1500] = 0  # a sample skips these
+    layers = [{"a": row[:700], "b": row[700:]} for row in values]
+    shown = rl.show_drift(layers, algorithm=algorithm, view="order")
+    inputs = in_format(values, "fp16")
+    errors = rl.run(algorithm, list(inputs), wire="virtual", dtype="fp16").outputs[0] - inputs.sum(axis=0, dtype=float)
+    for name, whole in shown._wholes.items():
+        sums = shown._sums(rl.ALGORITHMS[algorithm], 12, name, "fp16")
+        assert np.array_equal(shown._data[name], values[:, whole.positions])
+        assert np.array_equal(sums.errors[-1], errors[whole.positions])
+
+
+def test_one_element_starts_at_the_rank_where_its_chunk_does():
+    values = np.zeros((9, 9))
+    values[:, 7] = np.arange(1, 10) / 7
+    steps = rl.show_drift(values, view="rounding")._scene.steps
+    assert [step.name for step in steps[:9]] == [f"rank {(7 + k) % 9}" for k in range(9)]

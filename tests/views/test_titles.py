@@ -121,6 +121,27 @@ def test_lanes_show_computation_exchange_and_waiting():
     assert "fast, 2 to 4 s: waiting" in figure.in_words()
 
 
+@pytest.mark.parametrize("inside", [False, True])
+def test_lanes_show_computation_that_overlaps_a_message(inside):
+    def overlapping(comm):
+        if comm.rank == 0 and not inside:
+            comm.isend(0, 1)
+        with comm.region("compute"):
+            if comm.rank == 0 and inside:
+                comm.isend(0, 1)
+            if comm.rank == 1:
+                comm.recv(0)
+            comm.sleep(3)
+
+    figure = rl.timeline(rl.launch(overlapping, 2, "virtual"), lanes={"sender": 0, "receiver": 1})
+    assert [(bar.rank, bar.name, bar.start, bar.end) for bar in figure.bars] == [
+        (0, "compute", 0, 3),
+        (0, "waiting", 3, 4),
+        (1, "receiving", 0, 1),
+        (1, "compute", 1, 4),
+    ]
+
+
 @pytest.mark.parametrize(
     "options", [{"lanes": {}}, {"lanes": [0]}, {"lanes": {"a": 2}}, {"lanes": {"a": 0}, "rank": 0}]
 )

@@ -151,6 +151,8 @@ def test_measured_points_are_kept():
 def ring_errors(data, form):
     """The error of the running sum at each rank."""
     inputs = data.astype(DTYPES[form])
+    for chunk, columns in enumerate(np.array_split(inputs, len(data), axis=1)):
+        columns[:] = np.roll(columns, -chunk, axis=0)  # chunk c starts at rank c
     sums = [inputs[0]]
     for row in inputs[1:]:
         sums.append(sums[-1] + row)

@@ -66,11 +66,11 @@ def test_there_is_no_remark_on_direct_where_its_count_is_true_or_absent():
     assert "(" not in choose(2, 64, REAL["pipe"]).why + choose(4, 64, NETWORK).why
 
 
-def test_it_says_that_it_does_not_use_further_ports():
-    networks = (NETWORK, NETWORK.but(ports="per-neighbour"))
-    one, many = (rl.run("auto", wire="virtual", network=network).choice for network in networks)
-    assert one.name == many.name and many.why.startswith(one.why)
-    assert "port" not in one.why and "one port" in many.why and "rl.compare" in many.why
+@pytest.mark.parametrize("links", [NETWORK, NETWORK.slow_link(0, 1, 2)])
+def test_with_a_port_per_neighbour_it_sends_all_chunks_at_once(links):
+    networks = (links, links.but(ports="per-neighbour"))
+    one, many = (rl.run("auto", ranks=8, wire="virtual", network=network) for network in networks)
+    assert one.choice.name != many.choice.name == "direct" and many.rounds == 2 and many.seconds < one.seconds
 
 
 def test_a_program_may_leave_the_choice_to_comm():

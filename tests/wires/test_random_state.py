@@ -67,3 +67,11 @@ def test_pytorchs_generator_is_each_ranks_own():
 
     expected = [torch.rand(1, generator=torch.Generator().manual_seed(rank)).item() for rank in range(3)]
     assert list(rl.launch(program, 3, "virtual", timeout=60)) == expected
+
+
+def test_a_plan_leaves_the_generator_of_pytorch_alone():
+    import torch
+
+    before = torch.get_rng_state()
+    str(rl.plan(16, 7e9, chip="A100", network="200G"))
+    assert torch.equal(torch.get_rng_state(), before)
