@@ -1,44 +1,47 @@
 """The order in which the terms of a chunk were added, told from the events of a run."""
 
+from collections import defaultdict, deque
+
 UNKNOWN = "not known"
 
 
-def sums(programs, chunk):
-    """Per rank the sum that its chunk holds after the whole run, parenthesised as it was added.
+def sums(programs, chunks):
+    """For each of `chunks`, per rank, the sum that it holds after the whole run, parenthesised as it was added.
 
     programs: per rank the (event, changes) pairs of a trace that knows whose terms its messages carry.
     """
     ranks = range(len(programs))
-    texts = [str(rank) for rank in ranks]
-    held = [(rank,) for rank in ranks]
-    came = [[] for _ in ranks]  # per rank the (terms, expression) it received, the latest first
-    on_the_way = {}  # (src, dst) -> expressions of the chunk in messages not yet received, in order
+    texts = {chunk: [str(rank) for rank in ranks] for chunk in chunks}
+    held = {chunk: [(rank,) for rank in ranks] for chunk in chunks}
+    came = defaultdict(list)  # by rank and chunk, the (terms, expression) received, the latest first
+    on_the_way = defaultdict(deque)  # (src, dst) -> the expressions in each message not yet received, by chunk
     for event, changes in _causal(programs):
         rank = event.rank
-        terms = dict(zip(event.chunks, event.terms, strict=True)).get(chunk)
+        carried = {chunk: terms for chunk, terms in zip(event.chunks, event.terms, strict=True) if chunk in texts}
         if event.kind == "send":
-            mine = [(held[rank], texts[rank]), *came[rank]]
-            on_the_way.setdefault((rank, event.peer), []).append(_expression(mine, terms))
+            mine = {chunk: [(held[chunk][rank], texts[chunk][rank]), *came[rank, chunk]] for chunk in carried}
+            on_the_way[rank, event.peer].append({chunk: _expression(mine[chunk], carried[chunk]) for chunk in carried})
         else:
-            expression = on_the_way[event.peer, rank].pop(0)
-            if terms is not None:
-                came[rank].insert(0, (terms, expression or UNKNOWN))
-                if terms == held[rank] and expression != texts[rank]:
-                    texts[rank] = UNKNOWN  # it may have been copied: that changes no terms
-        for _, after in [change for change in changes if change[0] == chunk]:
-            if after is None:
-                held[rank], texts[rank] = (), UNKNOWN
-                continue
-            copied = _expression(came[rank], after)
-            added = _expression(came[rank], _less(after, held[rank]))
-            if copied is not None:
-                texts[rank] = copied
-            elif added is None or UNKNOWN in (added, texts[rank]):
-                texts[rank] = UNKNOWN
-            else:
-                texts[rank] = f"({added} + {texts[rank]})"
-            held[rank] = after
-    return [text[1:-1] if text.startswith("(") and _outer(text) else text for text in texts]
+            expressions = on_the_way[event.peer, rank].popleft()
+            for chunk, terms in carried.items():
+                came[rank, chunk].insert(0, (terms, expressions.get(chunk) or UNKNOWN))
+                if terms == held[chunk][rank] and expressions.get(chunk) != texts[chunk][rank]:
+                    texts[chunk][rank] = UNKNOWN  # it may have been copied: that changes no terms
+        for chunk, after in changes:
+            if chunk in texts:
+                texts[chunk][rank] = _changed(texts[chunk][rank], held[chunk][rank], after, came[rank, chunk])
+                held[chunk][rank] = after or ()
+    return {chunk: [text[1:-1] if text.startswith("(") else text for text in texts[chunk]] for chunk in chunks}
+
+
+def _changed(text, before, after, came):
+    """The expression of a chunk whose terms change, by a copy of something that `came` or by its addition."""
+    if after is None:
+        return UNKNOWN
+    if (copied := _expression(came, after)) is not None:
+        return copied
+    added = _expression(came, _less(after, before))
+    return UNKNOWN if added is None or UNKNOWN in (added, text) else f"({added} + {text})"
 
 
 def _causal(programs):
@@ -74,13 +77,3 @@ def _less(terms, others):
             return None
         left.remove(term)
     return tuple(left)
-
-
-def _outer(text):
-    """Whether the first and the last parenthesis belong together."""
-    depth = 0
-    for i, char in enumerate(text):
-        depth += (char == "(") - (char == ")")
-        if depth == 0:
-            return i == len(text) - 1
-    return False

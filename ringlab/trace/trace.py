@@ -389,7 +389,7 @@ class Trace:
         self.need_provenance()
         self.need_whole()
         rank = self._check_rank(rank) if rank is not None else self.owner(chunk)
-        return order.sums(self._programs, chunk)[0 if rank is None else rank]
+        return order.sums(self._programs, [chunk])[chunk][0 if rank is None else rank]
 
     def to_dict(self):
         """Return the trace as the plain data that `save` writes."""

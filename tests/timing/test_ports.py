@@ -86,3 +86,14 @@ def test_rounds_use_the_ports_of_any_function_program_or_failure():
     with pytest.raises(rl.Deadlock) as caught:
         rl.run(stuck, wire="virtual", network=network)
     assert caught.value.round == caught.value.trace.rounds == 2
+
+
+def test_collectives_with_and_without_a_switch_may_follow_each_other_at_once():
+    def program(comm):
+        names = ["star", "switch", "tree", "nvls", "switch", "star"]
+        comm.isend(comm.rank, (comm.rank + 1) % comm.size, tag=1)
+        requests = [comm.iallreduce(np.full(8, k), algorithm=name) for k, name in enumerate(names)]
+        return [request.wait()[0] for request in requests], comm.recv((comm.rank - 1) % comm.size, tag=1)
+
+    for rank, (sums, note) in enumerate(rl.launch(program, 4, "virtual", network=NETWORK)):
+        assert (sums, note) == ([4 * k for k in range(6)], (rank - 1) % 4)
