@@ -265,4 +265,4 @@ def test_one_element_starts_at_the_rank_where_its_chunk_does():
     values = np.zeros((9, 9))
     values[:, 7] = np.arange(1, 10) / 7
     steps = rl.show_drift(values, view="rounding")._scene.steps
-    assert [step.name for step in steps[:9]] == [f"rank {(7 + k) % 9}" for k in range(9)]
+    assert [step.label for step in steps[:9]] == [f"rank {(7 + k) % 9}" for k in range(9)]

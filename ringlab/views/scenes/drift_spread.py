@@ -63,7 +63,7 @@ def _scene(pair: tuple[Sums, Sums], panels: list[Histogram]) -> Scene:
 
 def counted_from(sums: Sums) -> str:
     """After a space, what the ranks along the lines mean if the chunks start at different ranks."""
-    return " Ranks are counted from where its chunk starts." if len(sums.algorithm.orders) > 1 else ""
+    return " Rank 0 means the first rank on its way." if len(sums.algorithm.orders) > 1 else ""
 
 
 def _title(sums: Sums) -> str:
