@@ -90,3 +90,10 @@ def test_a_learners_function_does_not_get_the_formula_of_its_namesake():
 
     with pytest.raises(BadInput, match="take your own function"):
         rl.curves(algorithm=ring_allreduce)
+
+
+def test_no_format_of_the_sums_is_advised_if_the_messages_overflow():
+    inputs = [np.full(4, value, rl.numerics.dtype_of("bf16")) for value in (3e5, 2.0)]
+    with pytest.warns(Warning, match="does not fit"):
+        summary = str(rl.run("ring", inputs, wire="virtual", wire_dtype="fp16"))
+    assert "overflow" in summary and "accumulate=" not in summary
