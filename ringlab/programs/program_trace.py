@@ -1,12 +1,13 @@
 """The trace of a launched program: its events, labelled from the call logs of its ranks."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from .. import algorithms
 from ..algorithms import movement
 from ..runs import recording
+from ..runs._network_defaults import has_switch
 from ..runs.outcome import to_program
 from ..runs.probe import MAX_RANKS, probe_of
 from ..trace import source
@@ -20,6 +21,7 @@ from ..wires.record import RECV, SEND, RankRecord, log_entries
 Function = Callable[..., Any]
 FIXED = algorithms.reduce_scatter, algorithms.all_gather, algorithms.reduce, algorithms.broadcast
 BUILT_IN = (*algorithms.ALGORITHMS.values(), *FIXED, movement.gather, movement.scatter)
+WITH_SWITCH = [source.name_of(one) for one in BUILT_IN if has_switch(one)]  # their last rank has a port per worker
 
 
 @dataclass(frozen=True)
@@ -51,8 +53,10 @@ class ProgramRecord:
 
 def build(record: ProgramRecord, info: recording.TraceInfo, functions: Sequence[Function]) -> Trace:
     """Return the labelled trace. `functions` are user algorithms that the program may have run."""
-    trace = recording.build(None, record.programs, info, record.more)
     groups = _groups(record.logs)
+    contexts = {context_of(call.tag) for log in record.logs for call in log.calls if call.way in WITH_SWITCH}
+    ports = info.ports.but(multiport=[*info.ports.multiport, *(groups[one][-1] for one in contexts & groups.keys())])
+    trace = recording.build(None, record.programs, replace(info, ports=ports), record.more)
     tagged = [list(zip(trace.by_rank(rank), tags, strict=False)) for rank, tags in enumerate(record.tags)]
     by_tag: dict[int, list[Any]] = {}
     for rows in tagged:

@@ -32,7 +32,7 @@ def test_every_spelling_gives_the_same_time(algorithm, network):
 def test_a_function_gets_the_ports_that_its_name_gets(name):
     function = rl.ALGORITHMS[name]
     by_name, by_function = rl.compare([name, function], 64e3, "400G", 4).rows
-    modelled = rl.cost.seconds(function, 4 + (name == "switch"), 64e3, network="400G")
+    modelled = rl.cost.seconds(function, 4, 64e3, network="400G")
     assert by_name.seconds == by_function.seconds == pytest.approx(modelled)
 
 

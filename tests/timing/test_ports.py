@@ -70,6 +70,11 @@ def test_the_run_its_trace_and_its_player_count_the_rounds_of_a_switch_alike(wir
     ]
 
 
+def test_so_does_a_program():
+    done = rl.launch(lambda comm: comm.allreduce(np.ones(8), algorithm="switch"), 8, "virtual")
+    assert done.seconds == done.trace.rounds == done.trace.schedules[0].rounds == 9
+
+
 def test_rounds_use_the_ports_of_any_function_program_or_failure():
     def mine(chunks, rank, send, recv):
         return rl.direct_allreduce(chunks, rank, send, recv)
