@@ -133,7 +133,8 @@ def test_a_sweep_with_buckets_says_on_the_virtual_wire_what_the_model_says(bucke
 def test_a_sweep_takes_as_long_as_a_comparison(name):
     network = rl.Network(0, F(1, 10**9))
     (row,) = sweep("weak", (8,), compute=1, nbytes=10**9, network=network, algorithm=name)
-    assert row.allreduce == rl.compare([name], 10**9, network, 8)[name].seconds
+    ranks = 8 + (name in ("switch", "nvls"))  # a sweep counts the devices that compute
+    assert row.allreduce == rl.compare([name], 10**9, network, ranks)[name].seconds
 
 
 def test_overlap_hides_nothing_of_a_star():
