@@ -50,7 +50,11 @@ def test_gossip_gives_the_mean_by_itself():
     ("held", "words", "says"),
     [
         ([6.0, 6.0, 6.0], "every rank holds the mean", None),
-        ([6.0, 6.003, 5.997], "every rank is near the mean: the worst is off by 0.0005 of the largest initial error", None),
+        (
+            [6.0, 6.003, 5.997],
+            "every rank is near the mean: the worst is off by 0.0005 of the largest initial error",
+            None,
+        ),
         ([6.1, 6.1, 6.1], "ranks agree on a wrong mean", "rank 0, element 0: 6.1, the mean is 6"),
         ([6.0, 6.0, 7.0], "ranks do not agree yet", "rank 2, element 0: 7, the mean is 6"),
         ([6.0, np.nan, 6.0], "ranks do not agree yet", "rank 1, element 0: nan, the mean is 6"),
