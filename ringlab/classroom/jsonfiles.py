@@ -56,9 +56,13 @@ def read_json(path):
 def _text(path):
     """What a file says, "" when there is none. OSError when it cannot be read; BadInput when too large or too new."""
     try:
-        text = decoded(_patiently(lambda: stored_files.read_bytes(path, WHAT, max_bytes=MAX_BYTES)), path)
+        content = _patiently(lambda: stored_files.read_bytes(path, WHAT, max_bytes=MAX_BYTES))
     except (FileNotFoundError, NotADirectoryError):
         return ""
+    try:
+        text = decoded(content, path)
+    except BadInput:
+        return "\N{REPLACEMENT CHARACTER}"  # damaged, like any other text that is not JSON
     stored_files.check_version(_object(text), path, WHAT, VERSION)
     return text
 

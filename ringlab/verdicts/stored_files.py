@@ -4,6 +4,7 @@ A JSON format stores its version under the top-level key ``"version"``. A list o
 A file without that key has version 1.
 """
 
+import codecs
 import contextlib
 import json
 import os
@@ -20,6 +21,7 @@ MAX_BYTES = 16 * MIB
 MAX_NOTEBOOK_BYTES = 256 * MIB  # saved outputs can be large
 MAX_DEPTH = 64
 MAX_DIGITS = 100  # of an integer, so that it always converts to a float
+ENCODINGS = ["utf-8", "windows-1252"]  # of a text without a byte order mark
 WIDE_CHARACTERS = re.compile(r"(?:[^\0]\0{1,3}){3}")  # UTF-16 or UTF-32, read one byte at a time
 
 
@@ -47,14 +49,17 @@ def read_bytes(path: StrPath, what: str = "file", *, max_bytes: int = MAX_BYTES)
 
 
 def decode(content: bytes, source: object = "it") -> str:
-    """Decode UTF-8, Windows-1252, or UTF-16 or UTF-32 with a byte order mark. Without one, they are a `BadInput`."""
+    """Decode UTF-8, Windows-1252, or UTF-16 or UTF-32 with a byte order mark. Anything else is a `BadInput`."""
     from bs4 import UnicodeDammit
 
-    if not content:
+    if content in (b"", codecs.BOM_UTF8):
         return ""
-    text = UnicodeDammit(content, user_encodings=["utf-8", "windows-1252"]).unicode_markup or ""
-    if WIDE_CHARACTERS.search(text, 0, 1000):
-        raise BadInput(f"{source} is not text, or is UTF-16 without a byte order mark", "save it as UTF-8")
+    found = UnicodeDammit(content, user_encodings=ENCODINGS)
+    text, marked = found.unicode_markup or "", found.detector.sniffed_encoding
+    is_guess = found.original_encoding not in ([marked] if marked else ENCODINGS)
+    if is_guess or found.contains_replacement_characters or WIDE_CHARACTERS.search(text, 0, 1000):
+        problem = f"{source} is damaged, or is not text in UTF-8, Windows-1252, or UTF-16 with a byte order mark"
+        raise BadInput(problem, "save it as UTF-8")
     return text
 
 

@@ -31,6 +31,22 @@ def test_short_and_odd_texts_are_read_as_written(encoding, text):
     assert stored_files.decode(text.encode(encoding)) == text
 
 
+@pytest.mark.parametrize(
+    "content",
+    [
+        "Name\nÁlvaro Núñez\nGarcí".encode()[:-1],
+        "Name\nJürgen Müller\n".encode("cp850"),
+        "名前\n山田　太郎\n".encode("shift_jis"),
+        "Name\nJosé".encode("utf-8-sig")[:-1],
+        "名前\n山田太郎".encode("utf-16")[:-1],
+        b'<?xml version="1.0" encoding="koi8-r"?>\x81',
+    ],
+)
+def test_text_in_none_of_the_stated_encodings_is_refused(content):
+    with pytest.raises(BadInput, match=r"roster\.csv .*UTF-8"):
+        stored_files.decode(content, "roster.csv")
+
+
 def test_the_size_limit_is_exact(path):
     path.write_text("[12]")
     assert read_json(path, "report", max_bytes=4) == [12]
