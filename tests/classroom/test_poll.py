@@ -33,7 +33,9 @@ def learner(monkeypatch, tmp_path):
         monkeypatch.setattr(ledger, "_folder", [tmp_path / name])
         return tmp_path / "class"
 
-    return sits_down
+    yield sits_down
+    for joined in tmp_path.glob(f"*/{sending.MEMBERSHIP}"):  # ends the threads that watch a folder which was away
+        joined.unlink()
 
 
 def guesses(question, said):
@@ -432,11 +434,11 @@ def test_a_chat_that_was_saved_is_read_and_any_other_text_takes_one_line(tmp_pat
     (tmp_path / "noise.txt").write_bytes(bytes(range(256)) * 20)
     found = seen(tmp_path)
     assert found.guesses == [(WHO, "1"), (WHO, "0")]
-    assert found.left_out[:3] == [
+    assert found.left_out[:2] == [
         ("chat.txt", "03-7A: lesson 03 asks 03-1 and 2 more like it"),
         ("constraints.txt", "no codes in it"),
-        ("noise.txt", "no codes in it"),
     ]
+    assert found.left_out[2][0] == "noise.txt" and "not text" in found.left_out[2][1]
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
@@ -493,12 +495,53 @@ def test_many_odd_files_leave_the_bars_on_the_screen(tmp_path):
     assert len(lines) == 17 and lines[-1] == "left out: 22 more"
 
 
-def test_a_folder_that_is_gone_for_a_moment_does_not_end_the_watch(tmp_path, capsys, monkeypatch):
+def take_away(folder, how):
+    folder.rename(folder.with_name("away"))
+    if how == "unmounted":
+        folder.mkdir()
+
+
+def bring_back(folder):
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.with_name("away").rename(folder)
+
+
+@pytest.mark.parametrize("how", ["gone", "unmounted"])
+def test_a_vote_is_sent_when_the_folder_returns(learner, monkeypatch, how):
+    monkeypatch.setattr(sending, "RETRY", 0.01)
+    folder = learner("ann")
+    rl.join_class(folder, seat="7B")
+    guesses(WHO, "1")
+    take_away(folder, how)
+    ledger.keep("predictions", SIZE, {"said": "192", "right": None})
+    sending.settled(30)
+    bring_back(folder)
+    deadline = time.monotonic() + 30
+    while seen(folder).seats[0].said != {WHO: "1", SIZE: "192"}:
+        assert time.monotonic() < deadline
+
+
+def test_a_seat_with_a_fast_clock_is_one_vote(tmp_path):
+    for name, question, label in [("a", WHO, "1"), ("b", SIZE, "192"), ("c", SIZE, "384")]:
+        (tmp_path / f"seat-{name}.json").write_text(seat(name, [(question, label)], question))
+    os.utime(tmp_path / "seat-a.json", (time.time() + 2 * sending.RECENT,) * 2)
+    assert seen(tmp_path).current == SIZE
+
+
+def test_progress_that_is_not_text_is_set_aside(learner, tmp_path):
+    learner("ann")
+    (tmp_path / "ann" / ledger.FILE).write_bytes(b'{"exercises": \x81')
+    assert ledger.keep("exercises", "star", True)
+    assert [path.read_bytes() for path in (tmp_path / "ann").glob("*-damaged-*")] == [b'{"exercises": \x81']
+
+
+@pytest.mark.parametrize("how", ["gone", "unmounted"])
+def test_a_folder_that_is_gone_for_a_moment_does_not_end_the_watch(tmp_path, capsys, monkeypatch, how):
     folder, page = tmp_path / "class", tmp_path / "p.html"
     folder.mkdir()
     (folder / "seat-a.json").write_text(seat("ann", [(WHO, "1")], WHO))
     monkeypatch.setattr(progress, "lessons", lambda retired: LESSONS)
-    steps = iter([lambda: folder.rename(tmp_path / "away"), lambda: (tmp_path / "away").rename(folder)])
+    steps = iter([lambda: take_away(folder, how), lambda: bring_back(folder)])
 
     pages = []
 
@@ -513,7 +556,7 @@ def test_a_folder_that_is_gone_for_a_moment_does_not_end_the_watch(tmp_path, cap
     assert main(["class", str(folder), "--watch", "--page", str(page)]) == 130
     shown = capsys.readouterr().out
     assert shown.count("1 guess, 1 in the class") == 2
-    assert "No such file or directory; looking again" in shown or sys.platform == "win32"
+    assert "the counts are stale" in shown
     assert ["stale" in text for text in pages] == [False, True, False]
     assert all("<h1>Lesson 03, question 1</h1>" in text and "1 guess" in text for text in pages)
 

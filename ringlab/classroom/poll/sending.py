@@ -2,25 +2,30 @@
 
 A file per seat in the class's folder, replaced whole each time. A slow or lost network drive holds up no notebook:
 another thread writes. Several notebooks of one learner may do so at once, each at its own pace, so what was written is
-compared with the learner's own files, and written again until it is the same.
+compared with the learner's own files, and written again until it is the same. Once the folder has been
+away, a third thread keeps making that comparison.
 """
 
 import atexit
 import contextlib
 import os
 import threading
+from collections.abc import Callable
 from pathlib import Path
 
-from ..jsonfiles import change_json, read_json, write_json
+from ..jsonfiles import change_json, parsed, read_json, write_json
 
 MEMBERSHIP = ".ringlab-class.json"  # beside the learner's notebooks, as `remember` writes it
 PREFIX = "seat-"  # also keeps Windows from taking a seat called "con" for a device
 RECENT = 3600  # seconds after which a guess belongs to an earlier class
 LAST_CALL = 2.0  # seconds that an ending kernel waits for the folder
+RETRY = 2.0  # seconds between two looks at a folder that has been away
 
 _news: dict = {}  # a learner's folder, of which the class is to hear -> a function that reads its ledger
 _lock = threading.Lock()
 _threads: list = []  # the one that writes, if any
+_is_sent: dict[Path, bool] = {}  # a learner's folder -> whether its last write succeeded
+_watched: set[Path] = set()  # the folders for which `_watch` runs
 
 
 def membership(folder, left=False):
@@ -110,7 +115,24 @@ def _send():
         sent = None
         while (newest := _newest(folder, read)) not in (None, sent):
             path, value = sent = newest
-            write_json(path, value, mode=0o644)  # the teacher is another user, and some systems let nobody else read
+            was_there = os.path.exists(path)  # if not, this may be the empty mount point of a drive that is away
+            # The teacher is another user, and some systems let nobody else read.
+            _is_sent[folder] = write_json(path, value, mode=0o644)
+            if not (was_there and _is_sent[folder]) and folder not in _watched:
+                _watched.add(folder)
+                threading.Thread(target=_watch, args=[folder, read], name="ringlab class", daemon=True).start()
+
+
+def _watch(folder: Path, read: Callable[[], object]) -> None:
+    """Until the learner leaves the class, send again while a write has failed or the seat's file is out of date."""
+    while not threading.Event().wait(RETRY) and (newest := _newest(folder, read)):
+        path, value = newest
+        is_outdated = False
+        with contextlib.suppress(OSError):  # a file that the teacher has deleted stays deleted
+            is_outdated = not value.items() <= parsed(path.read_text("utf-8", "replace")).items()
+        if is_outdated or not _is_sent[folder]:
+            tell(folder, read)
+    _watched.discard(folder)
 
 
 def _newest(folder, read):
