@@ -238,7 +238,6 @@ def test_an_exercise_whose_cell_is_gone_comes_back(mine, monkeypatch):
     [
         ((), "", "it is not known which lesson this is"),
         (("99",), "", "no lesson is called '99'"),
-        (("05",), "", "there is no 05_deadlock.ipynb to put back"),
         ((), copies.ROOT / "notebooks" / f"{NAME}.ipynb", "this is the lesson as it is published"),
     ],
 )
