@@ -71,13 +71,13 @@ function narrow(figure, width) {
   layout.margin.r = 16;
 }
 
-// Draw a figure, and again whenever its width changes.
+// Draw a figure, and again whenever its width changes, or a projection puts its sliders back.
 function plot(holder) {
   const place = Object.assign(document.createElement("div"), { className: "plot" });
   const { Plotly } = /** @type {any} */ (window);
   let drawn = 0;
   holder.prepend(place);
-  new ResizeObserver(() => {
+  function redraw() {
     const width = holder.clientWidth;
     if (!width || width === drawn) return;
     drawn = width;
@@ -85,7 +85,12 @@ function plot(holder) {
     if (width < NARROW) narrow(figure, width);
     figure.layout.width = Math.max(width, least(figure.data, figure.layout));
     requestAnimationFrame(() => Plotly.newPlot(place, { ...figure, config: SETTINGS }).then(() => holder.classList.add("drawn")));
-  }).observe(holder);
+  }
+  new ResizeObserver(redraw).observe(holder);
+  addEventListener("ringlab-restart", () => {
+    drawn = 0;
+    requestAnimationFrame(redraw);
+  });
 }
 
 export function draw() {

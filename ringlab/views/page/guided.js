@@ -144,6 +144,12 @@ export function mountGuided(host, { layout, questions, parts }, { style }) {
   const root = host.attachShadow({ mode: "open" });
   root.append(html("style", {}, style, STYLE), div("ringlab-explorer", ...rows, code), html("slot", {}));
   const tellCode = renderWidget(explorer, code, { code: "", spoken: "", shown: false });
-  ask(0);
-  loaded = true;
+  function restart() {
+    loaded = false;
+    menu.querySelector("select").selectedIndex = 0;
+    ask(0);
+    loaded = true;
+  }
+  addEventListener("ringlab-restart", restart);
+  restart();
 }

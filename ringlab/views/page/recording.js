@@ -47,6 +47,10 @@ export function replay(place) {
   panel.render({ model, el });
   el.querySelector(".ringlab-controls").remove();
   el.querySelector(".ringlab-ring").toggleAttribute("inert", true); // the event log says the same in words
-  play(false);
-  show(end);
+  function restart() {
+    play(false);
+    show(end);
+  }
+  addEventListener("ringlab-restart", restart);
+  restart();
 }

@@ -147,6 +147,7 @@ export function mountGraph(host, data) {
   });
   parts.track.addEventListener("input", () => jump(+parts.track.value));
   details.addEventListener("toggle", () => parts.table.firstChild ?? parts.table.append(tableOf(data)));
+  addEventListener("ringlab-restart", () => (state.s || state.playing) && jump(0));
   keepToItself(host);
   makeTheme(host, frame, (target, name, act) => target.addEventListener(name, act)).watch();
   draw(1);

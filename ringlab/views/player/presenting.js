@@ -44,7 +44,6 @@ function followFragments(host, slide, figure, signal) {
 
 // Lets a clicker step a figure in reveal.js, in Projector view, and on a page that is one saved slide.
 // figure: count() clicks lead to its end, of which at() are behind it; show(clicks, moving) goes there.
-// An optional forget() takes back the answers to its questions, and gives true.
 export function takeClicks(host, figure, signal) {
   const slide = host.closest(".reveal .slides section");
   function click(event, by) {
@@ -52,10 +51,6 @@ export function takeClicks(host, figure, signal) {
     if (to < 0 || to > figure.count()) return;
     event.preventDefault();
     figure.show(to, by > 0);
-  }
-
-  function restart() {
-    if (figure.forget?.() || figure.at() !== 0) figure.show(0, false);
   }
 
   // A figure with the focus keeps its keys to itself, but reveal.js must hear those of a clicker.
@@ -69,7 +64,6 @@ export function takeClicks(host, figure, signal) {
 
   host.toggleAttribute("data-clicker", true);
   host.addEventListener("ringlab-click", (event) => click(event, event.detail), { signal });
-  host.addEventListener("ringlab-restart", restart, { signal });
   host.addEventListener("keydown", passOn, { capture: true, signal });
   if (slide) followFragments(host, slide, figure, signal);
   else if (host.parentNode === document.body && host.shadowRoot.querySelector(".slide")) {

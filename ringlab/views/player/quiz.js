@@ -82,7 +82,6 @@ export function makeQuiz(run, rank) {
   function forget() {
     answered = 0;
     for (const asked of questions) asked.misses = 0;
-    return true;
   }
   return { rank, open, last, question, ahead, choose, score, forget };
 }

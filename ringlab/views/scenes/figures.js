@@ -128,6 +128,11 @@ export function mountFigures(host, { figures, first }, kinds, { slide = false } 
   const resized = new ResizeObserver(() => requestAnimationFrame(fit));
   resized.observe(body);
   addEventListener("resize", () => requestAnimationFrame(fit), { signal: ended.signal });
+  function restart() {
+    used = false;
+    open(first);
+  }
+  addEventListener("ringlab-restart", restart, { signal: ended.signal });
   theme.watch();
   fit();
   return () => {

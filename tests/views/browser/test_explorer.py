@@ -68,8 +68,7 @@ def assert_fits(page, panel):
 def test_controls_numbers_and_ring_are_on_screen_together_and_grow_with_the_window(page, lesson):
     page.set_viewport_size({"width": 1280, "height": 600})
     lesson("explorer")
-    for _ in range(2):
-        page.keyboard.press("Shift+Enter")
+    page.locator(".jp-NotebookPanel-toolbar [data-jp-item-name=run]").click()  # the first click starts it
     panel = page.locator(".ringlab-explorer")
     expect(panel.get_by_role("button", name="Play")).to_be_in_viewport(ratio=1)
     heights = []
@@ -94,8 +93,7 @@ def test_controls_numbers_and_ring_are_on_screen_together_and_grow_with_the_wind
 def test_it_follows_its_controls_and_leads_to_processes_and_code(page, lesson):
     page.set_viewport_size({"width": 1366, "height": 650})
     lesson("explorer")
-    for _ in range(2):
-        page.keyboard.press("Shift+Enter")
+    page.keyboard.press("Shift+Enter")
     panel = page.locator(".ringlab-explorer")
     numbers = panel.locator(".ringlab-headline strong")
 
