@@ -1,14 +1,16 @@
 """A grade is right, or left for review. The judges are replaced: a file lists its marks, as in "a=1 b=0 c=1"."""
 
 import csv
+import random
 import shlex
+import shutil
 from pathlib import Path
 
 import pytest
 from bank.handed_in import code, rows, save
 
 from ringlab import __main__
-from ringlab.classroom.grading import batch, lockdown
+from ringlab.classroom.grading import batch, lockdown, roster
 from ringlab.classroom.grading.marks import Mark
 
 LESSON_OF = {"a": "first", "b": "second", "c": "second"}
@@ -119,7 +121,7 @@ ADA = {"ada/first.ipynb": FIRST, "ada/second.ipynb": SECOND}
         ({"ada/first.ipynb": FIRST, "bob/second.ipynb": SECOND}, {"ada": "1", "bob": "2"}),
         (
             {"x/ada.ipynb": FIRST, "x/bob.ipynb": "a=0", "y/kim.ipynb": FIRST},
-            {"x/ada": "1", "x/bob": "0", "y/kim": "1"},
+            {"x": "", "y": "1"},
         ),
     ],
     ids=["one renamed", "both renamed", "subfolder", "two in one", "loose", "one lesson each", "sections"],
@@ -136,19 +138,6 @@ def test_naming_the_student_of_a_doubtful_file_ends_the_review(grade):
     assert totals() == {"bob": "3"}
 
 
-@pytest.mark.parametrize(
-    ("notebook", "pdf", "owner"),
-    [
-        ("monday/ada/first.ipynb", "monday/kim/answers.pdf", "monday/kim/answers"),
-        ("monday/ada.ipynb", "monday/kim.pdf", "monday/kim"),
-        ("monday/ada/first.ipynb", "monday/ada/scans/notes.pdf", "monday/ada"),
-    ],
-)
-def test_a_pdf_stays_with_its_own_folder(grade, notebook, pdf, owner):
-    grade({"friday/bob/first.ipynb": FIRST, notebook: FIRST, pdf: "%PDF"}, "--lesson first")
-    assert [row["learner"] for row in rows("g.csv") if row["file"].endswith(".pdf")] == [owner]
-
-
 def test_a_review_leaves_the_earlier_grade_in_canvas(grade):
     Path("c.csv").write_text(
         'Student,ID,Section,Rings (7)\nPoints Possible,,,10\n"Park, Ada",1,A,6\n"Sato, Kim",3,A,8\n'
@@ -158,3 +147,50 @@ def test_a_review_leaves_the_earlier_grade_in_canvas(grade):
     assert [row["Rings (7)"] for row in rows("c.csv")] == ["10", "10", "8"]
     grade({}, "--lesson first --canvas new.csv")
     assert [row["ID"] for row in rows("new.csv")] == ["", "1"]
+
+
+def handed_in(rng, name, share):
+    work = f"a={share}"
+    layouts = [
+        {f"{name}.ipynb": work},
+        {f"{name}.py": work, f"{name}.pdf": "%PDF"},
+        {f"{name}/first.ipynb": work, f"{name}/first (1).ipynb": "a=0"},
+        {f"{name}/ring.py": work, f"{name}/report.pdf": "%PDF"},
+        {f"{name}/code/ring.py": work, f"{name}/first.ipynb": "a=NOT_WRITTEN", f"{name}/scans/1.pdf": "%PDF"},
+    ]
+    return rng.choice(layouts)
+
+
+@pytest.mark.parametrize("seed", range(10))
+def test_no_students_result_depends_on_the_files_of_another(grade, seed):
+    rng, expected = random.Random(seed), {}
+    for name in ("ada", "bob", "cyd", "dee", "eve"):
+        expected[name] = rng.choice(["0.25", "0.5", "1"])
+        grade(handed_in(rng, name, expected[name]), "--lesson first")
+        assert totals() == expected
+
+
+def test_files_that_differ_only_in_a_downloads_number_are_reviewed(grade):
+    grade({"homework.ipynb": "a=1", "homework(1).ipynb": "a=0", "ada.ipynb": "a=1"}, "--lesson first")
+    assert totals() == {"ada": "1", "homework": "", "homework(1)": ""}
+
+
+@pytest.mark.parametrize("source", ["in", "in.zip"])
+def test_sections_stop_the_grader_with_a_command_that_works(grade, capsys, source):
+    files = {"x/ada.ipynb": FIRST, "x/bob.ipynb": "a=0", "y/kim/ring.py": FIRST, "y/lee/ring.py": "a=0.5"}
+    grade(files, "--lesson first", status=1)
+    shutil.make_archive("in", "zip", ".", "in")
+    assert __main__.main(["grade", source, "--masters", "masters", "--csv", "g.csv"]) == 1
+    command = capsys.readouterr().err.partition("ringlab grade")[2].splitlines()[0]
+    assert __main__.main(["grade", *shlex.split(command)]) == 0
+    assert totals() == {"x/ada": "1", "x/bob": "0", "y/kim": "1", "y/lee": "0.5"}
+
+
+def test_the_suggested_command_names_each_lesson_that_most_students_handed_in(grade):
+    files = {f"{who}/first.ipynb": FIRST for who in "xyz"} | {f"{who}/second.ipynb": SECOND for who in "xy"}
+    assert BOTH in grade(files, "", status=1)
+
+
+def test_grading_again_replaces_the_feedback_on_an_exercise_with_a_lesson_in_its_name():
+    assert roster.FEEDBACK.match("hw a/rounds: wrong (it gives 4); hwb/rounds: passed")
+    assert not roster.FEEDBACK.match("See hw/rounds: well done")
