@@ -8,6 +8,7 @@ from dataclasses import replace
 from html import escape
 from typing import Any, cast
 
+from ...interop.homework.unsupported import cannot_run
 from ...runs.warm import single_world
 from ...verdicts._autograders import is_grading
 from ...verdicts.door import Function
@@ -76,7 +77,7 @@ class Failed(Exception):
 
 def wrong(problem: str, lead: str = NOT_RIGHT, **facts: Any) -> Outcome:
     """Return the outcome of an answer that has this problem. `facts` are further fields of `Failure`."""
-    if ModuleNotFoundError.__name__ in facts.get("exception", ()):
+    if cannot_run(facts.get("exception", ("", ""))[0]):
         lead = NOT_CHECKED
     outcome = Outcome(False, lead + problem)
     brief = problem.brief if isinstance(problem, Diagnosis) else problem

@@ -1,9 +1,6 @@
 """The top-level statements of a notebook and the names that they use. Code is compiled here, never executed."""
 
-import __future__
-
 import ast
-import dis
 import functools
 import hashlib
 import warnings
@@ -13,11 +10,13 @@ from types import CodeType
 
 from .. import _cells
 from .._encoded_answers import readable
+from ..judge import _needs
+from ..judge._needs import DEFINITIONS as DEFINITIONS
+from ..judge._needs import FUNCTIONS as FUNCTIONS
+from ..judge._needs import IMPORTS as IMPORTS
+from ..judge._needs import code_objects as code_objects
+from ..judge._needs import executed_nodes as executed_nodes
 
-FLAGS = ast.PyCF_ALLOW_TOP_LEVEL_AWAIT | __future__.annotations.compiler_flag
-FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
-IMPORTS = (ast.Import, ast.ImportFrom)
-DEFINITIONS = (*FUNCTIONS, *IMPORTS, ast.ClassDef)
 Aliases = dict[str, set[str]]  # name -> the dotted names that it stands for anywhere in the notebook
 
 
@@ -31,22 +30,16 @@ class Statement:
     binds: frozenset[str]
     uses: frozenset[str]
     fingerprint: str  # independent of comments and layout
+    guarded: bool = False  # it is inside a main guard
 
     @classmethod
-    def of(cls, node: ast.stmt, cell: int) -> "Statement":
+    def of(cls, node: ast.stmt, cell: int, guarded: bool = False) -> "Statement":
         """Compile a statement. Its file name is "cell 16", so that errors refer to lines of that cell."""
-        code = compile(ast.fix_missing_locations(ast.Module([node], [])), f"cell {cell}", "exec", FLAGS)
-        binds, uses = set(), set()
-        for part in code_objects(code):
-            for step in dis.get_instructions(part):
-                if step.opname in ("STORE_NAME", "STORE_GLOBAL") and part is code:
-                    binds.add(step.argval)
-                elif step.opname in ("LOAD_NAME", "LOAD_GLOBAL", "LOAD_FROM_DICT_OR_GLOBALS"):
-                    uses.add(step.argval)
+        code = _needs.compiled(node, f"cell {cell}")
         text = readable(ast.unparse(node))  # a copy's answer cell is its master's
         text = text.replace('"', "'")  # Python versions quote f-strings differently
         digest = hashlib.sha256(text.encode("utf-8", "replace")).hexdigest()[:16]
-        return cls(cell, node, code, frozenset(binds), frozenset(uses), digest)
+        return cls(cell, node, code, frozenset(_needs.bound_by(code)), frozenset(_needs.used_by(code)), digest, guarded)
 
     @functools.cached_property
     def imports(self) -> tuple[tuple[str, str], ...]:
@@ -56,19 +49,7 @@ class Statement:
     @functools.cached_property
     def modifies(self) -> frozenset[str]:
         """The names of objects that it appears to change in place, as ``x[0] = 1`` and ``x.append(1)`` do."""
-        found = set()
-        for part in executed_nodes(self.node):
-            match part:
-                case (
-                    ast.Attribute(target, _, ast.Store())
-                    | ast.Subscript(target, _, ast.Store())
-                    | ast.Expr(ast.Call(ast.Attribute(target)))
-                ):
-                    while isinstance(target, (ast.Attribute, ast.Subscript)):
-                        target = target.value
-                    if isinstance(target, ast.Name):
-                        found.add(target.id)
-        return frozenset(found)
+        return frozenset(_needs.receivers(executed_nodes(self.node)))
 
 
 def parse(sources: Iterable[str]) -> tuple[list[Statement], dict[int, SyntaxError]]:
@@ -79,40 +60,13 @@ def parse(sources: Iterable[str]) -> tuple[list[Statement], dict[int, SyntaxErro
         warnings.simplefilter("ignore")  # invalid escape sequences and the like
         for cell, source in enumerate(sources, 1):
             try:
-                found += [Statement.of(part, cell) for node in _cells.parsed(source).body for part in _split(node)]
+                parts = [part for node in _cells.parsed(source).body for part in _needs.split(node)]
+                found += [Statement.of(node, cell, guarded) for node, guarded in parts]
             except SyntaxError as error:
                 broken[cell] = error
             except (RecursionError, ValueError):
                 broken[cell] = SyntaxError("it is nested too deeply, or has too large a number")
     return found, broken
-
-
-def _split(node: ast.stmt) -> list[ast.stmt]:
-    """One statement per imported name, so that ``import os, numpy`` can be executed in part."""
-    match node:
-        case ast.Import(names):
-            return [ast.copy_location(ast.Import([name]), node) for name in names]
-        case ast.ImportFrom(module, names, level):
-            return [ast.copy_location(ast.ImportFrom(module, [name], level), node) for name in names]
-        case ast.If(test, body) if ast.unparse(test) == "__name__ == '__main__'":
-            return [part for inner in body for part in _split(inner)]
-    return [node]
-
-
-def code_objects(code: CodeType) -> Iterator[CodeType]:
-    """Yield `code` and all the code nested in it."""
-    yield code
-    for constant in code.co_consts:
-        if isinstance(constant, CodeType):
-            yield from code_objects(constant)
-
-
-def executed_nodes(node: ast.AST) -> Iterator[ast.AST]:
-    """Walk a statement without entering function bodies."""
-    yield node
-    if not isinstance(node, (*FUNCTIONS, ast.Lambda)):
-        for child in ast.iter_child_nodes(node):
-            yield from executed_nodes(child)
 
 
 def imported(node: ast.AST) -> Iterator[tuple[str, str]]:

@@ -11,11 +11,10 @@ from ..exercises.hand import CARDS
 from .verdict import Verdict
 
 RANKS, TIMEOUT = (1, 2, 3, 4, 5, 8), 5.0  # the defaults of `rl.check`
-# The `ranks` and `at_most` that the lessons pass. Older copies of lesson 19 check `ring_sum` in this way too.
+# The `ranks` and `at_most` that the lessons pass.
 ALLREDUCES: dict[str, tuple[tuple[int, ...], Any]] = {
     "my_ring": (RANKS, "ring"),
     "my_allreduce": ((8,), {"rounds": 6, "bytes": 1.75}),
-    "ring_sum": (RANKS, "ring"),
     "tour_ring": (RANKS, "ring"),
 }
 COMPRESSOR, COMPRESSED_SHARE = "compress", 0.25

@@ -22,6 +22,7 @@ from ..pytorch.config import TorchConfig
 from . import real_rank
 from .calling import Homework
 from .real_rank import START_SECONDS, Job, Report
+from .unsupported import cannot_run
 
 LIBRARIES = {"torch": "Gloo", "mpi4py": "MPI"}
 MAX_RANKS = 8
@@ -71,7 +72,7 @@ def confirm(
         if report is not None and report.state == "slow":
             text = f"it was still running after {2 * timeout:g} s with {plural(report.length, 'element')}"
             return Confirmation(None, f"not confirmed on {library}: {text}")
-        if report is not None and report.text.startswith(f"{ModuleNotFoundError.__name__}:"):
+        if report is not None and cannot_run(report.text.partition(":")[0]):
             return Confirmation(None, f"not confirmed on {library}: {report.text}")
         if report is not None:
             verdict, words = FAULTS[report.state]

@@ -1,0 +1,219 @@
+"""What a function needs from the top level of its file. The check and the grader both ask here; nothing is executed."""
+
+import __future__
+
+import ast
+import builtins
+import dis
+import functools
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from types import CodeType
+
+FLAGS = ast.PyCF_ALLOW_TOP_LEVEL_AWAIT | __future__.annotations.compiler_flag
+FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
+IMPORTS = (ast.Import, ast.ImportFrom)
+DEFINITIONS = (*FUNCTIONS, *IMPORTS, ast.ClassDef)
+ASSIGNMENTS = (ast.Assign, ast.AnnAssign, ast.AugAssign)
+GUARDS = ("__name__ == '__main__'", "'__main__' == __name__")
+Links = Mapping[str, set[str]]
+
+
+@dataclass(frozen=True)
+class Source:
+    """A top-level statement. `place` is as in "line 7", and a `refusal` says why it must not be executed."""
+
+    node: ast.stmt
+    code: CodeType
+    place: str
+    guarded: bool
+    refusal: str = ""
+
+
+@dataclass(frozen=True)
+class Step:
+    """A top-level statement, and what it means for one function. The sets hold global names."""
+
+    code: CodeType
+    place: str
+    refusal: str
+    guarded: bool  # it is inside the main guard
+    defines: bool  # it is an import, a def or a class
+    essential: bool  # it is executed even after the file's own run has been stopped
+    late: bool  # it follows the function's last definition
+    tests: bool  # it appears to call that function
+    reads: set[str]
+    binds: set[str]  # "*" stands for the names of a star import
+    writes: set[str]  # whose objects it may change in place
+
+
+@dataclass(frozen=True)
+class Plan:
+    """The statements of a file, and the globals that its `function` uses when it is called."""
+
+    function: str
+    steps: list[Step]
+    needs: set[str]
+    bound_once: set[str]  # if one of these exists, it has its final value
+
+
+def plan(sources: Sequence[Source], function: str) -> Plan:
+    """Work out what `function` needs, and what each statement may do to that."""
+    uses: Links = defaultdict(set)  # name -> the globals that its statements read
+    helpers: Links = defaultdict(set)  # the same, but only for code that runs when it is called
+    sets: Links = defaultdict(set)  # name of a def or class -> what it binds with `global`
+    fills: Links = defaultdict(set)  # name of a def or class -> what it changes in place
+    defined = {one.node.name for one in sources if isinstance(one.node, (*FUNCTIONS, ast.ClassDef))}
+    aliases = _aliases(sources)
+    for source in sources:
+        used, bound = used_by(source.code), bound_by(source.code)
+        changed = bound | (receivers(executed_nodes(source.node)) & used)
+        if isinstance(source.node, (*DEFINITIONS, *ASSIGNMENTS)):
+            for name in changed:
+                uses[name].update(used)
+        inner = [part for part in code_objects(source.code) if part.co_name == "<lambda>"]
+        for name in changed:
+            helpers[name].update(used if name in bound & defined else used & defined, *map(used_by, inner))
+        for name in bound & defined:
+            nodes = list(ast.walk(source.node))
+            sets[name].update(*(node.names for node in nodes if isinstance(node, ast.Global)))
+            fills[name].update(_written(nodes, aliases) & used)
+    needs = _closure({function}, helpers)
+    wanted = _closure(needs, uses)
+    own_state = {name for helper in needs for name in sets[helper] | fills[helper]}
+    last = max((index for index, one in enumerate(sources) if function in bound_by(one.code)), default=0)
+    steps = []
+    for index, source in enumerate(sources):
+        nodes = list(executed_nodes(source.node))
+        reads, binds, writes = used_by(source.code), bound_by(source.code), _written(nodes, aliases)
+        defines = isinstance(source.node, DEFINITIONS)
+        assigns = isinstance(source.node, ASSIGNMENTS)
+        calls = not defines and any(isinstance(node, ast.Call) for node in nodes)
+        called = _closure(reads, helpers) if calls else set()
+        tests = index > last and function in called
+        indirect = {name for helper in called for name in sets[helper]}
+        writes |= {name for helper in called for name in fills[helper]}
+        if tests:  # its result comes too late, and the function looks after its own counters and caches
+            binds = (set() if assigns else binds) | (indirect - own_state)
+            writes -= own_state
+        else:
+            binds |= indirect
+        if isinstance(source.node, ast.ImportFrom) and source.node.names[0].name == "*":
+            binds = {"*"}
+        is_wanted = not wanted.isdisjoint(binds | receivers(nodes)) and not tests
+        essential = (defines and not source.guarded) or (is_wanted and (defines or assigns))
+        facts = source.guarded, defines, essential, index > last, tests, reads | called, binds, writes
+        steps.append(Step(source.code, source.place, source.refusal, *facts))
+    counts = Counter(name for one in sources for name in _names(one.code, "STORE_NAME", "STORE_GLOBAL"))
+    return Plan(function, steps, needs, {name for name, count in counts.items() if count == 1})
+
+
+def split(node: ast.stmt, guarded: bool = False) -> list[tuple[ast.stmt, bool]]:
+    """Return a statement for each imported name and each part of a main guard, and whether it is in such a guard."""
+    match node:
+        case ast.Import(names):
+            return [(ast.copy_location(ast.Import([name]), node), guarded) for name in names]
+        case ast.ImportFrom(module, names, level):
+            return [(ast.copy_location(ast.ImportFrom(module, [name], level), node), guarded) for name in names]
+        case ast.If(test, body) if ast.unparse(test) in GUARDS:
+            return [part for inner in body for part in split(inner, True)]
+    return [(node, guarded)]
+
+
+def compiled(node: ast.stmt, file: str) -> CodeType:
+    """Compile one statement. Its annotations are not evaluated."""
+    code: CodeType = compile(ast.fix_missing_locations(ast.Module([node], [])), file, "exec", FLAGS)
+    return code
+
+
+def code_objects(code: CodeType) -> Iterator[CodeType]:
+    """Yield `code` and all the code nested in it."""
+    yield code
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from code_objects(constant)
+
+
+def executed_nodes(node: ast.AST) -> Iterator[ast.AST]:
+    """Walk a statement without entering function bodies."""
+    yield node
+    if not isinstance(node, (*FUNCTIONS, ast.Lambda)):
+        for child in ast.iter_child_nodes(node):
+            yield from executed_nodes(child)
+
+
+def used_by(code: CodeType) -> set[str]:
+    """Return the globals that a statement and its functions read."""
+    return set(_names(code, "LOAD_NAME", "LOAD_GLOBAL", "LOAD_FROM_DICT_OR_GLOBALS"))
+
+
+def bound_by(code: CodeType) -> set[str]:
+    """Return the globals that a statement itself binds."""
+    return {one.argval for one in dis.get_instructions(code) if one.opname in ("STORE_NAME", "STORE_GLOBAL")}
+
+
+@functools.lru_cache(1024)
+def _names(code: CodeType, *operations: str) -> list[str]:
+    return [one.argval for part in code_objects(code) for one in dis.get_instructions(part) if one.opname in operations]
+
+
+def receivers(nodes: Iterable[ast.AST]) -> set[str]:
+    """Return the names of objects that are changed in place, as by ``x[0] = 1`` and ``x.append(1)``."""
+    found = set()
+    for node in nodes:
+        match node:
+            case (
+                ast.Attribute(target, _, ast.Store())
+                | ast.Subscript(target, _, ast.Store())
+                | ast.Expr(ast.Call(ast.Attribute(target)))
+            ):
+                while isinstance(target, (ast.Attribute, ast.Subscript)):
+                    target = target.value
+                if isinstance(target, ast.Name):
+                    found.add(target.id)
+    return found
+
+
+def _written(nodes: Sequence[ast.AST], aliases: Links) -> set[str]:
+    """Return the `receivers`, what they may be part of, and what is passed whole to a call that may fill it."""
+    found = _closure(receivers(nodes), aliases)
+    for node in nodes:
+        match node:
+            case ast.Call(ast.Name(name)) | ast.Expr(ast.Call(ast.Name(name))) if hasattr(builtins, name):
+                pass
+            case (ast.Call(ast.Name()) as call) | ast.Expr(ast.Call() as call):
+                found |= _passed(call)
+    return found
+
+
+def _passed(node: ast.AST) -> set[str]:
+    """Return the names whose objects an expression hands on whole or as a slice, but not an element of them."""
+    match node:
+        case ast.Name(name) | ast.Subscript(ast.Name(name), ast.Slice()):
+            return {name}
+        case ast.List(parts) | ast.Tuple(parts):
+            return set().union(*map(_passed, parts))
+        case ast.Call(_, arguments, keywords):
+            return set().union(*map(_passed, [*arguments, *(keyword.value for keyword in keywords)]))
+    return set()
+
+
+def _aliases(sources: Sequence[Source]) -> Links:
+    """Link each name to those that it may be part of, as after ``row = table[0]`` or ``for row in table``."""
+    aliases: Links = defaultdict(set)
+    for node in (node for source in sources for node in ast.walk(source.node)):
+        match node:
+            case ast.Assign([target, *_], value) | ast.For(target, value):
+                while isinstance(value, (ast.Attribute, ast.Subscript, ast.Call)):
+                    for name in _passed(target):
+                        aliases[name].update(_passed(value))
+                    value = value.func if isinstance(value, ast.Call) else value.value
+                for name in _passed(target):
+                    aliases[name].update(_passed(value))
+    return aliases
+
+
+def _closure(names: set[str], links: Links) -> set[str]:
+    more = names.union(*(links.get(name, ()) for name in names))
+    return names if more == names else _closure(more, links)

@@ -1,0 +1,152 @@
+"""How much of a file is executed, what counts as unsupported, and what counts as traffic."""
+
+import pytest
+from buffer_orders import adapted
+from ring_variants import ALGORITHMS, HEADS, START
+from test_homework import needs
+from test_real_libraries import own_fork_server  # noqa: F401
+
+import ringlab as rl
+from ringlab.interop.homework import mpi_api
+from ringlab.interop.homework.unsupported import UnsupportedCall
+
+pytestmark = pytest.mark.slow
+
+EXCHANGE = "comm.Sendrecv(out, right, recvbuf=got, source=left)"
+HELLO = "comm = MPI.COMM_WORLD\nprint(comm.gather(1))\n"
+GUARD = "if __name__ == '__main__':\n"
+DEMO = "ring(np.ones(8), np.zeros(8), MPI.COMM_WORLD)\n"
+
+
+@pytest.fixture
+def check(tmp_path):
+    def checked(top="", hop="1", exchange=EXCHANGE, algorithm="chunked", dtype="float64", **options):
+        source = HEADS["mpi4py"] + START + ALGORITHMS[algorithm].replace("EXCHANGE", exchange)
+        ring = adapted(tmp_path, source.replace("rank + 1", f"rank + {hop}") + top, "mpi4py", dtype=dtype)
+        return rl.check(ring, **{"ranks": 3, "wire": "virtual", "confirm": False, "seed": 0} | options)
+
+    return checked
+
+
+@pytest.mark.parametrize(
+    ("top", "hop"),
+    [
+        (HELLO + "ONE = 1\nHOP = ONE\n", "HOP"),
+        ("HOP = [1]\n" + HELLO + "print(comm.gather(HOP[0]), HOP)\nall_hops = comm.gather(HOP)\n", "HOP[0]"),
+        ("S = {}\n" + GUARD + "    S['hop'] = 1\n    x = np.ones(S['hop'])\n    " + DEMO, "S['hop']"),
+        ("HOP = 1\n" + DEMO + "HOP = 2\n", "HOP"),
+        ("HOP = 1\n" + HELLO + DEMO + "HOP = 2\n", "HOP"),
+        (HELLO + "timed = print(ring)\nHOP = 1\n", "HOP"),
+        (
+            "from argparse import *\np = ArgumentParser()\np.add_argument('-n', default=1)\na = p.parse_args()\n",
+            "a.n",
+        ),
+        ("import absent_package\nHOP = []\nfor i in (1,):\n    HOP.append(i)\n", "HOP[0]"),
+    ],
+)
+def test_the_function_gets_the_globals_of_its_first_call(check, top, hop):
+    assert check(top, hop)
+
+
+@pytest.mark.parametrize(
+    ("top", "hop", "reason"),
+    [
+        (HELLO + "for HOP in (1,):\n    pass\n", "HOP", "gather"),
+        ("HOP = np.zeros(1, int)\nMPI.COMM_WORLD.Bcast(HOP)\n", "HOP[0]", "Bcast"),
+        ("S = [{}]\n" + HELLO + "for row in S:\n    row['hop'] = 1\n", "S[0]['hop']", "gather"),
+        ("S = {}\ndef main():\n    S['hop'] = 1\n    " + DEMO + GUARD + "    main()\n", "S['hop']", "main guard"),
+        ("import sys\nHOP = int(sys.argv[1])\n", "HOP", "IndexError"),
+        ("HOP = 0\ntry:\n    HOP = MPI.COMM_WORLD.bcast(1)\nexcept:\n    pass\n", "HOP", "bcast"),
+        ("HOP = MPI.DOUBLE_COMPLEX\n", "HOP", "DOUBLE_COMPLEX"),
+    ],
+)
+def test_a_function_that_needs_more_is_not_checked_with_the_reason(check, top, hop, reason):
+    verdict = check(top, hop)
+    assert verdict.family == "not_checked" and reason in verdict.lines[0] and "line" in "".join(verdict.lines[:2])
+
+
+def test_nothing_else_runs_after_the_stop(check, tmp_path):
+    assert check(HELLO + f"log = open({str(tmp_path / 'results.csv')!r}, 'w')\n")
+    assert not (tmp_path / "results.csv").exists()
+
+
+def test_a_top_level_that_never_ends_is_not_checked(check):
+    assert check("while True:\n    pass\n", timeout=0.5).family == "not_checked"
+
+
+def test_each_rank_has_its_own_neighbours_and_their_seed(check, tmp_path):
+    helper = "import numpy as np\nfrom mpi4py import MPI\nnp.random.seed(0)\nME = MPI.COMM_WORLD.rank\n"
+    (tmp_path / "common.py").write_text(helper, encoding="utf-8")
+    hop = "common.ME - rank + (np.random.rand() == np.random.RandomState(0).rand())"
+    assert check("import common\n", hop, ranks=(2, 3))
+
+
+@pytest.mark.parametrize(
+    ("call", "family"),
+    [("MPI.Request.Waitany([])", "not_checked"), ("comm.Allreduce(out, got)", "raised"), ("comm.SendRecv()", "raised")],
+)
+def test_only_a_call_that_a_right_answer_could_make_is_not_checked(check, call, family):
+    assert check(exchange=call).family == family
+
+
+@pytest.mark.parametrize(
+    "name", ["Probe", "Create_cart", "Send_init", "Ibcast", "Allgatherv", "iprobe", "Bsend", "Dup"]
+)
+def test_a_call_of_the_real_library_is_not_taken_for_a_typing_mistake(name):
+    with pytest.raises(UnsupportedCall):
+        getattr(mpi_api.COMM_WORLD, name)
+
+
+def test_freeing_a_request_after_its_wait_fails(check):
+    exchange = "r = comm.Isend(out, right); comm.Recv(got, left); r.Wait(); r.{}()"
+    assert check(exchange=exchange.format("free"))
+    assert check(exchange=exchange.format("Free")).verdict == "EXCEPTION"
+
+
+def test_homework_that_receives_first_is_told_to_use_a_non_blocking_send(check):
+    verdict = check(exchange="comm.Recv(got, left); comm.Send(out, right)")
+    assert "non-blocking" in verdict.to_dict()["hints"][2]
+
+
+@pytest.mark.parametrize("dtype", ["float32", "float64"])
+@pytest.mark.parametrize(("algorithm", "traffic"), [("chunked", 2 * (4 - 1) / 4), ("whole", 4 - 1)])
+@pytest.mark.parametrize(
+    "exchange",
+    [
+        "got = comm.sendrecv({'step': k, 'data': out}, right, source=left)['data']",
+        "got = np.frombuffer(comm.sendrecv(out.tobytes(), right, source=left), out.dtype)",
+        "comm.Sendrecv([out, MPI.BYTE], right, recvbuf=[got, MPI.BYTE], source=left)",
+    ],
+)
+def test_labels_are_free_and_data_counts_in_full(check, exchange, algorithm, traffic, dtype):
+    assert check(exchange=exchange, algorithm=algorithm, dtype=dtype, ranks=4).grades[4].sent == (traffic,) * 4
+
+
+@pytest.mark.parametrize("is_racy", [False, True])
+def test_a_global_scratch_buffer_neither_causes_nor_hides_a_race(is_racy):
+    source = """\
+import numpy as np
+SCRATCH = {}
+def ring(send, recv, comm):
+    recv[:], out = send, send.copy()
+    got = SCRATCH.setdefault(send.size, send.copy())
+    for _ in range(comm.size - 1):
+        got[:] = out
+        request = comm.Irecv(got, (comm.rank - 1) % comm.size)
+        comm.Send(got.copy() if is_racy else out, (comm.rank + 1) % comm.size)
+        request.Wait()
+        recv += got
+        out = got.copy()
+"""
+    names = {"__name__": "__main__", "is_racy": is_racy}
+    exec(source, names)
+    verdict = rl.check(rl.interop.from_mpi4py(names["ring"]), ranks=3, confirm=False, seed=0)
+    assert verdict.passed != is_racy
+
+
+@needs("torch")
+def test_a_torchrun_script_finds_its_rank_in_the_environment(tmp_path):
+    exchange = "w = isend(out, (int(os.environ['RANK']) + 1) % P); dist.recv(got, left); w.wait()"
+    source = HEADS["torch"] + START + ALGORITHMS["chunked"].replace("EXCHANGE", exchange)
+    ring = adapted(tmp_path, source + "import os\nP = int(os.environ['WORLD_SIZE'])\n", "torch")
+    assert rl.check(ring, ranks=3, wire="virtual", confirm=False)
