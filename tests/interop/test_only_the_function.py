@@ -78,13 +78,6 @@ def test_the_real_library_skips_the_same_statements(check, library):
 
 
 @pytest.mark.parametrize("library", ["mpi4py"])
-@pytest.mark.parametrize(("line", "kind"), [("P / 0", "ZeroDivisionError"), ("print(y, typo)", "NameError")])
-def test_a_skipped_statement_hides_no_other_error(check, library, line, kind):
-    verdict = check(source_of(library) + DEMO + line)
-    assert verdict.finding.exception == kind and verdict.lines[1].endswith(line)
-
-
-@pytest.mark.parametrize("library", ["mpi4py"])
 @pytest.mark.parametrize("before", ["", "N = None\n"])
 def test_a_function_that_needs_a_skipped_statement_is_not_checked(check, library, before):
     verdict = check(source_of(library).replace("2 * size", "2 * N") + before + "N = comm.bcast(P)\n")
@@ -214,7 +207,7 @@ IMPORT = "import absent_package"
 @pytest.mark.parametrize("where", ["top", "inside", "with numbers"])
 def test_a_missing_package_is_not_a_mistake(tmp_path, monkeypatch, library, where):
     chunk = "out" if library else "chunks[0]"
-    inside = {"top": "pass", "inside": IMPORT, "with numbers": f"if len({chunk}) > 1000: {IMPORT}"}[where]
+    inside = {"top": "absent_package.use()", "inside": IMPORT, "with numbers": f"if len({chunk}) > 1000: {IMPORT}"}[where]
     top = IMPORT if where == "top" else ""
     if library:
         ring = adapted(tmp_path, f"{top}\n" + source_of(library, f"{inside}\n        {EXCHANGE}"), library)

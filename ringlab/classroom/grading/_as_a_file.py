@@ -1,8 +1,9 @@
-"""An answer for mpi4py or PyTorch whose statements each rank executes itself, as in `ringlab check`."""
+"""An answer whose statements each rank executes itself, as in `ringlab check`."""
 
 import sys
 import uuid
 from collections.abc import Sequence
+from types import ModuleType
 from typing import NoReturn
 
 import numpy as np
@@ -26,8 +27,9 @@ class FileFunction(LearnerFunction):
         self._hidden = CALLS & hidden
 
     def _load(self) -> dict[str, object]:
-        names: dict[str, object] = {"__name__": "__main__", "np": np, "rl": sys.modules["ringlab"], "display": print}
-        names[HOOK] = lambda *arguments: stop("checks a function")
+        module = sys.modules[self.path] = ModuleType(self.path)  # `dataclass` looks it up
+        names = vars(module)
+        names |= {"np": np, "rl": sys.modules["ringlab"], "display": print, HOOK: lambda *_: stop("runs a check")}
         # The screen takes such a name for the student's own if any statement binds it, even one that is left out.
         names |= dict.fromkeys(self._hidden, _hidden)
         _top_level.execute(self.plan, names)

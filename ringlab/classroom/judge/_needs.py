@@ -60,25 +60,18 @@ class Plan:
 
 def plan(sources: Sequence[Source], function: str) -> Plan:
     """Work out what `function` needs, and what each statement may do to that."""
-    uses: Links = defaultdict(set)  # name -> the globals that its statements read
-    helpers: Links = defaultdict(set)  # the same, but only for code that runs when it is called
+    helpers, aliases = _helpers(sources, function), _aliases(sources)
+    uses: Links = defaultdict(set)  # name -> the globals that its definitions and assignments read
     sets: Links = defaultdict(set)  # name of a def or class -> what it binds with `global`
     fills: Links = defaultdict(set)  # name of a def or class -> what it changes in place
-    defined = {one.node.name for one in sources if isinstance(one.node, (*FUNCTIONS, ast.ClassDef))}
-    aliases = _aliases(sources)
     for source in sources:
-        used, bound = used_by(source.code), bound_by(source.code)
-        changed = bound | (receivers(executed_nodes(source.node)) & used)
+        nodes, used = list(ast.walk(source.node)), used_by(source.code)
         if isinstance(source.node, (*DEFINITIONS, *ASSIGNMENTS)):
-            for name in changed:
+            for name in _targets(source):
                 uses[name].update(used)
-        inner = [part for part in code_objects(source.code) if part.co_name == "<lambda>"]
-        for name in changed:
-            helpers[name].update(used if name in bound & defined else used & defined, *map(used_by, inner))
-        for name in bound & defined:
-            nodes = list(ast.walk(source.node))
-            sets[name].update(*(node.names for node in nodes if isinstance(node, ast.Global)))
-            fills[name].update(_written(nodes, aliases) & used)
+        if isinstance(source.node, (*FUNCTIONS, ast.ClassDef)):
+            sets[source.node.name].update(*(node.names for node in nodes if isinstance(node, ast.Global)))
+            fills[source.node.name].update(_written(nodes, aliases) & used)
     needs = _closure({function}, helpers)
     wanted = _closure(needs, uses)
     own_state = {name for helper in needs for name in sets[helper] | fills[helper]}
@@ -89,8 +82,7 @@ def plan(sources: Sequence[Source], function: str) -> Plan:
         reads, binds, writes = used_by(source.code), bound_by(source.code), _written(nodes, aliases)
         defines = isinstance(source.node, DEFINITIONS)
         assigns = isinstance(source.node, ASSIGNMENTS)
-        calls = not defines and any(isinstance(node, ast.Call) for node in nodes)
-        called = _closure(reads, helpers) if calls else set()
+        called = _closure(reads, helpers) if _calls(source) and not defines else set()
         tests = index > last and function in called
         indirect = {name for helper in called for name in sets[helper]}
         writes |= {name for helper in called for name in fills[helper]}
@@ -101,7 +93,7 @@ def plan(sources: Sequence[Source], function: str) -> Plan:
             binds |= indirect
         if isinstance(source.node, ast.ImportFrom) and source.node.names[0].name == "*":
             binds = {"*"}
-        is_wanted = not wanted.isdisjoint(binds | receivers(nodes)) and not tests
+        is_wanted = not wanted.isdisjoint(binds | _targets(source)) and not tests
         essential = (defines and not source.guarded) or (is_wanted and (defines or assigns))
         facts = source.guarded, defines, essential, index > last, tests, reads | called, binds, writes
         steps.append(Step(source.code, source.place, source.refusal, *facts))
@@ -175,6 +167,32 @@ def receivers(nodes: Iterable[ast.AST]) -> set[str]:
     return found
 
 
+def _targets(source: Source) -> set[str]:
+    return bound_by(source.code) | receivers(executed_nodes(source.node))
+
+
+def _calls(source: Source) -> bool:
+    return any(isinstance(node, ast.Call) for node in executed_nodes(source.node))
+
+
+def _helpers(sources: Sequence[Source], function: str) -> Links:
+    """Link each function to the globals that it uses, and each table or object to the functions that it holds."""
+    links: Links = defaultdict(set)
+    for source in sources:
+        is_lambda = isinstance(source.node, ASSIGNMENTS) and ast.Lambda in map(type, ast.walk(source.node))
+        defined = {node.name for node in executed_nodes(source.node) if isinstance(node, (*FUNCTIONS, ast.ClassDef))}
+        for name in _targets(source) if is_lambda else defined & bound_by(source.code):
+            links[name].update(used_by(source.code))
+    code = set(links)
+    for source in sources:
+        held = used_by(source.code) & code
+        is_test = _calls(source) and function in _closure(held, links) and function not in bound_by(source.code)
+        if isinstance(source.node, (*ASSIGNMENTS, ast.Expr)) and not is_test:
+            for name in _targets(source):
+                links[name].update(held)
+    return links
+
+
 def _written(nodes: Sequence[ast.AST], aliases: Links) -> set[str]:
     """Return the `receivers`, what they may be part of, and what is passed whole to a call that may fill it."""
     found = _closure(receivers(nodes), aliases)
@@ -205,12 +223,11 @@ def _aliases(sources: Sequence[Source]) -> Links:
     for node in (node for source in sources for node in ast.walk(source.node)):
         match node:
             case ast.Assign([target, *_], value) | ast.For(target, value):
+                wholes = _passed(value)
                 while isinstance(value, (ast.Attribute, ast.Subscript, ast.Call)):
-                    for name in _passed(target):
-                        aliases[name].update(_passed(value))
                     value = value.func if isinstance(value, ast.Call) else value.value
                 for name in _passed(target):
-                    aliases[name].update(_passed(value))
+                    aliases[name].update(wholes, _passed(value))
     return aliases
 
 
