@@ -35,6 +35,7 @@ def check(tmp_path):
         ("HOP = [1]\n" + HELLO + "print(comm.gather(HOP[0]), HOP)\nall_hops = comm.gather(HOP)\n", "HOP[0]"),
         ("S = {}\n" + GUARD + "    S['hop'] = 1\n    x = np.ones(S['hop'])\n    " + DEMO, "S['hop']"),
         ("HOP = 1\n" + DEMO + "HOP = 2\n", "HOP"),
+        ("from multiprocessing import Process\nHOP = 1\nProcess(target=ring).start()\nHOP = 2\n", "HOP"),
         (HELLO + "HOP = min(comm.Get_size(), 1)\nfor n in (8, 9):\n    comm.Barrier()\n    " + DEMO, "HOP"),
         ("HOP = 1\n" + HELLO + DEMO + "HOP = 2\n", "HOP"),
         (HELLO + "timed = print(ring)\nHOP = 1\n", "HOP"),
