@@ -207,7 +207,9 @@ IMPORT = "import absent_package"
 @pytest.mark.parametrize("where", ["top", "inside", "with numbers"])
 def test_a_missing_package_is_not_a_mistake(tmp_path, monkeypatch, library, where):
     chunk = "out" if library else "chunks[0]"
-    inside = {"top": "absent_package.use()", "inside": IMPORT, "with numbers": f"if len({chunk}) > 1000: {IMPORT}"}[where]
+    inside = {"top": "absent_package.use()", "inside": IMPORT, "with numbers": f"if len({chunk}) > 1000: {IMPORT}"}[
+        where
+    ]
     top = IMPORT if where == "top" else ""
     if library:
         ring = adapted(tmp_path, f"{top}\n" + source_of(library, f"{inside}\n        {EXCHANGE}"), library)

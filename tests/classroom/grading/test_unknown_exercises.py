@@ -60,7 +60,7 @@ def test_the_teacher_can_mark_an_exercise_from_a_newer_release(tmp_path, monkeyp
     table = tmp_path / "d.csv"
     table.write_text(table.read_text(encoding="utf-8").replace("future,,", "future,0.5,"), encoding="utf-8")
     assert main(command) == 0
-    assert {row["total"] for row in rows("g.csv")} == {"0.75"}
+    assert {row["total"] for row in rows("g.csv")} == {"1"}  # full marks are those of the assignment
 
 
 def test_an_answer_may_import_a_module_by_its_short_path(tmp_path):
