@@ -60,45 +60,63 @@ class Plan:
 
 def plan(sources: Sequence[Source], function: str) -> Plan:
     """Work out what `function` needs, and what each statement may do to that."""
-    helpers, aliases = _helpers(sources, function), _aliases(sources)
-    uses: Links = defaultdict(set)  # name -> the globals that its definitions and assignments read
-    sets: Links = defaultdict(set)  # name of a def or class -> what it binds with `global`
-    fills: Links = defaultdict(set)  # name of a def or class -> what it changes in place
-    for source in sources:
-        nodes, used = list(ast.walk(source.node)), used_by(source.code)
-        if isinstance(source.node, (*DEFINITIONS, *ASSIGNMENTS)):
-            for name in _targets(source):
-                uses[name].update(used)
-        if isinstance(source.node, (*FUNCTIONS, ast.ClassDef)):
-            sets[source.node.name].update(*(node.names for node in nodes if isinstance(node, ast.Global)))
-            fills[source.node.name].update(_written(nodes, aliases) & used)
-    needs = _closure({function}, helpers)
-    wanted = _closure(needs, uses)
-    own_state = {name for helper in needs for name in sets[helper] | fills[helper]}
+    file = _File(sources, function)
     last = max((index for index, one in enumerate(sources) if function in bound_by(one.code)), default=0)
-    steps = []
-    for index, source in enumerate(sources):
-        nodes = list(executed_nodes(source.node))
-        reads, binds, writes = used_by(source.code), bound_by(source.code), _written(nodes, aliases)
-        defines = isinstance(source.node, DEFINITIONS)
-        assigns = isinstance(source.node, ASSIGNMENTS)
-        called = _closure(reads, helpers) if _calls(source) and not defines else set()
-        tests = index > last and function in called
-        indirect = {name for helper in called for name in sets[helper]}
-        writes |= {name for helper in called for name in fills[helper]}
-        if tests:  # its result comes too late, and the function looks after its own counters and caches
-            binds = (set() if assigns else binds) | (indirect - own_state)
-            writes -= own_state
-        else:
-            binds |= indirect
-        if isinstance(source.node, ast.ImportFrom) and source.node.names[0].name == "*":
-            binds = {"*"}
-        is_wanted = not wanted.isdisjoint(binds | _targets(source)) and not tests
-        essential = (defines and not source.guarded) or (is_wanted and (defines or assigns))
-        facts = source.guarded, defines, essential, index > last, tests, reads | called, binds, writes
-        steps.append(Step(source.code, source.place, source.refusal, *facts))
+    steps = [file.step(source, late=index > last) for index, source in enumerate(sources)]
     counts = Counter(name for one in sources for name in _names(one.code, "STORE_NAME", "STORE_GLOBAL"))
-    return Plan(function, steps, needs, {name for name, count in counts.items() if count == 1})
+    return Plan(function, steps, file.needs, {name for name, count in counts.items() if count == 1})
+
+
+class _File:
+    """How the global names of a file depend on each other."""
+
+    def __init__(self, sources: Sequence[Source], function: str) -> None:
+        self.function = function
+        self.helpers = _helpers(sources, function)
+        self.aliases = _aliases(sources)
+        self.sets: Links = defaultdict(set)  # name of a def or class -> what it binds with `global`
+        self.fills: Links = defaultdict(set)  # name of a def or class -> what it changes in place
+        uses: Links = defaultdict(set)  # name -> the globals that its definitions and assignments read
+        for source in sources:
+            nodes, used = list(ast.walk(source.node)), used_by(source.code)
+            if isinstance(source.node, DEFINITIONS) or _assigns(source.node):
+                for name in _targets(source):
+                    uses[name].update(used)
+            if isinstance(source.node, (*FUNCTIONS, ast.ClassDef)):
+                self.sets[source.node.name].update(*(node.names for node in nodes if isinstance(node, ast.Global)))
+                self.fills[source.node.name].update(_written(nodes, self.aliases) & used)
+        self.needs = _closure({function}, self.helpers)  # what the function reads when it is called
+        self.wanted = _closure(self.needs, uses)  # and what those values are computed from
+        self.own_state = _linked(self.needs, self.sets) | _linked(self.needs, self.fills)  # its counters and caches
+
+    def step(self, source: Source, late: bool) -> Step:
+        """Describe a statement. What it does includes what the functions that it calls may do."""
+        node, reads = source.node, used_by(source.code)
+        defines = isinstance(node, DEFINITIONS)
+        called = _closure(reads, self.helpers) if _calls(source) and not defines else set()
+        tests = late and self.function in called
+        ignored = self.own_state if tests else set()
+        binds = _linked(called, self.sets) - ignored
+        if isinstance(node, ast.ImportFrom) and node.names[0].name == "*":
+            binds.add("*")
+        if not (tests and _assigns(node)):  # the function's result cannot be one of its needs
+            binds |= bound_by(source.code)
+        writes = _written(list(executed_nodes(node)), self.aliases) | _linked(called, self.fills)
+        is_wanted = not tests and not self.wanted.isdisjoint(binds | _targets(source))
+        essential = (defines and not source.guarded) or (is_wanted and (defines or _assigns(node)))
+        return Step(
+            code=source.code,
+            place=source.place,
+            refusal=source.refusal,
+            guarded=source.guarded,
+            defines=defines,
+            essential=essential,
+            late=late,
+            tests=tests,
+            reads=reads | called,
+            binds=binds,
+            writes=writes - ignored,
+        )
 
 
 def split(node: ast.stmt, guarded: bool = False) -> list[tuple[ast.stmt, bool]]:
@@ -167,6 +185,14 @@ def receivers(nodes: Iterable[ast.AST]) -> set[str]:
     return found
 
 
+def _assigns(node: ast.stmt) -> bool:
+    """Whether a statement is a plain assignment. Seeding a random generator counts as one."""
+    match node:
+        case ast.Expr(ast.Call(ast.Attribute(_, "seed" | "manual_seed"))):
+            return True
+    return isinstance(node, ASSIGNMENTS)
+
+
 def _targets(source: Source) -> set[str]:
     return bound_by(source.code) | receivers(executed_nodes(source.node))
 
@@ -231,6 +257,10 @@ def _aliases(sources: Sequence[Source]) -> Links:
     return aliases
 
 
+def _linked(names: set[str], links: Links) -> set[str]:
+    return {linked for name in names for linked in links.get(name, ())}
+
+
 def _closure(names: set[str], links: Links) -> set[str]:
-    more = names.union(*(links.get(name, ()) for name in names))
+    more = names | _linked(names, links)
     return names if more == names else _closure(more, links)
