@@ -39,7 +39,7 @@ from . import algorithms, verdicts
 from .algorithms import bugs as bugs
 from .verdicts import _short_imports, tracebacks
 
-__version__ = "0.19.0"
+__version__ = "0.20.0"
 
 __getattr__, __dir__, __all__ = exports.attach(__name__, __file__)  # the names are in __init__.pyi
 __dir__ = exports.hidden_from_help(__dir__)
