@@ -18,6 +18,7 @@ MORE = """
 import numpy as np
 from filewire import Files, FileWire
 from ringlab import BadInput
+from ringlab.wires.transfer import BORROW, LEND
 
 
 class Unavailable(Files):
@@ -32,8 +33,8 @@ class CountingWire(FileWire):
         assert self.tamper is None
         self.blocked += 1
 
-    def lend(self, allowed, arrays=(), reads=False):
-        self.lent += ((allowed, reads),)
+    def use(self, transfer, arrays=()):
+        self.lent += ((bool(transfer & LEND), bool(transfer & BORROW)),)
 
 
 class Counting(Files):
