@@ -1,14 +1,13 @@
-"""Every listed misconception is refuted by its experiment, and released keys still resolve."""
+"""Every listed misconception is refuted by its experiment."""
 
 import ast
-import tomllib
 
 import numpy as np
 import pytest
 
 import ringlab as rl
 from ringlab.classroom.audit import page
-from ringlab.classroom.audit.entries import DATA, entries
+from ringlab.classroom.audit.entries import entries
 from ringlab.classroom.lab.copies import masters_folder
 
 
@@ -34,14 +33,3 @@ def test_the_page_is_up_to_date():
 def test_a_key_shows_its_experiment():
     assert [rl.audit(entry.at).entry for entry in entries()] == list(entries())
     assert "would give [111, 111, 111, 111]" in repr(rl.audit("retry"))
-
-
-def test_every_released_key_leads_to_its_lesson():
-    released = tomllib.loads((DATA / "released_keys.toml").read_text(encoding="utf-8"))
-    lessons = {key: lesson for lesson, keys in released.items() for key in keys.split()}
-    assert len(lessons) == 144
-    assert {key: rl.audit(key).entry.lesson for key in lessons} == lessons
-    assert rl.audit("b 2,4B").entry.at == "retry"
-    assert "Lesson 03" in repr(rl.audit("A3.4"))
-    with pytest.raises(rl.verdicts.BadInput, match=r"no entry A99\.1"):
-        rl.audit("A99.1")

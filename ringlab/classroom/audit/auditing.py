@@ -251,15 +251,13 @@ class Filed:
         self.entry = entry
 
     def __repr__(self):
-        if not self.entry.code:
-            return f"{self.entry.at}: {self.entry.says}"
         code = "\n".join(f"    {line}" for line in self.entry.code.split("\n"))
         return (
             f"{self.entry.at}: {self.entry.says}\nIf that were true, this would give {self.entry.printed!r}:\n\n{code}"
         )
 
     def _ipython_display_(self):
-        if not in_jupyter() or not self.entry.code:
+        if not in_jupyter():
             print(self)
             return
         from IPython import get_ipython

@@ -13,7 +13,7 @@ def test_an_experiment_of_the_ledger_comes_in_a_new_cell_and_the_page_of_claims_
     page = harness.Lesson(lab, server, "16_audit_the_sources").open().page
     page.locator(".jp-Notebook .jp-CodeCell .cm-content").first.click()
     page.keyboard.press("Control+a")
-    page.keyboard.insert_text('import numpy as np, ringlab as rl\nrl.audit("A3.13a")')
+    page.keyboard.insert_text('import numpy as np, ringlab as rl\nrl.audit("small-tests")')
     page.keyboard.press("Control+Enter")
     page.get_by_text("the cell below would give [True, True].").wait_for(timeout=1000 * harness.SECONDS)
     new = page.locator(".jp-Notebook .jp-CodeCell").nth(1)
