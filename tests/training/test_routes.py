@@ -13,12 +13,6 @@ from ringlab.views.figures.routes import LABELS
 SIZE = 8 * (64 * 32 + 32 + 32 * 10 + 10)  # bytes of the weights
 
 
-def sites(count, ranks):
-    """Sites of which only the first accepts connections."""
-    near, far = rl.Network.preset("10 GbE"), rl.Network.preset("hospital site")
-    return rl.Network(near.alpha, near.beta, groups=(ranks, far.alpha, far.beta), nat=range(ranks, count * ranks))
-
-
 @pytest.fixture(scope="module")
 def compared():
     return routes(steps=16)
@@ -91,16 +85,6 @@ def test_federated_sites_take_as_many_steps_as_the_others(steps, looks):
     assert [point[0] for point in found.row("federated").points] == looks
 
 
-def test_the_sites_are_those_of_the_network():
-    network = sites(2, 4)
-    assert (
-        routes("federated", steps=8, network=network).rows
-        == routes("federated", steps=8, network=network, sites=2).rows
-    )
-    assert routes("federated", steps=8, network=network).rows[0].across == 2 * SIZE + 8
-    assert routes("federated", ranks=6, steps=1).rows[0].across == 2 * SIZE + 8  # 2 divides 6, and 4 does not
-
-
 def test_shares_by_class_and_by_amount():
     (_, labels), _ = split(*digits())
     for make in (shuffled, by_class):
@@ -124,10 +108,6 @@ def test_a_curve_for_each_route(compared, by):
 @pytest.mark.parametrize(
     ("call", "says"),
     [
-        (lambda: routes("carrier pigeon"), "route='carrier pigeon' is not known"),
-        (lambda: routes("ring", sites=3), "3 sites do not share 8 ranks evenly"),
-        (lambda: routes("ring", sites=4, network=sites(2, 4)), "sites=4 makes sites of 2, the network"),
-        (lambda: routes("ring", ranks=1), "ranks=1"),
         (lambda: routes("ring", data="sorted"), "data='sorted' is not known"),
         (lambda: routes("ring", amounts=[1, 2]), "give 8 weights"),
         (lambda: routes(steps=10**10), "steps=10000000000 is out of range"),

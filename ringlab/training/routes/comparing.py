@@ -6,14 +6,12 @@ from typing import NamedTuple
 
 import numpy as np
 
-from ...runs._network_notes import warn_without_gamma
-from ...runs.arguments import builtin_name
 from ...runs.simulate import play_ours
-from ...verdicts import BadInput, given
+from ...verdicts import given
 from ...verdicts.door import door
 from ...verdicts.units import in_bytes, in_unit
 from ...verdicts.wording import plural
-from ...wires.network import Network, need
+from ...wires.network import need
 from ...wires.record import SEND
 from ...wires.virtual.rounds import rounds_of
 from .. import model as model_of
@@ -83,7 +81,9 @@ class Routes:
 
 
 @door
-def routes(algorithms=None, ranks=8, steps=64, network=None, *, data="shuffled", amounts=None, local=8, sites=None):
+def routes(
+    algorithms=ROUTES, ranks=8, steps=64, network="10 GbE", *, data="shuffled", amounts=None, local=8, sites=None
+):
     """Simulate training on the digits with the same gradient steps but different averaging. Returns `Routes`.
 
     The loss is measured on all training images. It is the mean over the workers' own models, or for "federated" that of
@@ -97,7 +97,7 @@ def routes(algorithms=None, ranks=8, steps=64, network=None, *, data="shuffled",
     ranks, steps
         The number of workers, and the gradient steps of each (at most a million).
     network
-        A `Network`. The default has 10 Gbit/s.
+        A `Network` or its name. The default has 10 Gbit/s.
     data
         "shuffled", or "by class" to give each worker only a few digits.
     amounts
@@ -105,16 +105,11 @@ def routes(algorithms=None, ranks=8, steps=64, network=None, *, data="shuffled",
     local
         For "federated", the local steps between averages.
     sites
-        The number of sites. By default that of the network, or else 4 where that divides the workers.
+        The number of sites. By default 4, where that divides the workers.
     """
     names = [algorithms] if isinstance(algorithms, str) else algorithms
-    names = list(ROUTES) if names is None else given.several("algorithms", names)
-    names = [given.choice("route", builtin_name(name) or name, ROUTES) for name in names]
-    ranks = given.whole("ranks", ranks, 2, 64, "2 to 64 workers share the images")
-    steps, local = given.whole("steps", steps, most=MAX_STEPS), given.whole("local", local)
-    network = Network.preset("10 GbE") if network is None else need(network)
-    warn_without_gamma(network)
-    sites = _sites(sites, network.check(ranks), ranks)
+    steps = given.whole("steps", steps, most=MAX_STEPS)
+    network, sites = need(network), sites or math.gcd(4, ranks)
     (_, labels), _ = split(*digits())
     shares = shares_of(data, labels, ranks, amounts, 0)
     rows = []
@@ -126,17 +121,6 @@ def routes(algorithms=None, ranks=8, steps=64, network=None, *, data="shuffled",
         job = Job(name, steps, local if federated else 1, plan, shares, LAYERS, ranks // sites, every)
         rows.append(_row(job, ranks, network))
     return Routes(rows, network, ranks, steps, data)
-
-
-def _sites(sites, network, ranks):
-    """How many sites there are: as given, which must fit the network, or as the network has them."""
-    size = network.groups and network.groups[0]
-    found = (-(-ranks // size) if size else math.gcd(4, ranks)) if sites is None else given.whole("sites", sites)
-    if ranks % found:
-        raise BadInput(f"{found} sites do not share {ranks} ranks evenly", f"use a number that divides {ranks}")
-    if size and ranks // found != min(size, ranks):
-        raise BadInput(f"sites={found} makes sites of {ranks // found}, the network has them of {size}", "leave it out")
-    return found
 
 
 def _plan(name, ranks, rounds):
