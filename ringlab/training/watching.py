@@ -7,7 +7,6 @@ import functools
 import threading
 import time
 
-from ..runs.run import run
 from ..verdicts import BadInput, given
 from ..verdicts.wording import plural
 from ..views._showing import Showable
@@ -27,12 +26,11 @@ class Live(Showable):
     """A training run in the background.
 
     `start()` begins it, `kill(rank)` kills a process, `wait()` returns the result and `stop()` ends it early.
-    `player()` shows the rounds of the current ring.
     """
 
     def __init__(self, make_course, pause, ranks):
         self._make_course, self._pause, self._ranks = make_course, pause, ranks
-        self._current = self._result = self._error = self._widget = self._player = None
+        self._current = self._result = self._error = self._widget = None
         self._output = self._name = self._title = None
         self._shown, self._stopped, self._drawing = 0.0, threading.Event(), threading.Lock()
         self._roster = Roster(ranks)
@@ -105,16 +103,6 @@ class Live(Showable):
             + stills.typed(f"print({name}.text())", "Then see what happened:")
         )
 
-    def player(self):
-        """The player of `rl.live` on an all-reduce of the ring as it is now; it follows when ranks are lost or join."""
-        from ..views.player.live import LivePlayer
-
-        self._player = LivePlayer(self._ring())
-        return self._player
-
-    def _ring(self):
-        return run(self._course.recipe.algorithm, ranks=max(1, self._course.elastic.team.size), wire="virtual")
-
     def kill(self, rank):
         """Kill the process of the rank that now has this number."""
         members = self._course.elastic.team.members
@@ -180,10 +168,7 @@ class Live(Showable):
 
     def _draw(self):
         self._shown = time.monotonic()
-        widget, course, player = self._widget, self._course, self._player
-        size = course.elastic.team.size
-        if player is not None and size not in (0, player.ranks):
-            player.show(self._ring())
+        widget, course = self._widget, self._course
         self._roster.update(course.elastic.team.members if self._error is None else ())
         if widget is None:
             return

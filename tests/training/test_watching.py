@@ -123,18 +123,6 @@ def test_the_picture_holds_the_ring_the_loss_and_the_deaths(monkeypatch):
     assert widget.lines[-1] == watching.OVER
 
 
-@pytest.mark.slow
-def test_the_player_shows_the_next_ring_when_this_one_closes(monkeypatch):
-    monkeypatch.setattr(watching, "SHOW", 0)
-    live = rl.training.live(3, **{**SMALL, "pause": 0.02})
-    player = live.player()
-    assert player.ranks == 3
-    live.kill(0)
-    live.wait()
-    assert player.ranks == 2
-    assert repr(player) == "live player: ring_allreduce, 2 ranks, 2 rounds, 4 messages"
-
-
 def test_when_the_last_one_dies_nobody_is_left_in_the_picture():
     live = rl.training.live(1, epochs=1000, pause=0.02)
     live._panel()
