@@ -160,7 +160,6 @@ def test_cables_count_what_leaves_a_host(drawn):
     """4 ranks in 2 hosts: the ring crosses at 2 links, 1.5 S each; of the leaders each sends one buffer."""
     hosts = rl.Network(1, 0, groups=(2, 2, 0))
     found = rl.cables(run("ring", network=hosts), run("leader", network=hosts))
-    assert found.between == [3, 2]
     assert repr(found).split("\n") == [
         "ring, 4 ranks in hosts of 2: 2 links between hosts, 1.5 S on each, 3 S in total",
         "leader, 4 ranks in hosts of 2: 2 links between hosts, 1 S on each, 2 S in total",

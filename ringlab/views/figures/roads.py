@@ -39,11 +39,7 @@ def roads(*runs, title=None):
     panels, lines = [], []
     for run in [run_of(run, "a traffic map") for run in runs]:
         run.trace.need_whole()
-        size, carried = run.outputs[0].nbytes or 1, {}
-        for event in run.trace.events:
-            if event.kind == "send" and event.peer != event.rank:
-                road = event.rank, event.peer
-                carried[road] = carried.get(road, 0) + event.nbytes / size
+        size, carried = run.outputs[0].nbytes or 1, carried_by_link(run)
         doors = [(out + into) / size for out, into in zip(run.sent, run.received, strict=True)]
         name = run.algorithm.removesuffix("_allreduce")
         busiest = max(carried.values(), default=0)
@@ -57,6 +53,16 @@ def roads(*runs, title=None):
         panels.append((label.replace("_", " "), drawn, caption.replace("rank", "rank:")))
     key = "Beside each rank: bytes sent plus received, where S is the size of one buffer. Wider links carry more."
     return Panels("\n".join(lines), panels, LEAST, titled(title, f"Traffic between the ranks\n{key}"))
+
+
+def carried_by_link(run):
+    """{link: buffers that it carries}."""
+    size, carried = run.outputs[0].nbytes or 1, {}
+    for event in run.trace.events:
+        if event.kind == "send" and event.peer != event.rank:
+            link = event.rank, event.peer
+            carried[link] = carried.get(link, 0) + event.nbytes / size
+    return carried
 
 
 def _map(doors, carried, description, colour, hub, switch):
