@@ -7,9 +7,7 @@ neighbour on the right it has no need to send the one that this neighbour has co
 is long. What is drawn are the messages of a run, not a formula.
 """
 
-import base64
 import itertools
-from html import escape
 
 from ...algorithms.chunks import bounds
 from ...trace.trace import run_of
@@ -21,6 +19,7 @@ from . import dark_theme as dark
 from ._sheet import Drawing, sheet
 from ._static import Static
 from ._titles import title_html, titled
+from .panels import svg_image
 
 WIDTH, COURSE, LEFT = 300, 30, 180  # of a row of bricks (at least), its height, where it begins
 ADDED, COPIED = (palette.PHASES[phase] for phase in ("reduce_scatter", "all_gather"))
@@ -95,10 +94,7 @@ class Wall(Static):
         return sheet(self.title, str(self), [Drawing(self.svg())])
 
     def _repr_html_(self):
-        picture = base64.b64encode(self.svg().encode()).decode()
-        alt = escape(str(self), quote=True)
-        image = f'<img alt="{alt}" src="data:image/svg+xml;base64,{picture}" class="nostretch" style="max-width:100%">'
-        return title_html(self.title) + image
+        return title_html(self.title) + svg_image(self.svg(), str(self))
 
     def svg(self):
         """The picture as SVG text; it depends on the run's messages only."""

@@ -13,6 +13,7 @@ from ...runs.result import Run
 from ...trace.trace import run_of
 from ...verdicts import BadInput, given
 from ...verdicts.door import door
+from ...verdicts.wording import listed
 from ...wires.dtypes import SHORT_NAMES, dtype_of, short_name
 from .._heading import headline
 from ..palette import FAILED, colour_of
@@ -151,9 +152,6 @@ def _bounds(name, ranks, first):
     ]
 
 
-# ---- where two runs differ ------------------------------------------------------------------------------------------
-
-
 # ---- the tree of a sum -----------------------------------------------------------------------------------------------
 
 
@@ -191,7 +189,7 @@ def sum_tree(run, *elements, rank=None, inputs=None, title=None):
     if elements:
         traces = [trace for place, tree in enumerate(drawn) for trace in tree.traces(place * (ranks + 0.5))]
         width = len(drawn) * (ranks + 0.5)
-        heading, more = titled(title, f"{run.algorithm}: summation order of {_and([t.name for t in drawn])}"), {}
+        heading, more = titled(title, f"{run.algorithm}: summation order of {listed(t.name for t in drawn)}"), {}
         above = {"y": height + 1, "showarrow": False, "font": {"color": INK, "weight": 600}}
         notes = [{**above, "x": i * (ranks + 0.5) + (ranks - 1) / 2, "text": t.heading} for i, t in enumerate(drawn)]
     else:
@@ -214,10 +212,6 @@ def _by_order(trees):
     for tree in trees:
         groups.setdefault(tree.order, []).append(tree.name.removeprefix("element "))
     return "\n".join(f"elements {' '.join(names)}: {order}" for order, names in groups.items())
-
-
-def _and(names):
-    return names[0] if len(names) == 1 else f"{', '.join(names[:-1])} and {names[-1]}"
 
 
 def _brief(value):

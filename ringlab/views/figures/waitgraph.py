@@ -9,7 +9,6 @@ The arrows that bite their tail are thick and red; those that only hang on to th
 SVG text without script, whose bytes depend on the waits only.
 """
 
-import base64
 import math
 from html import escape
 
@@ -20,6 +19,7 @@ from . import dark_theme as dark
 from ._sheet import Drawing, sheet
 from ._static import Static
 from ._titles import title_html, titled
+from .panels import svg_image
 
 STYLE = (
     f"text{{font:13px {FONT};fill:#1b1b1f;text-anchor:middle}}"
@@ -152,9 +152,5 @@ class WaitGraph(Static):
         return sheet(self.title, str(self), [Drawing(self.svg())])
 
     def _repr_html_(self):
-        picture = base64.b64encode(self.svg().encode()).decode()
-        words = escape(f"Wait-for graph. {self}".replace("\n", "; "), quote=True)
-        image = (
-            f'<img alt="{words}" src="data:image/svg+xml;base64,{picture}" class="nostretch" style="max-width:100%">'
-        )
-        return title_html(self.title) + image
+        words = f"Wait-for graph. {self}".replace("\n", "; ")
+        return title_html(self.title) + svg_image(self.svg(), words)
