@@ -15,9 +15,8 @@ from dataclasses import dataclass
 
 import numpy as np
 
-from ..verdicts import BadInput, given
+from ..verdicts import given
 from .draws import uniform
-from .shapes import named_shapes
 
 
 @dataclass(frozen=True)
@@ -36,21 +35,6 @@ class LowRank:
         n, m = shape[0], int(np.prod(shape[1:]))
         columns = min(self.rank, n, m)
         return (n, m, columns) if columns * (n + m) < n * m else None
-
-    def numbers(self, shapes):
-        """How many numbers stand for arrays of these shapes, in both all-reduces together.
-
-        shapes: also arrays, or (name, shape) pairs, as those of a network in `rl.buckets.SHAPES`.
-        """
-        count = 0
-        for shape in _plain(shapes):
-            n, m, columns = self.factors(shape) or (1, 0, int(np.prod(shape)))
-            count += columns * (n + m)
-        return count
-
-    def saving(self, shapes):
-        """How many times fewer numbers these are than the arrays have."""
-        return sum(int(np.prod(shape)) for shape in _plain(shapes)) / self.numbers(shapes)
 
     def first(self, shape, number=0):
         """The q to begin with, of array `number`: the same on all ranks."""
@@ -87,12 +71,6 @@ class LowRank:
         sums = [t if q is None else (t @ q.T).reshape(x.shape) for x, t, q in zip(arrays, talls, after, strict=True)]
         mine = [x if q is None else (t @ q.T).reshape(x.shape) for x, t, q in zip(arrays, talls, own, strict=True)]
         return sums, mine, after
-
-
-def _plain(shapes):
-    if isinstance(shapes, str):
-        raise BadInput(f"shapes={given.shown(shapes)} is a name", f"give rl.buckets.SHAPES[{given.shown(shapes)}]")
-    return [shape for _, shape in named_shapes(shapes)]
 
 
 def summed(arrays, allreduce):

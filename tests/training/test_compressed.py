@@ -131,7 +131,6 @@ def test_what_all_ranks_sent_and_owe_are_all_gradients(method):
 def test_low_rank_rides_the_ring_twice_with_the_numbers_that_it_counts():
     """Two rings, of n r + a vector of 7 numbers, and of m r: 2 (P - 1) / P of each, 8 bytes a number."""
     returned = rl.launch(program, 4, args=(compression.plan(compression.low_rank(1)),))
-    assert compression.low_rank(1).numbers([(7,), (8, 5)]) == 7 + 8 + 5
     assert sum(returned.sent) == 5 * 2 * 3 * (7 + 8 + 5) * 8
     assert sum(returned.messages) == 5 * 2 * 4 * 6
 
