@@ -11,6 +11,14 @@ def panel():
     return rl.compare_routes("100G", steps=2)
 
 
+def choose(panel, names, **menus):
+    """Set the menus and tick these routes, as one does by hand."""
+    for menu, value in menus.items():
+        getattr(panel, f"_{menu}").value = value
+    for name, tick in panel._ticks.items():
+        tick.value = name in names
+
+
 def test_it_begins_with_four_routes(panel):
     assert [row.route for row in panel.routes.rows] == ["star", "ring", "one_peer", "federated"]
     assert repr(panel) == "panel: one training by 9 routes"
@@ -23,7 +31,7 @@ def test_the_checkboxes_are_labelled_like_the_curves(panel):
 
 
 def test_ticks_and_knobs_choose_what_is_shown(panel):
-    panel.choose(["ring", "gossip"], network="home upload", data="by class", by="bytes")
+    choose(panel, ["ring", "gossip"], network="home upload", data="by class", axis="bytes")
     (ring, gossip), found = (
         panel.routes.rows,
         routes(["ring", "gossip"], steps=2, network=rl.Network.preset("home upload"), data="by class"),
@@ -35,38 +43,17 @@ def test_ticks_and_knobs_choose_what_is_shown(panel):
 
 
 def test_what_was_run_is_not_run_again(panel, monkeypatch):
-    panel.choose(["ring"], network="100G", data="shuffled")
+    choose(panel, ["ring"], network="100G", data="shuffled")
     monkeypatch.setattr("ringlab.classroom.explorer.routes.routes", None)
-    panel.choose(["star", "ring"], by="time")
+    choose(panel, ["star", "ring"], axis="time")
     assert [row.route for row in panel.routes.rows] == ["star", "ring"]
 
 
 def test_nothing_ticked_is_told(panel):
-    panel.choose([])
+    choose(panel, [])
     assert (panel.routes.rows, panel._picture.outputs) == ([], ())
     assert panel.still().startswith('<p class="ringlab-typed">')  # no picture, only the call to type
     assert "Select at least one method" in panel._said.value
-
-
-def test_one_route_by_its_name(panel):
-    panel.choose("two_way_ring", network="100G", data="shuffled")
-    assert [row.route for row in panel.routes.rows] == ["two_way_ring"]
-
-
-@pytest.mark.parametrize(
-    ("choice", "says"),
-    [
-        ({"algorithms": ["fedavg"]}, "route='fedavg' is not known"),
-        ({"algorithms": 3}, "algorithms=3 is not a list"),
-        ({"algorithms": [], "network": "moon"}, "network='moon' is not known"),
-        ({"algorithms": [], "by": "money"}, "by='money' is not known"),
-    ],
-)
-def test_a_choice_that_there_is_not_changes_nothing(panel, choice, says):
-    panel.choose(["ring"], network="100G")
-    with pytest.raises(rl.verdicts.BadInput, match=says):
-        panel.choose(**choice)
-    assert [row.route for row in panel.routes.rows] == ["ring"]
 
 
 def test_an_unknown_network_is_told():

@@ -10,7 +10,6 @@ import ipywidgets
 
 from ...training.routes.comparing import ROUTES, Routes, routes
 from ...training.routes.shares import SHARES
-from ...verdicts import given
 from ...views.figures.routes import LABELS
 from ...views.widgets.frontend import library_call
 from ...views.widgets.stills import typed
@@ -48,22 +47,6 @@ class RoutePanel(Panel):
 
     def __repr__(self):
         return f"panel: one training by {len(ROUTES)} routes"
-
-    def choose(self, algorithms=None, network=None, data=None, by=None):
-        """Tick these routes, and set the other knobs, as one does by hand. algorithms: a route, or a list."""
-        names = algorithms
-        knobs = {"network": (self._network, network), "data": (self._data, data), "by": (self._axis, by)}
-        for what, (widget, value) in knobs.items():
-            if value is not None:
-                given.choice(what, value, widget.options)
-        if names is not None:
-            names = [names] if isinstance(names, str) else given.several("algorithms", names, "routes", 0)
-            names = [given.choice("route", name, ROUTES) for name in names]
-        for widget, value in knobs.values():
-            if value is not None:
-                widget.value = value
-        for name, tick in self._ticks.items():
-            tick.value = tick.value if names is None else name in names
 
     def draw(self):
         """Run what is ticked and was not run yet, and show it."""
