@@ -73,13 +73,13 @@ def test_a_list_of_something_else_is_refused(value):
 @pytest.mark.slow
 @pytest.mark.parametrize("command", ["run", "run --wire virtual", "check"])
 @pytest.mark.parametrize("line", ["print(rl.run(my_ring))", "main()", "rl.check(my_ring)", "rl.launch(print)"])
-def test_a_script_without_a_guard_is_told_to_add_one(command, line, tmp_path, capsys):
+def test_a_script_needs_no_main_guard(command, line, tmp_path):
     script = tmp_path / "homework.py"
-    script.write_text(SCRIPT + line, encoding="utf-8")
+    for ending in (line, f"{GUARD}\n    {line}"):
+        script.write_text(SCRIPT + ending, encoding="utf-8")
+        assert main([*command.split(), f"{script}:my_ring"]) == 0
+    script.write_text(SCRIPT.replace("+= recv", "-= recv") + line, encoding="utf-8")
     assert main([*command.split(), f"{script}:my_ring"]) == 1
-    assert GUARD in "".join(capsys.readouterr())
-    script.write_text(f"{SCRIPT}{GUARD}\n    {line}", encoding="utf-8")
-    assert main([*command.split(), f"{script}:my_ring"]) == 0
 
 
 def error_of(line, capsys):
