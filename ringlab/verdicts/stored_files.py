@@ -22,6 +22,7 @@ MAX_NOTEBOOK_BYTES = 256 * MIB  # saved outputs can be large
 MAX_DEPTH = 64
 MAX_DIGITS = 100  # of an integer, so that it always converts to a float
 ENCODINGS = ["utf-8", "windows-1252"]  # of a text without a byte order mark
+COMPRESSED = re.compile(rb"PK\x03\x04|\x1f\x8b|BZh\d1AY&SY|\xfd7zXZ|\x28\xb5\x2f\xfd")  # zip, gzip, bzip2, xz, zstd
 WIDE_CHARACTERS = re.compile(r"(?:[^\0]\0{1,3}){3}")  # UTF-16 or UTF-32, read one byte at a time
 
 
@@ -54,6 +55,8 @@ def decode(content: bytes, source: object = "it") -> str:
 
     if content in (b"", codecs.BOM_UTF8):
         return ""
+    if COMPRESSED.match(content):
+        raise BadInput(f"{source} is compressed, not text", "unpack an archive first, or save a workbook as CSV")
     found = UnicodeDammit(content, user_encodings=ENCODINGS)
     text, marked = found.unicode_markup or "", found.detector.sniffed_encoding
     is_guess = found.original_encoding not in ([marked] if marked else ENCODINGS)

@@ -1,5 +1,10 @@
 """Limits, encodings and format versions shared by all readers."""
 
+import bz2
+import gzip
+import lzma
+import zipfile
+
 import pytest
 
 from ringlab.verdicts import BadInput, stored_files
@@ -45,6 +50,20 @@ def test_short_and_odd_texts_are_read_as_written(encoding, text):
 def test_text_in_none_of_the_stated_encodings_is_refused(content):
     with pytest.raises(BadInput, match=r"roster\.csv .*UTF-8"):
         stored_files.decode(content, "roster.csv")
+
+
+@pytest.mark.parametrize("compress", [gzip.compress, bz2.compress, lzma.compress])
+def test_a_compressed_file_is_named_whatever_it_is_called(path, compress):
+    path.write_bytes(compress(b"size,time\n" * 100))
+    with pytest.raises(BadInput, match="is compressed"):
+        stored_files.read_text(path)
+
+
+def test_a_workbook_is_to_be_saved_as_csv(path):
+    with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED) as workbook:
+        workbook.writestr("xl/workbook.xml", "<workbook/>")
+    with pytest.raises(BadInput, match="CSV"):
+        stored_files.read_text(path)
 
 
 def test_the_size_limit_is_exact(path):
