@@ -16,6 +16,8 @@ USUAL = {"ranks": list(RANKS), "sizes": list(SIZES), "wires": list(WIRES), "turn
 
 def add_arguments(parser):
     """Add the options of `ringlab bench` to an argument parser."""
+    from . import ddp, interaction, virtual
+
     parser.formatter_class = argparse.RawDescriptionHelpFormatter
     parser.epilog = (
         "KB and MB are 1000 and 1,000,000 bytes, KiB and MiB 1024 and 1,048,576. 'resident' buffers lie in shared\n"
@@ -23,16 +25,18 @@ def add_arguments(parser):
         "Other benchmarks: `ringlab bench interaction`, `ringlab bench virtual` and `ringlab bench ddp`."
     )
     subjects = parser.add_subparsers(dest="subject", metavar="interaction | virtual | ddp")
-    for name, text in (
-        ("interaction", "response times of the import, the first and later calls, the player, a trace and a notebook"),
-        ("virtual", "the speed of the simulator, in events per second"),
-        ("ddp", "a PyTorch DDP training step, compared with Gloo: time and peak memory"),
+    for name, module, text in (
+        (
+            "interaction",
+            interaction,
+            "response times of the import, the first and later calls, the player, a trace and a notebook",
+        ),
+        ("virtual", virtual, "the speed of the simulator, in events per second"),
+        ("ddp", ddp, "a PyTorch DDP training step, compared with Gloo: time and peak memory"),
     ):
         subject = subjects.add_parser(name, help=text, description=text[0].upper() + text[1:] + ".")
-        module = _subject(name)
-        if module is not None:
-            module.add_arguments(subject)
-            subject.set_defaults(play=module.command)
+        module.add_arguments(subject)
+        subject.set_defaults(play=module.command)
     words = {"metavar": "LIST", "type": _words}
     parser.add_argument("--ranks", **words, help="numbers of ranks (default: 2,4,8)")
     parser.add_argument("--sizes", **words, help=f"buffer sizes (default: {','.join(SIZES)})")
@@ -56,18 +60,6 @@ def add_arguments(parser):
     parser.add_argument("--json", metavar="FILE", help="save the results")
     parser.add_argument("--compare", metavar="FILE", help="compare with saved results")
     parser.add_argument("--plot", metavar="FILE.html", help="plot the results")
-
-
-def _subject(name):
-    """The module of another bench, or None when there is none."""
-    import importlib
-
-    try:
-        return importlib.import_module(f".{name}", __package__)
-    except ModuleNotFoundError as error:
-        if error.name == f"{__package__}.{name}":
-            return None
-        raise
 
 
 def _words(text):
