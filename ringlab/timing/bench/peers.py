@@ -11,7 +11,6 @@ import sys
 import tempfile
 import time
 from pathlib import Path
-from typing import NamedTuple
 
 from ...backends.mpi import mpiexec
 from ...backends.mpi.leftovers import mapped_by_job, remove
@@ -22,18 +21,10 @@ UP_SECONDS = 120  # until all processes of a peer have met
 ANSWER_SECONDS = 300  # for one measurement
 LAST_WORDS_SECONDS = 5  # for the others of a peer of which one process has ended
 
-
-class Peer(NamedTuple):
-    """A library with an all-reduce of its own."""
-
-    name: str
-    install: str
-
-
-PEERS = {
-    "mpich": Peer("mpich", "pip install '.[mpi]'"),
-    "openmpi": Peer("openmpi", "apt install openmpi-bin && pip install mpi4py"),
-    "gloo": Peer("gloo", "pip install torch"),
+PEERS = {  # the libraries with an all-reduce of their own, and how to install each
+    "mpich": "pip install '.[mpi]'",
+    "openmpi": "apt install openmpi-bin && pip install mpi4py",
+    "gloo": "pip install torch",
 }
 
 

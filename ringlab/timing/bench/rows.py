@@ -201,7 +201,7 @@ def _those_here(names):
         if lacking is None:
             here.append(name)
         else:
-            notes.append(f"{name} is not measured, {lacking}: {PEERS[name].install}")
+            notes.append(f"{name} is not measured, {lacking}: {PEERS[name]}")
     return here, notes
 
 
