@@ -1,6 +1,5 @@
 """Our own all-reduce in the same measurement, and how fast this machine can copy and add at best."""
 
-import os
 import socket
 import time
 from typing import Any
@@ -40,12 +39,8 @@ def one_allreduce(comm, nbytes, count, warm, resident, algorithm):
             block.count = block.logged = 0
         comm.allreduce(x, algorithm=algorithm, out=x)
 
-    cores = take_a_core(comm.rank, comm.size)
-    try:
+    with take_a_core(comm.rank, comm.size):
         return measure(x, allreduce, comm.barrier, comm.rank, comm.size, count, warm)
-    finally:
-        if cores:
-            os.sched_setaffinity(0, cores)
 
 
 def _memory_program(comm, nbytes, count, workers):
@@ -57,17 +52,15 @@ def _memory_program(comm, nbytes, count, workers):
     elements = max(1, nbytes * comm.size // workers // 8)
     a, b = comm.empty(elements, np.float32), comm.empty(elements, np.float32)
     a[:], b[:] = 1, 0
-    cores = take_a_core(comm.rank, workers)
     found = []
-    for action, moved in ((lambda: np.copyto(b, a), 2), (lambda: np.add(b, a, out=b), 3)):
-        action()
-        comm.barrier()
-        start = time.perf_counter()
-        for _ in range(count):
+    with take_a_core(comm.rank, workers):
+        for action, moved in ((lambda: np.copyto(b, a), 2), (lambda: np.add(b, a, out=b), 3)):
             action()
-        found.append((time.perf_counter() - start) / (count * moved * a.nbytes))
-    if cores:
-        os.sched_setaffinity(0, cores)
+            comm.barrier()
+            start = time.perf_counter()
+            for _ in range(count):
+                action()
+            found.append((time.perf_counter() - start) / (count * moved * a.nbytes))
     return tuple(found)
 
 

@@ -54,16 +54,16 @@ def serve(folder, ranks, rank, allreduce, barrier, name):
             back.flush()
 
         answer(name=name)
-        take_a_core(rank, ranks, share="Open MPI" in name)  # the others are slower when they must share
-        x = np.empty(0, np.float32)
-        for line in orders:
-            order = json.loads(line)
-            if order.get("stop"):  # so that MPI can tidy up behind itself
-                return
-            if order["nbytes"] != x.nbytes:
-                x = np.empty(order["nbytes"] // 4, np.float32)
-            seconds, right = measure(x, allreduce, barrier, rank, ranks, order["count"], order["warm"])
-            answer(seconds=seconds, right=right)
+        with take_a_core(rank, ranks, share="Open MPI" in name):  # the others are slower when they must share
+            x = np.empty(0, np.float32)
+            for line in orders:
+                order = json.loads(line)
+                if order.get("stop"):  # so that MPI can tidy up behind itself
+                    return
+                if order["nbytes"] != x.nbytes:
+                    x = np.empty(order["nbytes"] // 4, np.float32)
+                seconds, right = measure(x, allreduce, barrier, rank, ranks, order["count"], order["warm"])
+                answer(seconds=seconds, right=right)
 
 
 if __name__ == "__main__":

@@ -8,6 +8,7 @@ import contextlib
 import math
 import os
 import time
+from collections.abc import Iterator
 
 import numpy as np
 
@@ -41,18 +42,20 @@ def most_repeats(ranks):
     return int(33 / math.log10(max(ranks, 2)))
 
 
-def take_a_core(rank, ranks, share=False):
+@contextlib.contextmanager
+def take_a_core(rank: int, ranks: int, share: bool = False) -> Iterator[None]:
     """Keep this process to a core of its own when there are enough, else (`share`) to one dealt out in turn.
 
-    Ranks that crowd on one core while another idles would time the system's scheduler and not the all-reduce. Gives
-    back the cores it had, or None.
+    Ranks that crowd on one core while another idles would time the system's scheduler and not the all-reduce. The
+    process gets its former cores back when the block ends.
     """
-    with contextlib.suppress(AttributeError, OSError):  # not on this system
-        cores = sorted(os.sched_getaffinity(0))
-        if share or ranks <= len(cores):
-            os.sched_setaffinity(0, {cores[rank % len(cores)]})
-            return cores
-    return None
+    with contextlib.ExitStack() as restore:
+        with contextlib.suppress(AttributeError, OSError):  # not on this system
+            cores = sorted(os.sched_getaffinity(0))
+            if share or ranks <= len(cores):
+                os.sched_setaffinity(0, {cores[rank % len(cores)]})
+                restore.callback(os.sched_setaffinity, 0, cores)
+        yield
 
 
 def warm_ups(seconds):
