@@ -245,10 +245,7 @@ def message_size(nbytes: float) -> str:
 
 def _sweep(log: Log, per_host: int) -> Sweep:
     log.need_allreduce()
-    times: dict[int, list[float]] = {}
-    for row in sorted(log.rows, key=lambda row: row.nbytes):
-        if row.nbytes:
-            times.setdefault(row.nbytes, []).append(row.seconds)
+    times = repeats.by_size(sorted((row.nbytes, row.seconds) for row in log.rows))
     if log.ranks < 2 or not times:
         cause = ["under mpirun or srun, each process is alone unless nccl-tests is built with MPI=1"]
         if log.ranks > 1 or log._osu:

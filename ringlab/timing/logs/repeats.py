@@ -15,13 +15,13 @@ def spread(times: Times) -> float:
     A spike at a single size therefore does not count. The largest sizes do if they all reach a higher factor: runs
     with the same latency but different bandwidths differ only there, and those are the sizes that a plan uses.
     """
-    factors = [max(some) / min(some) for _, some in sorted(_by_size(times).items()) if len(some) > 1]
+    factors = [max(some) / min(some) for _, some in sorted(by_size(times).items()) if len(some) > 1]
     return max(sorted(factors)[len(factors) * 3 // 4], min(factors[-LARGEST_SIZES:])) if factors else 1.0
 
 
 def agreeing(runs: Sequence[Times]) -> list[Sequence[int]]:
     """Group the indices of runs: each joins the first group whose first run it agrees with."""
-    medians = [[(size, median(some)) for size, some in _by_size(run).items()] for run in runs]
+    medians = [[(size, median(some)) for size, some in by_size(run).items()] for run in runs]
     groups: list[list[int]] = []
     for index, run in enumerate(medians):
         if group := next((group for group in groups if spread(medians[group[0]] + run) <= TOLERANCE), None):
@@ -33,7 +33,8 @@ def agreeing(runs: Sequence[Times]) -> list[Sequence[int]]:
     return list(groups)
 
 
-def _by_size(times: Times) -> dict[int, list[float]]:
+def by_size(times: Times) -> dict[int, list[float]]:
+    """The times of each size above 0."""
     sizes: dict[int, list[float]] = {}
     for nbytes, seconds in times:
         if nbytes:
