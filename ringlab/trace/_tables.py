@@ -11,6 +11,7 @@ from ._assessment import Assessment
 from ._memory import TABLE_BYTES, need_memory
 from ._messages import MessageIndex, Program, Row, Totals, index_messages
 from .events import Event, slots
+from .spans import chunk_names
 
 Terms = tuple[int, ...] | None
 UNBROKEN = re.compile(r"(?<=  )\(.*\)|\S+e-\d\S*")  # a line wraps before a remark, and never inside an exponent
@@ -201,10 +202,7 @@ def _parts(trace: Trace, chunks: Sequence[int], terms: Sequence[Terms]) -> str:
     """'c3 0··3', or 'c0-c3 01··' for several chunks with equal terms, or just their names."""
     if not len(chunks):
         return "nothing"
-    names = [trace.name_of(chunk) for chunk in chunks]
-    name = ",".join(names)
-    if len(chunks) > 1 and list(chunks) == list(range(chunks[0], chunks[0] + len(chunks))):
-        name = f"{names[0]}-{names[-1]}"
+    name = chunk_names(trace, chunks)
     if len(set(terms)) == 1:
         return f"{name} {slots(terms[0], trace.ranks)}"
     return name

@@ -132,7 +132,7 @@ def _location(line):
 
 def _send(trace, span, track, arrows, critical):
     event = span.event
-    name = f"send {chunk_names(trace, event)}".strip()
+    name = f"send {chunk_names(trace, event.chunks)}".strip()
     about = _about(trace, event, "to rank")
     if (event.rank, event.peer, event.start) in critical:
         about["critical path"] = True
@@ -142,7 +142,7 @@ def _send(trace, span, track, arrows, critical):
 
 def _received(trace, span, track, arrows):
     event = span.event
-    name = f"{span.kind} {chunk_names(trace, event)}".strip()
+    name = f"{span.kind} {chunk_names(trace, event.chunks)}".strip()
     if span.kind == ADD:
         return [_complete(track, name, span, args={})]
     about = _about(trace, event, "from rank")

@@ -80,7 +80,7 @@ def _row(row, rank, ranks, nchunks):
     if not (who == rank and kind in KINDS and type(peer) is int and 0 <= peer < ranks):
         _refuse(f"rank {rank} has the event {given.shown(event)}")
     chunks = tuple(_below(chunk, nchunks, "chunk") for chunk in _list(chunks))
-    known = None if terms is None else tuple(_terms(part, ranks) for part in _list(terms))
+    known = None if terms is None else tuple(_ranks(part, ranks) for part in _list(terms))
     _need(
         known is None or len(known) == len(chunks),
         f"a message of {len(chunks)} chunks has terms for {len(known or ())}",
@@ -90,7 +90,7 @@ def _row(row, rank, ranks, nchunks):
     for change in _list(changes):
         if not _is_list(change, 2):
             _refuse(f"{given.shown(change)} is not a change")
-    return event, tuple((_below(chunk, nchunks, "chunk"), _terms(part, ranks)) for chunk, part in changes)
+    return event, tuple((_below(chunk, nchunks, "chunk"), _ranks(part, ranks)) for chunk, part in changes)
 
 
 def unknown_changes(programs):
@@ -131,7 +131,7 @@ def _need_senders(programs):
         _need(sizes == known[: len(sizes)], f"rank {dst} received other messages than rank {src} sent")
 
 
-def _terms(part, ranks):
+def _ranks(part: object, ranks: int) -> tuple[int, ...]:
     return tuple(_below(rank, ranks, "rank") for rank in _list(part))
 
 

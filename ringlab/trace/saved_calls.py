@@ -7,7 +7,7 @@ from typing import Any
 
 from ..verdicts.locations import Line, file_name
 from .calls import Collective, Region
-from .saved import _below, _is_list, _list, _need, _time
+from .saved import _below, _is_list, _list, _need, _ranks, _time
 
 
 def to_data(trace: Any) -> dict[str, Any]:
@@ -62,7 +62,7 @@ def attach(trace: Any, data: Any) -> None:
     collectives = [_collective(row, trace.ranks) for row in _list(data.get("collectives"))]
     if "sites" in data:
         collectives = _with_sites(collectives, data.get("collective_sites"), data["sites"])
-    groups = [_group(group, trace.ranks) for group in _list(data.get("groups"))]
+    groups = [_ranks(group, trace.ranks) for group in _list(data.get("groups"))]
     _need(_is_list(data.get("labels"), trace.ranks), "it needs labels for every rank")
     labels = []
     for rank, rows in enumerate(data["labels"]):
@@ -77,10 +77,6 @@ def attach(trace: Any, data: Any) -> None:
         _need(list(map(len, trace.events_of(index))) == expected, f"collective {index} does not fit its schedule")
 
 
-def _group(ranks: Any, size: int) -> tuple[int, ...]:
-    return tuple(_below(rank, size, "rank") for rank in _list(ranks))
-
-
 def _label(row: Any, collectives: int, groups: list[tuple[int, ...]]) -> tuple[int | None, tuple[int, ...], int]:
     _need(_is_list(row, 3), "an event's label is damaged")
     call = None if row[0] is None else _below(row[0], collectives, "collective")
@@ -92,7 +88,7 @@ def _collective(row: Any, ranks: int) -> Collective:
     name, kind, number, group, algorithm, detail, line, nbytes, start, end = row
     _need(all(isinstance(text, str) for text in (name, kind, algorithm, detail)), "a collective's name is not text")
     number, line, nbytes = (_below(count, None, "number") for count in (number, line, nbytes))
-    members = _group(group, ranks)
+    members = _ranks(group, ranks)
     return Collective(name, kind, number, members, algorithm, detail, line, nbytes, _time(start), _time(end))
 
 

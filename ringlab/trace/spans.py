@@ -3,7 +3,8 @@
 One list for the timeline and for the export. Times are seconds since the call began, as in the events.
 """
 
-from typing import NamedTuple
+from collections.abc import Sequence
+from typing import Any, NamedTuple
 
 SEND, WAIT, ADD = ("send", "wait", "add")
 
@@ -68,9 +69,9 @@ class _Awaited(NamedTuple):
     line: int = 0
 
 
-def chunk_names(trace, event):
+def chunk_names(trace: Any, chunks: Sequence[int]) -> str:
     """The chunks of a message: 'c2', 'c0-c3', 'c0,c4', or '' when they are not known."""
-    chunks = tuple(event.chunks)
+    chunks = tuple(chunks)
     if len(chunks) > 1 and chunks == tuple(range(chunks[0], chunks[0] + len(chunks))):
         return f"{trace.name_of(chunks[0])}-{trace.name_of(chunks[-1])}"
     return ",".join(trace.name_of(chunk) for chunk in chunks)

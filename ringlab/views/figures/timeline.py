@@ -264,7 +264,7 @@ def _clock_name(trace, run):
 
 def _words(trace, span):
     event = span.event
-    what = chunk_names(trace, event) or "a message"
+    what = chunk_names(trace, event.chunks) or "a message"
     size = f", {event.nbytes} bytes, round {event.round}"
     if span.kind == SEND:
         return f"rank {span.rank} sends {what} to rank {event.peer}{size}"
