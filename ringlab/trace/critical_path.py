@@ -7,6 +7,7 @@ A step goes back to whatever it waited for, from the last event of the run to it
 faster does not make the run faster. It knows events and times and nothing else: no network, no algorithm, no picture.
 """
 
+from collections import defaultdict
 from typing import NamedTuple
 
 from ..verdicts import BadInput
@@ -98,19 +99,17 @@ class _Walk:
 
     def _partners(self):
         """(rank, place) of a receive -> of its send, and back: the nth on a link belongs to the nth."""
-        sends = {}
+        sends, receives = defaultdict(list), defaultdict(list)  # by link
         for rank, program in enumerate(self.programs):
             for place, event in enumerate(program):
                 if event.kind == "send":
-                    sends.setdefault((rank, event.peer), []).append((rank, place))
-        partner, taken = {}, {}
-        for rank, program in enumerate(self.programs):
-            for place, event in enumerate(program):
-                if event.kind == "recv":
-                    nth = taken[event.peer, rank] = taken.get((event.peer, rank), -1) + 1
-                    if nth < len(sends.get((event.peer, rank), ())):
-                        send = sends[event.peer, rank][nth]
-                        partner[rank, place], partner[send] = send, (rank, place)
+                    sends[rank, event.peer].append((rank, place))
+                else:
+                    receives[event.peer, rank].append((rank, place))
+        partner = {}
+        for link, places in receives.items():
+            for receive, send in zip(places, sends[link], strict=False):
+                partner[receive], partner[send] = send, receive
         return partner
 
     def event(self, where):
