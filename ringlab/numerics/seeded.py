@@ -37,10 +37,7 @@ def normals(seed, shape):
     standard deviations, against 0.27% for the normal distribution.
     """
     parts = (random_bits(seed, (12, *_shape(shape))) >> np.uint64(32)).astype(np.int64)
-    total = parts[0]
-    for part in parts[1:]:
-        total = total + part
-    return (total - 6 * 2**32) / 2.0**32
+    return (parts.sum(axis=0) - 6 * 2**32) / 2.0**32
 
 
 def _shape(shape):

@@ -14,6 +14,7 @@ from ..trace import source
 
 FINGERPRINT = 0x3FFFFFFE  # 30 bits, which Python handles fastest; the lowest is always set
 LONGEST_NAME = 40  # characters of an algorithm's name in the call log
+EMPTY_CELL = types.CellType()  # equal to the cell of any variable that is not yet assigned
 
 
 class Label(str):
@@ -65,7 +66,7 @@ def _identity(function, seen):
     text = f"{getattr(function, '__module__', '')}.{source.name_of(function)}"
     if code is None or source.is_builtin(function):
         return text
-    cells = [cell.cell_contents for cell in getattr(plain, "__closure__", None) or () if _is_full(cell)]
+    cells = [cell.cell_contents for cell in getattr(plain, "__closure__", None) or () if cell != EMPTY_CELL]
     return f"{text}:{_code(code)}{_held(cells, seen)}"
 
 
@@ -73,13 +74,6 @@ def _held(things, seen):
     """The identities of the functions among `things`."""
     functions = (types.FunctionType, functools.partial)
     return "".join(_identity(thing, seen) for thing in things if isinstance(thing, functions))
-
-
-def _is_full(cell):
-    try:
-        return cell.cell_contents is not cell
-    except ValueError:  # not yet assigned
-        return False
 
 
 def _code(code):

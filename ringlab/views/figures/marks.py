@@ -38,11 +38,7 @@ SIDES = {"left": ("end", -1), "center": ("middle", 0), "right": ("start", 1)}
 
 def short(number):
     """A pixel with one decimal, as short as it goes: 12.0 is '12'."""
-    return (
-        f"{number:.1f}".removesuffix(".0").replace("-0", "0")
-        if abs(number) < 0.05
-        else f"{number:.1f}".removesuffix(".0")
-    )
+    return f"{number:z.1f}".removesuffix(".0")
 
 
 def words(text):

@@ -1,5 +1,7 @@
 """The trace as plain data for the player: messages, and what each changed on its receiver."""
 
+from collections import Counter
+
 from ...algorithms.chunks import bounds
 from ._numbers import FEW, MASKED, encode_numbers
 from ._result import with_result
@@ -108,9 +110,7 @@ def _terms_text(terms):
     """(0, 1, 2, 5, 5) -> "0-2,5x2"."""
     if terms is None:
         return "?"
-    counts = {}
-    for rank in terms:
-        counts[rank] = counts.get(rank, 0) + 1
+    counts = Counter(terms)
     parts = []  # (first, last, count)
     for rank in sorted(counts):
         if parts and counts[rank] == 1 == parts[-1][2] and parts[-1][1] == rank - 1:
