@@ -44,8 +44,7 @@ class Plan(list):
 
     def __repr__(self):
         first, last = (in_mib(self[i].nbytes) for i in (0, -1))
-        what = "1 bucket" if len(self) == 1 else f"{len(self)} buckets"
-        return f"{what}, {in_mib(self.nbytes)}: the first {first}, the last {last}"
+        return f"{plural(len(self), 'bucket')}, {in_mib(self.nbytes)}: the first {first}, the last {last}"
 
     @property
     def nbytes(self):

@@ -18,14 +18,8 @@ def by_class(labels, ranks, amounts=None, seed=0):
     """
     order = permutation(len(labels), seed + 1)
     order = order[np.argsort(labels[order], kind="stable")]
-    parts = np.split(order, share_cuts(len(order), ranks, amounts))
+    parts = share_out(order, ranks, [1] * ranks if amounts is None else amounts)
     return [part[permutation(len(part), seed + 2)] for part in parts]
-
-
-def share_cuts(count, ranks, amounts=None):
-    """Where consecutive shares begin after the first one."""
-    parts = share_out(np.arange(count), ranks, [1] * ranks if amounts is None else amounts)
-    return np.cumsum([len(part) for part in parts])[:-1]
 
 
 SHARES = {"shuffled": shuffled, "by class": by_class}
