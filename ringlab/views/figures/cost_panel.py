@@ -18,7 +18,7 @@ from ..scenes.scene import Words
 from ..scenes.svg import svg_of
 from ._cost_charts import _link, curves_chart, rounds_chart
 from .cost_model import CostModel
-from .figures import Figure, micro_sign
+from .figures import Figure
 
 if TYPE_CHECKING:
     import plotly.graph_objects as go
@@ -95,8 +95,7 @@ class CostPanel(Animation, Figure):
 
     def still(self) -> str:
         """Return HTML without a script: the opening frame, and its numbers as text."""
-        table = f"<details><summary>The same as text</summary><pre>{escape(micro_sign(self.text))}</pre></details>"
-        return super().still() + table
+        return super().still() + self._folded_text()
 
     def _svg_at(self, seconds: float) -> str:
         scene = self._chart.scene(self._chart.stop_at(seconds)).with_title(self._title) if self._chart else self._scene

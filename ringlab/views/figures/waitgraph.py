@@ -81,7 +81,7 @@ class WaitGraph(Static):
         in_cycle = dict(self.cycle)
         rows = [
             f"{'!' if in_cycle.get(wait.rank) == wait.peer else ' '} rank {wait.rank} --> rank {wait.peer}"
-            + (f"   {self._why(wait)}" if self._why(wait) else "")
+            f"   {self._why(wait)}"
             for wait in self.waits
         ]
         rows += [f"  rank {rank} has finished" for rank in self.done]

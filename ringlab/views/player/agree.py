@@ -35,12 +35,11 @@ class GraphPlayer(Static):
     def data(self):
         """What `mountGraph` of agree.js reads."""
         run, mean = self.run, float(self.run.mean[0])
-        before, stops = 0, []
+        stops = []
         for k in kept(run.rounds):
             values = [float(f"{x:.6g}") for x in run.values[k, :, 0]]
             calls = [[src, dst, int(came)] for src, dst, came in run.calls[k - 1]] if k else []
             stops.append({"k": k, "values": values, "apart": run.apart[k], "off": run.off[k], "calls": calls})
-            before = k
         return {
             "name": f"Gossip ({run.how}) on {run.graph.name}",
             "places": self.places,
@@ -48,7 +47,7 @@ class GraphPlayer(Static):
             "ties": run.graph.edges,
             "mean": mean,
             "far": float(abs(run.values[0, :, 0] - mean).max()) or 1.0,
-            "rounds": before,
+            "rounds": run.rounds,
             "stops": stops,
         }
 
