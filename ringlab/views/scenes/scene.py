@@ -132,9 +132,9 @@ def rule(x0: float, y0: float, x1: float, y1: float, **more: Any) -> Mark:
     return lines([[x0, x1]], [y0, y1], **more)
 
 
-def fade_in(time: float, seconds: float = 0.3, start: float = 0) -> dict[str, Keys]:
+def fade_in(time: float, seconds: float = 0.3) -> dict[str, Keys]:
     """The keys of a mark that has appeared by `time`."""
-    return {"opacity": [(time - seconds, start), (time, 1)]}
+    return {"opacity": [(time - seconds, 0), (time, 1)]}
 
 
 def fade_out(time: float, seconds: float = 0.3) -> dict[str, Keys]:
