@@ -15,7 +15,7 @@ from ._feedback import point_to
 from .arrays import listed
 from .case_checks import check_cases, is_vector, returned_but
 from .outcome import Outcome, judged
-from .playing import takes
+from .playing import require_signature
 
 Question = tuple[int, int, int, int]
 
@@ -58,9 +58,7 @@ def check(contributors: Callable[..., object], questions: list[Question] | None 
         The arguments to try. By default, every chunk, rank and round for 2 to 5 and 7 ranks.
     """
     questions = questions or QUESTIONS
-    refused: Outcome | None = takes(contributors, "p", "rank", "chunk", "k")
-    if refused is not None:
-        return refused
+    require_signature(contributors, "p", "rank", "chunk", "k")
     signature, success = f"contributors{questions[0]}", "every chunk matches the trace after every round"
     return check_cases(signature, contributors, questions, _diagnose, success, listed(contributors), example=_example)
 

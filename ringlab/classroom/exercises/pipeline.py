@@ -18,7 +18,7 @@ from ._feedback import point_to
 from .arrays import listed
 from .asking import Raised, ask
 from .outcome import Outcome, judged, not_written, wrong
-from .playing import takes
+from .playing import require_signature
 
 Case = tuple[int, int, int]  # stages, microbatches, limit
 
@@ -45,9 +45,7 @@ MILESTONES = split(CASES, "the limit divides m", lambda p, m, limit: m % limit =
 @judged
 def check(limited_schedule: Callable[..., Any], questions: Sequence[Case] = CASES) -> Outcome:
     """Simulate the schedule on several pipelines, and check its completeness, memory and time."""
-    refused: Outcome | None = takes(limited_schedule, "stage", "p", "m", "limit")
-    if refused is not None:
-        return refused
+    require_signature(limited_schedule, "stage", "p", "m", "limit")
     answers = ask(listed(limited_schedule), [(stage, *case) for case in questions for stage in range(case[0])])
     if isinstance(answers, Outcome):
         return answers

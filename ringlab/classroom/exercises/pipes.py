@@ -29,7 +29,7 @@ from ._feedback import Attempt, point_to, register
 from ._pipe_ends import await_senders, inheriting_ranks, noting
 from ._tolerance import is_copy
 from .outcome import Outcome, judged, not_written, wrong
-from .playing import failure, takes
+from .playing import failure, require_signature
 
 Lengths = tuple[int, ...]  # the number of elements on each rank
 
@@ -65,9 +65,7 @@ def check(ring_allgather: Callable[..., object], questions: list[Lengths] | None
     questions
         For each case, the length of `x` on each rank.
     """
-    refused: Outcome | None = takes(ring_allgather, "x", "rank", "p", "right", "left")
-    if refused is not None:
-        return refused
+    require_signature(ring_allgather, "x", "rank", "p", "right", "left")
     for lengths in questions or CASES:
         case, ranks = f"with array lengths {lengths},", len(lengths)
         register(Attempt(_run_ring, [(ring_allgather, lengths)], ranks, TIMEOUT, needs=(0, 1, 3, 4), unit="round"))

@@ -13,7 +13,7 @@ from ._failure import Diagnosis
 from .arrays import listed
 from .case_checks import _call_of, check_cases, is_vector, returned, returned_but
 from .outcome import judged
-from .playing import takes
+from .playing import require_signature
 
 NETWORKS = ("digits", "resnet18", "gpt2-small", "gpt2-medium")
 
@@ -61,9 +61,7 @@ def check(plan, questions=SMALL):
     `questions` replaces the default test cases with tuples of (sizes, cap, first). The real models are always checked
     too.
     """
-    refused = takes(plan, "sizes", "cap", "first")
-    if refused is not None:
-        return refused
+    require_signature(plan, "sizes", "cap", "first")
     signature = "plan_buckets(sizes, cap, first)"
     return check_cases(
         signature,

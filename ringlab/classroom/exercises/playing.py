@@ -7,7 +7,7 @@ from ...verdicts import RinglabError
 from .._feedback.report import Lead
 from ._failure import NOT_RIGHT, Diagnosis, exception_of, line_of
 from ._feedback import Attempt, point_to, program_job, register
-from .outcome import Outcome, wrong
+from .outcome import Failed, Outcome, wrong
 
 
 def play(function, ranks, cases, play_case, timeout=10.0, example=None, wire=None):
@@ -66,3 +66,9 @@ def takes(function, *names):
         call = f"{name}({', '.join(names)})"
         return wrong(f"it is called as {call} and does not take that argument list", wrong_signature=True)
     return None
+
+
+def require_signature(function: object, *names: str) -> None:
+    """End a `judged` check if the function cannot be called with as many arguments."""
+    if (refused := takes(function, *names)) is not None:
+        raise Failed(refused)

@@ -13,7 +13,7 @@ from ._feedback import point_to
 from ._problems import Mistakes, as_array, as_data, has_shape
 from ._tolerance import TOLERANCE, close_elements
 from .outcome import Outcome, judged, not_written, wrong
-from .playing import play, takes, two
+from .playing import play, require_signature, two
 
 VALUES = (7.0, -11.0, 4.0, 0.0, -25.0)  # with mean -5
 ROUNDS = 60
@@ -52,10 +52,7 @@ def check(push_sum_step, questions=None):
 
     `questions` replaces the default test cases with one starting value for each of the five ranks.
     """
-    names = ("value", "weight", "send", "recv", "to", "sources")
-    refused = takes(push_sum_step, *names)
-    if refused is not None:
-        return refused
+    require_signature(push_sum_step, "value", "weight", "send", "recv", "to", "sources")
     for values, rounds in CASES if questions is None else [(questions, ROUNDS)]:
         start = np.array([(value, 1.0) for value in values])
         wire = "virtual" if rounds == 1 else None

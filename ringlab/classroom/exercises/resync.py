@@ -15,7 +15,7 @@ from ._problems import as_array, as_data, call_on_ranks, has_shape
 from ._tolerance import is_copy
 from .case_checks import Answer
 from .outcome import Outcome, judged, not_written, wrong
-from .playing import play, takes, two
+from .playing import play, require_signature, two
 
 SPARE = -1
 EARLY = 10  # before this step, the weights are few enough to read
@@ -42,9 +42,7 @@ MILESTONES = split(QUESTIONS, "survivors agree", lambda *steps: len({*steps} - {
 @judged
 def check(resync: Answer, questions: Sequence[Sequence[int]] = QUESTIONS) -> Outcome:
     """Check that every rank returns the highest step and exactly its weights. A question has each rank's step."""
-    refused: Outcome | None = takes(resync, "comm", "step", "w")
-    if refused is not None:
-        return refused
+    require_signature(resync, "comm", "step", "w")
     for steps in questions:
         small = max(steps) < EARLY
         example = functools.partial(_example, steps, small)

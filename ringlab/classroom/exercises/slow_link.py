@@ -15,7 +15,7 @@ from ._feedback import point_to
 from .arrays import listed
 from .case_checks import results_of
 from .outcome import Outcome, judged, wrong
-from .playing import takes
+from .playing import require_signature
 
 PER_HOST, TURNS = 4, 5
 INSIDE, BETWEEN, SICK, LATE = 10, 100, 4, 900  # microseconds, times as long, microseconds
@@ -67,9 +67,7 @@ MILESTONES = split(CASES, "a link inside a host", lambda hosts, sick, *_: sick[1
 @judged
 def check(find_slow_link, questions=CASES):
     """An Outcome: whether the slow link is found in clusters of 8 to 20 ranks, be it inside a host or between two."""
-    refused = takes(find_slow_link, "samples")
-    if refused is not None:
-        return refused
+    require_signature(find_slow_link, "samples")
     clusters = [samples(*case) for case in questions]
     labels = [f"with {PER_HOST * hosts} ranks it" for hosts, *_ in questions]
 
