@@ -9,25 +9,27 @@ from ._failure import NOT_RIGHT, Diagnosis, exception_of, line_of
 from ._feedback import Attempt, point_to, program_job, register
 from .outcome import Failed, Outcome, wrong
 
+TIMEOUT = 10.0  # seconds
 
-def play(function, ranks, cases, play_case, timeout=10.0, example=None, wire=None):
-    """(per rank and case what came back, bytes sent by all ranks), or an Outcome that says why there is none.
 
-    play_case(comm, function, *case) runs on every rank for each of `cases`, and returns plain data.
-    example(rank) describes the case if the run ends in an error on that rank.
+def play(function, ranks, case, play_case, example, wire=None):
+    """(what came back from each rank, bytes sent by all ranks). An error in the run ends the `judged` check.
+
+    play_case(comm, function, *case) runs on every rank, and returns plain data.
+    example describes the case if the run ends in an error: an Example, or a function of the rank that failed.
     """
-    register(Attempt(program_job, [(play_case, (function, *case), ranks) for case in cases], ranks, timeout))
+    register(Attempt(program_job, [(play_case, (function, *case), ranks)], ranks, TIMEOUT))
     try:
-        returned = launch(_play, ranks, wire, args=(function, cases, play_case), timeout=timeout, progress=False)
+        returned = launch(_play, ranks, wire, args=(function, case, play_case), timeout=TIMEOUT, progress=False)
     except RinglabError as error:
-        return failure(error, ranks, example)
+        rank = error.rank or 0
+        point_to(example=example(rank) if callable(example) else example, rank=rank)
+        raise Failed(failure(error, ranks)) from None
     return list(returned), sum(returned.sent)
 
 
-def failure(error, ranks=None, example=None):
+def failure(error, ranks=None):
     """The Outcome of a run of an answer that ended in an error."""
-    if example:
-        point_to(example=example(error.rank or 0), rank=error.rank or 0)
     lines = [line for line in error.lines[:3] if not line.startswith(UNCHANGED)]
     told = "\n".join(lines)
     brief = f"deadlock: {told}" if error.verdict == "DEADLOCK" else told
@@ -42,8 +44,8 @@ def ended_by(error: RinglabError, problem: str, lead: str = NOT_RIGHT) -> Outcom
     return wrong(problem, lead, verdict=error.verdict, line=line_of(error), **cause)
 
 
-def _play(comm, function, cases, play_case):
-    return [play_case(comm, function, *case) for case in cases]
+def _play(comm, function, case, play_case):
+    return play_case(comm, function, *case)
 
 
 def two(answer):

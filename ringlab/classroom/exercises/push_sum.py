@@ -57,10 +57,8 @@ def check(push_sum_step, questions=None):
         start = np.array([(value, 1.0) for value in values])
         wire = "virtual" if rounds == 1 else None
         example = functools.partial(_example, start, 0) if rounds == 1 else functools.partial(_whole_run, values)
-        played = play(push_sum_step, len(values), [(values, rounds)], _case, example=example, wire=wire)
-        if isinstance(played, Outcome):
-            return played
-        held: list = [start, *zip(*(cases[0] for cases in played[0]))]  # before each round, by rank
+        by_rank, _ = play(push_sum_step, len(values), (values, rounds), _case, example, wire)
+        held: list = [start, *zip(*by_rank)]  # before each round, by rank
         if found := _diagnose(held):
             text, k, rank = found
             point_to(call=k, rank=rank, example=_example(np.array(held[k]), k, rank, held[k + 1][rank]), fix=ESTIMATE)

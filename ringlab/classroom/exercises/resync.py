@@ -46,10 +46,7 @@ def check(resync: Answer, questions: Sequence[Sequence[int]] = QUESTIONS) -> Out
     for steps in questions:
         small = max(steps) < EARLY
         example = functools.partial(_example, steps, small)
-        played = play(resync, len(steps), [(steps, small)], _call, example=example, wire="virtual" if small else None)
-        if isinstance(played, Outcome):
-            return played
-        results = [result for (result,) in played[0]]
+        results, _ = play(resync, len(steps), (steps, small), _call, example, "virtual" if small else None)
         for rank, result in enumerate(results):
             if problem := _diagnose(result, steps, small, results):
                 fix = "Any rank may be the one that is ahead, or several may be. All need a copy of the state of one."
