@@ -40,7 +40,6 @@ def fresh(rng: np.random.Generator) -> dict[str, tuple[int | None, bool]]:
 
 
 @judged
-@stages.one_process()
 def check(ring_bf16: Answer, error_bound: Answer, questions: tuple[int | None, bool] = (0, True)) -> Outcome:
     """Check the bytes, the accuracy and the replicas, and then that the bound holds and is nearly attained."""
     stages.require_own(ring_bf16)

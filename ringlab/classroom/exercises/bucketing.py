@@ -45,7 +45,6 @@ def fresh(rng: np.random.Generator) -> dict[str, Questions]:
 
 
 @judged
-@stages.one_process()
 def check(
     ring_sum: Answer | None = None,
     make_buckets: Any = None,

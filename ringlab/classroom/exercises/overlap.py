@@ -42,7 +42,6 @@ def fresh(rng: np.random.Generator) -> dict[str, tuple[int, int]]:
 
 
 @judged
-@stages.one_process()
 def check(ring_sum: Answer | None = None, sum_gradients: Any = None, questions: tuple[int, int] = (4, 3)) -> Outcome:
     """Check the sums, when each bucket starts, and that the backward pass never waits. `ring_sum` is not needed."""
     stages.require_own(sum_gradients)

@@ -81,7 +81,6 @@ def fresh(rng: np.random.Generator) -> dict[str, tuple[int, bool]]:
 
 
 @judged
-@stages.one_process()
 def check(ring_sum: Answer | None = None, train: Any = None, questions: tuple[int, bool] = (0, True)) -> Outcome:
     """Train three small jobs, and resume each from its checkpoints on fewer ranks. `ring_sum` is not needed."""
     seed, resuming = questions

@@ -13,7 +13,6 @@ RANKS = (4, 1, 2, 3, 5, 8)  # the first is the one that feedback prefers
 
 
 @judged
-@stages.one_process()
 def check(ring_sum: Answer) -> Verdict | Outcome:
     """Check the function as ``rl.check(ring_sum, at_most="ring")`` does, and then that its schedule is a ring."""
     stages.require_own(ring_sum)

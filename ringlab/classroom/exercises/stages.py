@@ -5,7 +5,6 @@ code may rely on their details, and otherwise those of `reference`. The cases ar
 `ringlab grade`, so the two agree.
 """
 
-import contextlib
 import functools
 import inspect
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -14,7 +13,6 @@ from typing import Any
 import numpy as np
 
 from ...programs.launch import launch
-from ...runs.warm import single_world
 from ...verdicts import RinglabError
 from ...wires.network import Network
 from .._feedback import recorder
@@ -37,13 +35,6 @@ def simulate(program: Answer, ranks: int, *args: Any, network: Any = NETWORK) ->
         return launch(program, ranks, "virtual", args, timeout=TIMEOUT, network=network, progress=False)
     except RinglabError as error:
         return failure(error, ranks)
-
-
-@contextlib.contextmanager
-def one_process() -> Iterator[None]:
-    """Decorate a check, so that its many simulations of the same code share a process."""
-    with single_world().keeping():
-        yield
 
 
 def may_use(earlier: Sequence[str]) -> list[str]:

@@ -63,7 +63,6 @@ def _cases(p: int, n: int) -> list[tuple[Any, ...]]:
 
 
 @judged
-@stages.one_process()
 def check(
     ring_sum: Answer | None = None,
     sum_gradients: Answer | None = None,

@@ -20,7 +20,7 @@ from ._tolerance import TOLERANCE, close_elements, is_close
 from ._unused_calls import includes_even_shards, unused_calls
 from .case_checks import Answer
 from .outcome import Outcome, judged, not_written, wrong
-from .stages import one_process, simulate
+from .stages import simulate
 
 Calls = list[tuple[Any, list[int]]]  # the weights and the samples of each call of `gradient`
 
@@ -107,7 +107,6 @@ CASES = (  # model, ranks, batch sizes, learning rate, whether the ranks start a
 
 
 @judged
-@one_process()
 def check(train_replica: Answer) -> Outcome:
     """Train a least-squares model in cases of rising difficulty, and compare every replica with one process."""
     for model, ranks, sizes, rate, alike, what in CASES:
