@@ -288,7 +288,7 @@ def test_a_released_copy_is_graded_stage_by_stage_too(tmp_path):
 
 def test_the_grader_uses_the_cases_of_the_notebook_whatever_the_seed():
     for module in (getattr(rl.exercises, stage) for stage in list(STAGES)[1:]):
-        assert module.fresh(np.random.default_rng(1)) == module.fresh(np.random.default_rng(2))
+        assert not hasattr(module, "fresh")
 
 
 def test_the_timeline_shows_the_rank_that_is_asked_for():

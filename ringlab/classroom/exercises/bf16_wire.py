@@ -34,11 +34,6 @@ PASSED = "passed: half the bytes, identical replicas, and a bound that holds and
 MILESTONES: dict[str, tuple[int | None, bool]] = {"ring_bf16": (0, False), "error_bound": (None, True)}
 
 
-def fresh(rng: np.random.Generator) -> dict[str, tuple[int | None, bool]]:
-    """The notebook's cases, by milestone: the seed of the ring's inputs, and whether to check the bound."""
-    return MILESTONES
-
-
 @judged
 def check(ring_bf16: Answer, error_bound: Answer, questions: tuple[int | None, bool] = (0, True)) -> Outcome:
     """Check the bytes, the accuracy and the replicas, and then that the bound holds and is nearly attained."""

@@ -6,8 +6,6 @@ from collections.abc import Sequence
 from itertools import pairwise
 from typing import Any
 
-import numpy as np
-
 from ...verdicts.wording import plural
 from .._feedback.example import Example, literal
 from . import reference, stages
@@ -37,11 +35,6 @@ _SMALL: list[_Case] = [
 ]
 PASSED = "passed: the buckets are as full as the cap allows, and each takes one nonblocking all-reduce"
 MILESTONES: dict[str, Questions] = {"make_buckets": (GROUPINGS, ()), "start_bucket": ((), SHAPES)}
-
-
-def fresh(rng: np.random.Generator) -> dict[str, Questions]:
-    """The notebook's cases, by milestone."""
-    return MILESTONES
 
 
 @judged

@@ -36,11 +36,6 @@ _SMALL: list[_Case] = [
 MILESTONES: dict[str, tuple[int, int]] = {"overlap": (4, 3)}
 
 
-def fresh(rng: np.random.Generator) -> dict[str, tuple[int, int]]:
-    """The notebook's cases."""
-    return MILESTONES
-
-
 @judged
 def check(ring_sum: Answer | None = None, sum_gradients: Any = None, questions: tuple[int, int] = (4, 3)) -> Outcome:
     """Check the sums, when each bucket starts, and that the backward pass never waits. `ring_sum` is not needed."""

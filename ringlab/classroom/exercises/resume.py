@@ -75,11 +75,6 @@ _SMALL = tuple(Job(3, ((3,), (2,)), 3, steps, 4, 2, 0.1, 0.5, small=True) for st
 MILESTONES: dict[str, tuple[int, bool]] = {"training": (0, False), "resuming": (0, True)}
 
 
-def fresh(rng: np.random.Generator) -> dict[str, tuple[int, bool]]:
-    """The notebook's cases, without and with resuming."""
-    return MILESTONES
-
-
 @judged
 def check(ring_sum: Answer | None = None, train: Any = None, questions: tuple[int, bool] = (0, True)) -> Outcome:
     """Train three small jobs, and resume each from its checkpoints on fewer ranks. `ring_sum` is not needed."""

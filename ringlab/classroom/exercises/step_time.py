@@ -33,11 +33,6 @@ _RULE = (
 MILESTONES: dict[str, tuple[int, int]] = {"step time": (4, 600)}
 
 
-def fresh(rng: np.random.Generator) -> dict[str, tuple[int, int]]:
-    """The notebook's cases."""
-    return MILESTONES
-
-
 def _cases(p: int, n: int) -> list[tuple[Any, ...]]:
     """Each case adds one effect to those before it."""
     sizes, seconds = [n, n, 2 * n, n, 3 * n], [0.01, 0.02, 0.03, 0.01, 0.02]
