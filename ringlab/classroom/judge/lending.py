@@ -26,7 +26,7 @@ class Hazard(NamedTuple):
 
 def hazard(seen):
     """The first Hazard of an observation, or None."""
-    clocks, reads = _clocks(seen), _reads(seen)
+    clocks, reads = _clocks_and_reads(seen)
     for send in seen.steps:
         if send.kind != "send" or send.rewritten is None or send.peer == send.rank:
             continue
@@ -37,26 +37,21 @@ def hazard(seen):
     return None
 
 
-def _clocks(seen):
-    """(rank, place) of every step -> per rank the place of its last step that surely came before (-1: none)."""
-    clocks, now, queues = {}, [[-1] * seen.ranks for _ in range(seen.ranks)], {}
+def _clocks_and_reads(seen):
+    """Follow the messages in causal order, and return two dicts.
+
+    clocks: (rank, place) of every step -> per rank the place of its last step that surely came before (-1: none).
+    reads: (sender, place of its send) -> place of the receive on the other side.
+    """
+    clocks, reads, now, queues = {}, {}, [[-1] * seen.ranks for _ in range(seen.ranks)], {}
     for step in seen.causal:
         mine = now[step.rank]
         if step.kind == "recv":
-            mine = [max(pair) for pair in zip(mine, queues[step.peer, step.rank].pop(0), strict=True)]
+            at_send = queues[step.peer, step.rank].pop(0)
+            reads[step.peer, at_send[step.peer]] = step.place
+            mine = [max(pair) for pair in zip(mine, at_send, strict=True)]
         mine = [step.place if rank == step.rank else known for rank, known in enumerate(mine)]
         now[step.rank] = clocks[step.rank, step.place] = mine
         if step.kind == "send":
             queues.setdefault((step.rank, step.peer), []).append(mine)
-    return clocks
-
-
-def _reads(seen):
-    """(sender, place of its send) -> place of the receive on the other side."""
-    sends, found = {}, {}
-    for step in seen.causal:
-        if step.kind == "send":
-            sends.setdefault((step.rank, step.peer), []).append(step.place)
-        else:
-            found[step.peer, sends[step.peer, step.rank].pop(0)] = step.place
-    return found
+    return clocks, reads
