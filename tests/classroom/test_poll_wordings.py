@@ -55,7 +55,7 @@ def test_every_question_of_the_course_shows_a_code_that_the_poll_reads(monkeypat
         for key, text, choices in zip(asked.keys, asked.questions, asked.choices, strict=True):
             question = rl.predict(text, choices, id=key) if choices else rl.predict(text, number="", id=key)
             question.guess = said = choices[-1] if choices else "2.5"
-            (code,) = codes.found_in(question.still().replace("<", " <"))
+            (code,) = codes.LIKE_ONE.findall(question.still().replace("<", " <"))
             assert codes.read_code(code, lessons) == (text, said)
 
 

@@ -13,7 +13,6 @@ import sys
 import pytest
 
 from ...commands.faultstorm import leftovers
-from ._nbval import NOT_COMPARED as NOT_COMPARED
 from ._nbval import apply_rules
 
 MARK = "RINGLAB_NBVAL"  # kernels inherit it, and so does all that they start
