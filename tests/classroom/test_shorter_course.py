@@ -14,6 +14,7 @@ from ringlab.classroom import ledger, progress, resetting
 from ringlab.classroom.grading import files
 from ringlab.classroom.lab import copies, masters, start
 from ringlab.classroom.poll.codes import read_code
+from tests.lessons import master_rules
 
 SHIPPED = copies.ROOT / "notebooks"
 COURSES = {  # the new names of lessons 03 and 04, which are all that is left
@@ -152,12 +153,12 @@ def test_the_exports_have_every_lesson_and_no_dead_link(names, tmp_path):
 def test_refresh_does_not_hold_a_teacher_to_the_rules_on_size_and_addresses(course, names):
     cells = [
         nbformat.v4.new_code_cell("1  # see https://example.org"),
-        nbformat.v4.new_markdown_cell("x" * masters.LARGEST),
+        nbformat.v4.new_markdown_cell("x" * master_rules.LARGEST),
     ]
     path = course / "lab 1.5.ipynb"
     nbformat.write(nbformat.v4.new_notebook(cells=cells, metadata={"ringlab": {"lesson": "03"}}), path)
     assert masters.main(["claims", "lab 1.5"]) == 0
-    assert len(masters.problems(json.loads(path.read_bytes()), path.stat().st_size)) == 2
+    assert len(master_rules.problems(json.loads(path.read_bytes()), path.stat().st_size)) == 2
     assert json.loads(path.read_bytes())["metadata"]["ringlab"] == {"lesson": "lab 1.5"}
     assert "06_time" not in (course / "claims.md").read_text(encoding="utf-8")
 

@@ -13,13 +13,14 @@ import nbformat
 import pytest
 
 from ringlab.classroom.lab import masters
+from tests.lessons import master_rules
 
 ROOT = Path(__file__).parents[2]
 MASTERS = sorted((ROOT / "notebooks").glob("*.ipynb"))
 
 
 def problems_in(path):
-    return masters.problems(json.loads(path.read_bytes()), path.stat().st_size)
+    return master_rules.problems(json.loads(path.read_bytes()), path.stat().st_size)
 
 
 @pytest.mark.parametrize("path", MASTERS, ids=lambda path: path.stem)
@@ -66,9 +67,9 @@ def spoilt(where, value):
 
 
 def test_a_good_master_has_no_problems():
-    assert masters.problems(GOOD, 1000) == []
-    assert masters.problems(spoilt(("cells", 1, "outputs"), [SVG])) == []
-    assert masters.problems(spoilt(("cells", 1, "source"), "url = 'http://127.0.0.1:8888'")) == []
+    assert master_rules.problems(GOOD, 1000) == []
+    assert master_rules.problems(spoilt(("cells", 1, "outputs"), [SVG])) == []
+    assert master_rules.problems(spoilt(("cells", 1, "source"), "url = 'http://127.0.0.1:8888'")) == []
 
 
 @pytest.mark.parametrize(
@@ -87,21 +88,21 @@ def test_a_good_master_has_no_problems():
     ],
 )
 def test_a_spoilt_master_is_refused(where, value, said):
-    (sentence,) = masters.problems(spoilt(where, value))
+    (sentence,) = master_rules.problems(spoilt(where, value))
     assert said in sentence
 
 
 def test_a_large_master_is_refused(tmp_path):
     path = tmp_path / "large.ipynb"
-    path.write_text(json.dumps(spoilt(("cells", 1, "outputs", 0, "text"), "x" * masters.LARGEST)))
+    path.write_text(json.dumps(spoilt(("cells", 1, "outputs", 0, "text"), "x" * master_rules.LARGEST)))
     (sentence,) = problems_in(path)
-    assert f"more than {masters.LARGEST:,}" in sentence
+    assert f"more than {master_rules.LARGEST:,}" in sentence
 
 
 def test_an_error_that_is_the_lesson_is_tagged():
     book = spoilt(("cells", 1, "outputs"), [ERROR])
     book["cells"][1]["metadata"] = {"tags": ["raises-exception"]}
-    assert masters.problems(book) == []
+    assert master_rules.problems(book) == []
 
 
 # ---- running the masters again ---------------------------------------------------------------------------------------

@@ -19,7 +19,6 @@ from ringlab.classroom.lab._tour import TOUR
 from ringlab.verdicts.atomic_write import atomic_write
 from ringlab.views.widgets.frontend import HIDE_DEAD_VIEW, NO_VIEW, WIDGET_MIME
 
-LARGEST = 450_000  # bytes of a master: what a reader of a diff, and a page, can bear
 SECONDS = 60  # for one cell; our subject deadlocks
 KERNEL = {"display_name": "Python 3 (ipykernel)", "language": "python", "name": "python3"}
 LANGUAGE = {
@@ -28,40 +27,14 @@ LANGUAGE = {
     "mimetype": "text/x-python",
     "pygments_lexer": "ipython3",
 }
-# Addresses that a page might ask for: not this machine, no namespace of SVG, not what plotly only saves.
-OUTSIDE = re.compile(r"(?:https?|wss?|ftp)://(?!localhost\b|127\.0\.0\.1\b|www\.w3\.org/|plot\.ly\b)[^\s\"'<>)\\]+")
-PICTURE = re.compile(r"!\[[^\]]*\]\(\s*https?://|<(?:img|script|iframe|link)[^>]*https?://", re.IGNORECASE)
 # By tag, the first line of a folded cell, which JupyterLab still shows.
 FOLDED = {"question": "# Run this cell to make a prediction", "answer": "# Run this cell to see the answer"}
 _EXPECTED_ERROR = "If this cell is meant to fail, as the test of a stub does, tag it raises-exception."
 STILL = re.compile(r' class="ringlab-still ringlab-still-[0-9a-f]+"')  # ties a static copy to a widget of that kernel
 
 
-def problems(notebook, size=0):
-    """What keeps this notebook (a dict, nbformat 4) from being a master, one sentence each; [] for nothing.
-
-    nbval compares nothing in a cell without an execution count, so a notebook with cleared outputs would pass
-    whatever it prints: that above all is refused here.
-    """
-    return _project_problems(notebook, size) + _nbval_problems(notebook)
-
-
-def _project_problems(notebook: dict, size: int) -> list[str]:
-    """The rules on size and addresses. ringlab's tests hold its own lessons to them; `refresh` holds nobody to them."""
-    found = []
-    if size > LARGEST:
-        found.append(f"it has {size:,} bytes, more than {LARGEST:,}")
-    for number, cell in enumerate(notebook["cells"]):
-        source, where = "".join(cell["source"]), f"cell {number}"
-        if cell["cell_type"] != "code":
-            found += [f"{where} shows something from an outside address"] * bool(PICTURE.search(source))
-            continue
-        for part, text in (("code", source), ("output", json.dumps(cell["outputs"]))):
-            found += [f"{where} names an outside address in its {part}: {address}" for address in OUTSIDE.findall(text)]
-    return found
-
-
 def _nbval_problems(notebook: dict) -> list[str]:
+    """Say what keeps a notebook from being a master. Above all, nbval compares nothing in a cell that was not run."""
     found = []
     if "widgets" in notebook.get("metadata", {}):
         found.append("it holds saved widget state")
