@@ -33,6 +33,7 @@ dependencies:
   - python-dateutil>=2.9
   - pyyaml>=6
   - tinycss2>=1.2
+  - tornado>=6.4.1
   - tqdm>=4.66
   - traitlets>=5.7.1
   - hypothesis>=6.100  # these two are for the tests
