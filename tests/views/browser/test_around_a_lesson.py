@@ -3,6 +3,8 @@
 import harness
 import pytest
 
+import ringlab as rl
+
 pytestmark = pytest.mark.browser
 
 
@@ -24,7 +26,7 @@ def test_an_opened_lesson_is_unchanged_its_name_is_whole_and_its_kernel_ends_wit
     page.keyboard.press("Control+a")
     page.keyboard.insert_text("!ringlab --version")
     page.keyboard.press("Shift+Enter")
-    page.get_by_text("ringlab 0.19.0", exact=True).wait_for(timeout=1000 * harness.SECONDS)
+    page.get_by_text(f"ringlab {rl.__version__}", exact=True).wait_for(timeout=1000 * harness.SECONDS)
     page.keyboard.press("Control+s")
     page.wait_for_function("!document.querySelector('.jp-mod-current.jp-mod-dirty')")
     kernel = page.evaluate("jupyterapp.shell.currentWidget.sessionContext.session.kernel.id")

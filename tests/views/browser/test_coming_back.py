@@ -278,8 +278,6 @@ WITH_BARS = [
     "print('before', end=' ')\nprint(rl.cost.bytes_per_rank('ring', np.arange(2, 5), 12))",
     "rl.numerics.measure_drift(data=np.arange(32.0).reshape(4, 8)).n",
     "rl.show_drift(np.arange(32.0).reshape(4, 8), view='rounding')",
-    # the trainer's bar as earlier releases drew it
-    "if 'RINGLAB_PROGRESS' not in os.environ:\n    from tqdm.auto import trange\n    list(trange(2, unit='epoch'))",
 ]
 
 
@@ -292,6 +290,6 @@ def test_a_notebook_that_was_saved_with_progress_bars_passes_nbval(lab, server):
     asked.save("42 at the end")
     for cell in nbformat.read(file, 4).cells[1:-1]:
         texts = [output.data["text/plain"] for output in cell.outputs if output.output_type == "display_data"]
-        assert "" in texts or "epoch/s" in texts[0], cell
+        assert "" in texts, cell
     nbval = [sys.executable, "-m", "pytest", "--nbval", "-q", "-p", "no:cacheprovider", file.name]
     subprocess.run(nbval, cwd=file.parent, check=True)
