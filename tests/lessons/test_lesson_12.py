@@ -333,7 +333,7 @@ def steps_on_different_digits(lesson, *method, seed=0):
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [3, *(pytest.param(seed, marks=pytest.mark.night) for seed in (4, 5))])
 def test_on_different_digits_the_two_stage_sum_reaches_the_target_only_with_feedback(lesson, seed):
-    assert steps_on_different_digits(lesson, lesson.two_stage_sum, lesson.one_bits, 4, seed=seed) < 40
+    assert steps_on_different_digits(lesson, lesson.two_stage_sum, lesson.one_bits, 6, seed=seed) < 45
     assert steps_on_different_digits(lesson, lesson.two_stage_sum, [lesson.OneBit()] * 5, 4, seed=seed) > 100
 
 
