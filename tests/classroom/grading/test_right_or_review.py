@@ -10,7 +10,7 @@ import pytest
 from bank.handed_in import code, rows, save
 
 from ringlab import __main__
-from ringlab.classroom.grading import batch, lockdown, roster
+from ringlab.classroom.grading import batch, lockdown
 from ringlab.classroom.grading.marks import Mark
 
 LESSON_OF = {"a": "first", "b": "second", "c": "second"}
@@ -189,8 +189,3 @@ def test_sections_stop_the_grader_with_a_command_that_works(grade, capsys, sourc
 def test_the_suggested_command_names_each_lesson_that_most_students_handed_in(grade):
     files = {f"{who}/first.ipynb": FIRST for who in "xyz"} | {f"{who}/second.ipynb": SECOND for who in "xy"}
     assert BOTH in grade(files, "", status=1)
-
-
-def test_grading_again_replaces_the_feedback_on_an_exercise_with_a_lesson_in_its_name():
-    assert roster.FEEDBACK.match("hw a/rounds: wrong (it gives 4); hwb/rounds: passed")
-    assert not roster.FEEDBACK.match("See hw/rounds: well done")

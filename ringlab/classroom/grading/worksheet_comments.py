@@ -1,0 +1,101 @@
+"""Replace the grader's feedback in a worksheet's comments, and keep what the teacher typed around it.
+
+The teacher and the grader write into the same cell, and nothing in the text shows who wrote what. So the grader records
+its own text in a hidden file beside the worksheet, and removes only text that is recorded there.
+"""
+
+import html
+import re
+from collections.abc import Iterable
+from pathlib import Path
+from typing import NamedTuple
+
+from ...verdicts import BadInput, stored_files
+
+FILE_NAME = ".ringlab-feedback.json"
+WHAT = "record of feedback"
+VERSION = 1
+LINE_BREAK = "<br>"
+SEPARATOR = "; "  # between the parts of the feedback
+PENDING = "Not graded yet: awaiting review."
+LIKE_FEEDBACK = re.compile(r"\w: (passed|not written|not handed in)(;|<br>|$)|\w: [a-z ]+ \(|, set by the teacher")
+
+
+class Written(NamedTuple):
+    """Feedback that the grader wrote, and the teacher's text that came before it in the cell."""
+
+    before: str
+    feedback: str
+
+
+class FeedbackRecord:
+    """What the grader has written for each student, oldest first, into the worksheets in some folders."""
+
+    def __init__(self, worksheets: Iterable[str]) -> None:
+        self._written: dict[str, list[Written]] = {}
+        for path in dict.fromkeys(Path(worksheet).with_name(FILE_NAME) for worksheet in worksheets):
+            if path.is_file():
+                self._read(path)
+
+    def _read(self, path: Path) -> None:
+        stored = stored_files.read_json(path, WHAT, version=VERSION, max_bytes=stored_files.MAX_NOTEBOOK_BYTES)
+        try:
+            for student, before, feedback in stored["written"]:
+                self._add(str(student), Written(str(before), str(feedback)))
+        except (KeyError, TypeError, ValueError):
+            raise BadInput(f"{path} is not a valid {WHAT}", "delete it, and grade again") from None
+
+    def _add(self, student: str, written: Written) -> None:
+        others = [one for one in self._written.get(student, []) if one != written]
+        self._written[student] = [*others, written]
+
+    def save(self, worksheet: str) -> None:
+        """Save the record beside a worksheet."""
+        rows = [[student, *one] for student, history in self._written.items() for one in history]
+        stored_files.save_json(Path(worksheet).with_name(FILE_NAME), {"written": rows}, WHAT, version=VERSION)
+
+    def has_unrecorded_feedback(self, student: str, cell: str, feedback: str) -> bool:
+        """Whether a cell seems to hold other feedback, which has no record and will therefore stay."""
+        if student in self._written:
+            return False
+        return any(LIKE_FEEDBACK.search(line) for line in cell.split(LINE_BREAK) if line != feedback)
+
+    def replace(self, student: str, cell: str, feedback: str) -> str:
+        """Return a student's cell with `feedback` in place of the earlier feedback, or else on a new last line."""
+        history = self._written.get(student, [])
+        before, after = _around_feedback(cell, history, feedback)
+        self._add(student, Written(before.removesuffix(LINE_BREAK), feedback))
+        return before + feedback + after
+
+
+def _around_feedback(cell: str, history: list[Written], feedback: str) -> tuple[str, str]:
+    """Return the teacher's text before and after the place for the feedback."""
+    for written in reversed(history):
+        start = _end_of_comment(cell, written)
+        for text in (written.feedback, html.unescape(written.feedback)):  # Moodle may turn HTML back into plain text
+            if text and (found := cell.find(text, start)) >= 0:
+                return cell[:found], cell[found + len(text) :]
+    if history:
+        cell = _without_parts(cell, history[-1])
+    lines = [line for line in cell.split(LINE_BREAK) if line not in (feedback, PENDING)]
+    comment = LINE_BREAK.join(lines)
+    if not comment.strip():
+        return "", ""
+    return comment + LINE_BREAK, ""
+
+
+def _end_of_comment(cell: str, written: Written) -> int:
+    """Return where the text ends that is known to be the teacher's, even if it quotes the feedback."""
+    found = cell.find(written.before)
+    return 0 if found < 0 else found + len(written.before)
+
+
+def _without_parts(cell: str, written: Written) -> str:
+    """Remove the parts that are left of feedback in the middle of which the teacher has typed."""
+    start = _end_of_comment(cell, written)
+    for part in filter(None, written.feedback.split(SEPARATOR)):
+        pattern = re.compile(rf"(?<!\w){re.escape(part)}(?:{SEPARATOR}|(?!\w))")
+        if found := pattern.search(cell, start):
+            cell = cell[: found.start()] + cell[found.end() :]
+            start = found.start()
+    return cell.removesuffix(SEPARATOR)
