@@ -36,7 +36,7 @@ import subprocess
 import sys
 import time
 
-NEEDS = (3, 11)
+NEEDS = (3, 15)
 DISK = 600 * 10**6  # bytes: .venv takes 430 MB with the test extras, pip unpacks the wheels beside it
 HERE = os.path.dirname(os.path.abspath(__file__))
 VENV = os.path.join(HERE, ".venv")
@@ -146,12 +146,12 @@ def check_python(version):
     if tuple(version[:2]) >= NEEDS:
         return
     newer = newer_python()
-    raise Stop(
-        "This is Python %d.%d, and the lab needs %d.%d or newer." % (tuple(version[:2]) + NEEDS),
-        "this machine has a newer one, so type: %s lab.py" % newer
-        if newer
-        else "install a newer Python (python.org has one for every system) and start lab.py with it.",
-    )
+    todo = "install a newer Python (python.org has one for every system) and start lab.py with it."
+    if newer:
+        todo = "this machine has a newer one, so type: %s lab.py" % newer
+    if stored_stamp(VENV):
+        todo += "\n        That replaces .venv. Your notebooks and your progress are kept."
+    raise Stop("This is Python %d.%d, and the lab needs %d.%d or newer." % (tuple(version[:2]) + NEEDS), todo)
 
 
 def newer_python():
@@ -317,6 +317,8 @@ def set_up(extra, wheels, stamp):
     if shutil.disk_usage(HERE).free < DISK:
         raise full_disk()
     if not stamp:
+        if stored_stamp(VENV):
+            print("The Python in .venv is too old or no longer works, so .venv is replaced. Your work is kept.")
         print("Setting up the lab in .venv, once%s." % ("" if wheels else ": 80 MB to fetch, a minute or less"))
         make_venv()
     elif stale_commands(VENV):
@@ -508,7 +510,7 @@ def pip_failed(said, wheels):
             "make it again with this Python version, on the same system: python3 lab.py wheels DIR",
         )
     no_wheel = "no wheel (a ready-built package) of %s for this system and the Python in .venv."
-    other_python = "do without it if it is optional; or try an older Python (from 3.11) in a new copy of this folder."
+    other_python = "do without it if it is optional; or use Python %d.%d in a new copy of this folder." % NEEDS
     connect = "check the connection and run lab.py again; or use a folder of wheels: python3 lab.py --wheels DIR"
     sources = re.findall(r"([\w.-]+)-\d[\w.]*\.tar\.gz", said)
     if sources and re.search("BackendUnavailable|subprocess-exited-with-error", said):

@@ -112,8 +112,7 @@ def main() -> int:
     if not (found := shutil.which(program)):
         print(f"{program} was not found. Install Quarto (quarto.org or conda-forge), or name its command in $QUARTO.")
         return TOOL_MISSING
-    has_renderer = any(map(importlib.util.find_spec, ("resvg", "resvg_py")))
-    if not has_renderer or not all(map(importlib.util.find_spec, ("ringlab", "matplotlib", "yaml"))):
+    if not all(map(importlib.util.find_spec, ("ringlab", "matplotlib", "resvg_py", "yaml"))):
         print("The figures need the media extra: run `python3 lab.py install media`, and use the Python in .venv.")
         return TOOL_MISSING
     from source import DeckError

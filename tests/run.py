@@ -78,14 +78,13 @@ BACKGROUND = [
     Part("macos", ["tests/platforms/macos.py", "smoke"], linux_only=True),
     Part("wine", ["tests/platforms/wine.py", "smoke"], linux_only=True),
 ]
-# The full tier runs the quick tier once, as the README's command on Python 3.15 if it can. The other parts omit it.
-ON_3_15 = Part("python-3.15", ["tests/platforms/readme.py", "3.15"], linux_only=True)
-CAN_RUN_3_15 = sys.platform == "linux" and (os.environ.get("CI") or shutil.which("micromamba"))
+# The full tier runs the quick tier once, on Linux as the README's command in a clean copy. The other parts omit it.
+README = Part("readme", ["tests/platforms/readme.py"], linux_only=True)
 IN_ORDER = [*PYTEST, *TWO, "--no-loadscope-reorder", SLOWEST]
 UNIT = ["-p", "tests.house.without_quick", "-m", "not browser and not night"]
 FULL = [
     *BACKGROUND,
-    *([ON_3_15] if CAN_RUN_3_15 else QUICK),
+    *([README] if sys.platform == "linux" else QUICK),
     Part("unit", [*IN_ORDER, *UNIT]),
     Part("browser", [*IN_ORDER, "-m", "browser and not night", *WITH_BROWSER]),
     Part("lessons", [*NBVAL, SLOWEST, "notebooks", *(f"--ignore={path}" for path in (*CORE, *UNNUMBERED))]),
@@ -94,7 +93,7 @@ NIGHT = [
     *FULL,
     *(part for part in QUICK if part not in FULL),
     Part("git", GIT),
-    Part("lowest", [*LOWEST, "--run", "commands", "lessons"]),
+    Part("lowest", [*LOWEST, "--python", "oldest", "--run", "commands", "lessons"], linux_only=True),
     Part("newest", [*WHEEL, "--python", "newest", "--run", "quick", "lessons", "tour"], linux_only=True),
     Part("colab-all", ["tests/platforms/colab.py", "all"], linux_only=True),
     Part("macos-all", ["tests/platforms/macos.py", "lessons"], linux_only=True),
@@ -104,7 +103,7 @@ NIGHT = [
     Part("slurm", ["tests/platforms/slurm.py"], linux_only=True),
     Part("night", [*PYTEST, "-m", "night", "-o", "faulthandler_timeout=7200"]),
 ]
-PARTS = {part.name: part for part in [*QUICK, ON_3_15, *NIGHT]}
+PARTS = {part.name: part for part in [*QUICK, README, *NIGHT]}
 
 
 def main(argv):
@@ -186,7 +185,7 @@ def outcome(part, log):
     if part.linux_only and sys.platform != "linux":
         return "left out"
     if tool == "npm" and not (shutil.which(tool) and (ROOT / "node_modules").exists()):
-        advice = "This part needs Node and its tools: install Node 18 or newer, then type: npm install"
+        advice = "This part needs Node and its tools: install Node.js 26 or newer, then type: npm install"
         print(advice, file=log, flush=True)
         return unavailable
     if tool == "actionlint" and not shutil.which(tool):

@@ -23,9 +23,12 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
           cache: pip
           cache-dependency-path: constraints.txt
+      - uses: actions/setup-node@v6
+        with:
+          node-version: "26"
       - uses: quarto-dev/quarto-actions/setup@v2
         with:
           version: "1.9.38"
@@ -56,18 +59,13 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        python: ["3.11", "3.15"]
-        include:
-          - {os: ubuntu-latest, python: "3.12"}
-          - {os: ubuntu-latest, python: "3.13"}
-          - {os: ubuntu-latest, python: "3.14"}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
         with:
-          python-version: ${{ matrix.python }}
+          python-version-file: .python-version
           cache: pip
           cache-dependency-path: constraints.txt
       - run: python lab.py doctor
@@ -76,7 +74,7 @@ jobs:
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
         with:
-          name: durations-${{ matrix.os }}-${{ matrix.python }}
+          name: durations-${{ matrix.os }}
           path: build/test-reports
           if-no-files-found: ignore
 
@@ -86,9 +84,10 @@ jobs:
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
         kind: [wheel]
+        python: ["3.15"]
         include:
-          - {os: ubuntu-latest, kind: git}
-          - {os: ubuntu-latest, kind: lowest}
+          - {os: ubuntu-latest, kind: git, python: "3.15"}
+          - {os: ubuntu-latest, kind: lowest, python: "3.13"}  # the package's floor, which Colab has
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
@@ -97,6 +96,6 @@ jobs:
           fetch-depth: 0  # the git install clones this checkout
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version: ${{ matrix.python }}
       - run: python -m pip install -c constraints.txt uv
       - run: python tests/platforms/installs.py ${{ matrix.kind }} --run commands lessons

@@ -158,7 +158,7 @@ def _whole_cure(arrays, op, dtypes, wider, largest):
 def _largest_sum(arrays):
     """The largest size that any partial sum of the ranks' arrays can have, in whatever order they are added."""
     with np.errstate(all="ignore"):
-        return sum(np.abs(array).astype(np.longdouble) for array in arrays).max(initial=0)
+        return np.max(sum(np.abs(array).astype(np.longdouble) for array in arrays), initial=0)
 
 
 def _on_own_arithmetic(outputs):
@@ -228,7 +228,7 @@ def on_whole_numbers(arrays, flat, op, accumulate, wire_dtype, intended=False):
     form = format_of(wire_dtype)
     sent = accumulate.kind in "iu" or form.digits < format_of(accumulate).digits
     form = form if sent else format_of(accumulate)
-    heavy = sum(np.abs(array.astype(np.float64)) for array in arrays).reshape(-1) >= 2**form.digits
+    heavy = np.ravel(sum(np.abs(array.astype(np.float64)) for array in arrays)) >= 2**form.digits
     if not heavy.any() or any(value.shape != heavy.shape for value in flat):
         return None
     exact = functools.reduce(REDUCE[op], (array.reshape(-1)[heavy].astype(object) for array in arrays))

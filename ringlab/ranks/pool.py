@@ -260,10 +260,7 @@ class Pool:
 
 
 class _Starter(threading.Thread):
-    """A thread that starts a group, and its end, which one can await and be interrupted.
-
-    An interrupted `join` would take the thread for dead (before Python 3.13), and the ranks that it starts for lost.
-    """
+    """A thread that starts a group, and its end, which one can await and be interrupted."""
 
     def __init__(self, work, group):
         super().__init__(daemon=True, name="ringlab starter")

@@ -153,14 +153,14 @@ def _of_integers(buffers, op, wire_dtype):
     cut = wire_dtype is not None and wire_dtype.itemsize < values.dtype.itemsize
     if wire_dtype is None or (wire_dtype.kind in "iu" and (op in ("max", "min") or not cut)):
         return Reference(values)
-    weight = sum(np.abs(buffer.astype(np.float64)) for buffer in buffers)
+    weight = np.asarray(sum(np.abs(buffer.astype(np.float64)) for buffer in buffers))
     if is_float(wire_dtype):
         form: Any = format_of(wire_dtype)
         rounded = weight > 2**form.digits  # below, whole numbers are exact
         return Reference(values, weight, np.where(rounded, len(buffers) * (4 * form.u * weight + 1), 0))
     info = np.iinfo(wire_dtype)
     up, down = (sum(part(buffer.astype(np.float64), 0) for buffer in buffers) for part in (np.maximum, np.minimum))
-    return Reference(values, spills=(up > info.max) | (down < info.min), modulus=2**info.bits)
+    return Reference(values, spills=np.asarray((up > info.max) | (down < info.min)), modulus=2**info.bits)
 
 
 def _reduced(buffers, op):

@@ -43,7 +43,7 @@ class ExactFloat(float):
     def __format__(self, spec: str) -> str:
         try:
             return format(self._exact, spec)
-        except (TypeError, ValueError):  # Fractions lack some formats, and before Python 3.12 all of them
+        except (TypeError, ValueError):  # Fractions lack some formats
             if self._exact.denominator == 1 and "." not in spec:
                 return format(int(self), spec)
             return format(float(self), spec)

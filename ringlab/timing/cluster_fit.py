@@ -44,7 +44,7 @@ class Errors(NamedTuple):
     @classmethod
     def of(cls, model: ArrayLike, measured: ArrayLike) -> "Errors":
         """Compare two series of times."""
-        ratio = np.divide(model, measured)
+        ratio = np.asarray(model) / np.asarray(measured)
         return cls(*np.quantile(np.maximum(ratio, 1 / ratio), [0.5, 0.9, 1]).tolist())
 
     @property

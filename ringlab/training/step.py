@@ -60,4 +60,5 @@ def local_step(weights: Array, like: list[Array], mine: Array, seen: int, batch:
     (images, labels), _ = split(*digits())
     chosen = np.take(mine, np.arange(seen, seen + batch), mode="wrap")
     gradient: Array = flatten(model.gradients(unflatten(weights, like), images[chosen], labels[chosen]))
-    return weights - learning_rate * gradient
+    updated: Array = weights - learning_rate * gradient
+    return updated

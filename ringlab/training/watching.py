@@ -34,7 +34,6 @@ class Live(Showable):
         self._output = self._name = self._title = None
         self._shown, self._stopped, self._drawing = 0.0, threading.Event(), threading.Lock()
         self._roster = Roster(ranks)
-        # an interrupted `join` would take the thread for dead (before Python 3.13): it says itself when it is done
         self._over = threading.Event()
 
     @property

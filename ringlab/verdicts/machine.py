@@ -20,9 +20,7 @@ def lab_command() -> str:
 
 def cores():
     """Cores that this process may run on, at least 1 (affinity counts: taskset, Docker's cpuset)."""
-    if hasattr(os, "sched_getaffinity"):
-        return len(os.sched_getaffinity(0))
-    return os.cpu_count() or 1
+    return os.process_cpu_count() or 1
 
 
 def quota(root=ROOT):

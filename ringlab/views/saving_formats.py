@@ -14,7 +14,7 @@ from ..verdicts.atomic_write import save_file
 
 STILLS, MOVIES = (".svg", ".png"), (".gif", ".mp4")
 RASTER = (".png", *MOVIES)
-MEDIA = {"av": "av", "matplotlib": "matplotlib", "PIL": "pillow", "resvg": "resvg"}  # module: distribution
+MEDIA = {"av": "av", "matplotlib": "matplotlib", "PIL": "pillow", "resvg_py": "resvg-py"}  # module: distribution
 MIN_WIDTH, MAX_WIDTH = 100, 3840
 _SERIES = re.compile(r"\{(round|frame)\}")
 PAGE = """<!DOCTYPE html>
@@ -62,12 +62,7 @@ def checked_format(path: str | os.PathLike[str], frame: int | None, width: int |
 
 
 def _missing_media() -> list[str]:
-    missing = [name for module, name in MEDIA.items() if not importlib.util.find_spec(module)]
-    if "resvg" in missing:
-        missing.remove("resvg")
-        if not importlib.util.find_spec("resvg_py"):
-            missing.append("resvg-py")  # this binding installs on every Python
-    return missing
+    return [name for module, name in MEDIA.items() if not importlib.util.find_spec(module)]
 
 
 def save(

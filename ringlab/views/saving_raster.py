@@ -17,7 +17,7 @@ from numpy.typing import NDArray
 from PIL import Image
 
 from ..ranks.progress import Progress
-from ._renderers import Drawing, installed_renderer
+from ._renderer import Drawing, Renderer
 from ._repaint import CELL, Changes, Mask
 
 Pixels = NDArray[np.uint8]  # height × width × RGB
@@ -47,10 +47,10 @@ class _Patch(NamedTuple):
 
 
 class Rasterizer:
-    """Draws SVGs on white, `width` pixels wide or as large as fits a slide. It belongs to the thread that made it."""
+    """Draws SVGs on white, `width` pixels wide or as large as fits a slide."""
 
     def __init__(self, width: int | None) -> None:
-        self.width, self._renderer = width, installed_renderer()
+        self.width, self._renderer = width, Renderer()
         self._checked: set[str] = set()
 
     def _tree(self, svg: str) -> Drawing:
@@ -197,7 +197,7 @@ class _Palette:
         for pixels in pictures:
             codes, numbers = np.unique(_packed(pixels), return_counts=True)
             counts.update(dict(zip(codes.tolist(), numbers.tolist())))
-        colours = _unpacked(np.array([code for code, _ in counts.most_common()]))
+        colours = _unpacked(np.array([code for code, _ in counts.most_common()], np.int32))
         blended = Image.fromarray(colours[None]).quantize(BLENDED_COLOURS).convert("RGB")
         self.colours = np.concatenate([colours[:FLAT_COLOURS], np.unique(np.asarray(blended)[0], axis=0)])
         self.nearest = np.full(2**24, 255, np.uint8)  # by packed colour; 255 stands for not yet known
@@ -212,7 +212,7 @@ class _Palette:
     def frame(self, indices: NDArray[np.uint8]) -> av.VideoFrame:
         argb = np.full((256, 4), 255, np.uint8)
         argb[: len(self.colours), 1:] = self.colours
-        return av.VideoFrame.from_ndarray((indices.copy(), argb), "pal8")  # type: ignore[arg-type]
+        return av.VideoFrame.from_ndarray((indices.copy(), argb), "pal8")
 
 
 def _packed(pixels: Pixels) -> NDArray[np.int32]:

@@ -45,8 +45,8 @@ def test_no_self_test_on_a_machine_that_cannot_run_it(monkeypatch):
 
 
 def test_too_old_a_python():
-    assert doctor.python((3, 10, 4)).level == "bad"
-    assert doctor.python((3, 11, 0)).level == "ok"
+    assert doctor.python((3, 12, 4)).level == "bad"
+    assert doctor.python((3, 13, 0)).level == "ok"
 
 
 def test_packages_that_are_missing_or_out_of_range_are_named():

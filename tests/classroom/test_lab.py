@@ -90,7 +90,7 @@ def test_lab_py_imports_only_what_every_python_has():
     assert imported <= sys.stdlib_module_names
 
 
-@pytest.mark.parametrize("version", [(2, 7, 18), (3, 6, 15), (3, 10, 13)])
+@pytest.mark.parametrize("version", [(2, 7, 18), (3, 6, 15), (3, 14, 8)])
 def test_too_old_a_python_is_told_so(lab, spoken, monkeypatch, version):
     monkeypatch.setattr(
         lab, "sys", types.SimpleNamespace(platform=sys.platform, version_info=version, stderr=sys.stderr)
@@ -98,7 +98,7 @@ def test_too_old_a_python_is_told_so(lab, spoken, monkeypatch, version):
     monkeypatch.setattr(lab, "answers", lambda python, code="": False)
     assert lab.main([]) == 1
     what, todo = spoken()
-    assert what == f"This is Python {version[0]}.{version[1]}, and the lab needs 3.11 or newer."
+    assert what == f"This is Python {version[0]}.{version[1]}, and the lab needs 3.15 or newer."
     assert "install a newer Python" in todo
 
 
@@ -106,7 +106,7 @@ def test_too_old_a_python_is_told_so(lab, spoken, monkeypatch, version):
 @pytest.mark.parametrize(
     ("old", "new", "command"),
     [
-        (["python3"], ["python3.11", "python3.12"], "python3.12"),
+        (["python3"], ["python3.15", "python3.16"], "python3.16"),
         (["python3.9", "python3.16"], ["python3.15", "python3.17-config"], "python3.15"),
         ([], ["python3.99", "python3.100"], "python3.100"),
         (["python3"], ["python"], "python"),
@@ -242,10 +242,10 @@ hint: see above""",
         ("refused", "there is no network", "--wheels DIR"),
         ("pin not found", "there is no network", "--wheels DIR"),
         ("extra without network", "there is no network", "--wheels DIR"),
-        ("no build tool", "of resvg for", "older Python"),
-        ("no compiler", "of argon2-cffi-bindings for", "older Python"),
-        ("no wheel of the pin", "of torch for", "older Python"),
-        ("no wheel at all", "of torch for", "older Python"),
+        ("no build tool", "of resvg for", "Python 3.15"),
+        ("no compiler", "of argon2-cffi-bindings for", "Python 3.15"),
+        ("no wheel of the pin", "of torch for", "Python 3.15"),
+        ("no wheel at all", "of torch for", "Python 3.15"),
         ("disk", "The disk is full", "free some space"),
         ("quota", "The disk is full", "free some space"),
         ("other", "pip could not install the packages: ERROR: Some build failed", "pip.log"),
@@ -283,7 +283,7 @@ def test_an_index_that_lists_nothing_is_named_before_a_missing_wheel(lab, tmp_pa
         server.shutdown()
     stop = lab.pip_failed(done.stdout + done.stderr, None)
     assert stop.what.index("index") < stop.what.index("no wheel") < stop.what.index(" x ")
-    assert stop.todo.index("connection") < stop.todo.index("older Python")
+    assert stop.todo.index("connection") < stop.todo.index("Python 3.15")
     assert "delete" not in stop.todo
 
 
@@ -350,6 +350,22 @@ def test_a_complete_venv_is_left_alone_whatever_python_starts_it(made, monkeypat
     monkeypatch.setattr(made, "sys", types.SimpleNamespace(platform=sys.platform, version_info=version, version=text))
     made.ensure("", None)
     assert made.done == []
+
+
+def test_an_older_venv_and_the_students_work_stay_until_a_new_enough_python_starts(made, tmp_path, monkeypatch, capsys):
+    work = tmp_path / "my-lessons" / "tour.ipynb"
+    work.parent.mkdir()
+    work.write_text("answers")
+    monkeypatch.setattr(made, "NEEDS", (3, 99))
+    assert made.main([]) == 1
+    assert "3.99" in capsys.readouterr().err
+    assert made.done == [] and made.stored_stamp(made.VENV)
+
+    monkeypatch.setattr(made, "check_python", lambda version: None)
+    made.ensure("", None)
+    assert "replaced" in capsys.readouterr().out
+    assert made.done == ["setuptools", "."]
+    assert work.read_text() == "answers"
 
 
 def test_what_the_tests_need_is_added(made):

@@ -8,7 +8,7 @@ ROOT = Path(__file__).resolve().parents[2] / "ringlab"
 # A part imports only from itself and the parts before it. The longest matching prefix decides.
 PARTS = {
     "library": "algorithms verdicts trace wires ranks runs views.built views.palette views.player "
-    "views.saving views.saving_formats views.saving_raster views._heading views._plotly views._renderers "
+    "views.saving views.saving_formats views.saving_raster views._heading views._plotly views._renderer "
     "views._repaint views._showing",
     "backends": "backends",
     "programs": "programs interop",

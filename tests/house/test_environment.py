@@ -19,7 +19,7 @@ ROOT = Path(__file__).parents[2]
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
 CONDA = yaml.safe_load((ROOT / "environment.yml").read_text())
 PINS = [Requirement(line) for line in (ROOT / "constraints.txt").read_text().splitlines() if not line.startswith("#")]
-PYTHONS = ["3.11", "3.12", "3.13", "3.14", "3.15"]
+PYTHONS = ["3.13", "3.14", "3.15"]
 
 # The first releases without CVE-2026-42557 (one click on a saved output runs commands), CVE-2026-44727 (stored
 # script through /nbconvert) and CVE-2026-39378 (nbconvert reads files).
@@ -95,8 +95,6 @@ def test_post_build_can_be_run():
 def test_every_dependency_is_pinned_inside_its_range(python, extra):
     pins = pins_for(python)
     for name, need in dependencies(extra).items():
-        if need.marker and not need.marker.evaluate({"python_version": python}):
-            continue
         assert name in pins, f"{name} has no pin for Python {python}"
         assert need.specifier.contains(pins[name]), f"{name} is pinned to {pins[name]}, outside {need.specifier}"
 
@@ -117,6 +115,15 @@ def test_each_pin_is_one_exact_version(python):
 @pytest.mark.parametrize("python", PYTHONS)
 def test_pins_are_at_or_above_the_security_fixes(name, python):
     assert Version(pins_for(python)[name]) >= Version(SAFE[name])
+
+
+def test_every_file_names_the_same_python():
+    version = (ROOT / ".python-version").read_text().strip()
+    assert re.fullmatch(r"3\.\d+", version)
+    assert f"NEEDS = ({version.replace('.', ', ')})" in (ROOT / "lab.py").read_text()
+    assert f"python_version = {version}" in (ROOT / "mypy.ini").read_text()
+    assert f"python:{version}-" in (ROOT / "cluster/Containerfile").read_text()
+    assert f"Python {version}" in (ROOT / "README.md").read_text()
 
 
 def test_constraints_record_no_address():
@@ -143,7 +150,7 @@ def test_the_build_backend_is_pinned_too():
         Requirement(line) for line in tomllib.loads((ROOT / "pyproject.toml").read_text())["build-system"]["requires"]
     ]
     assert [need.name for need in wanted] == ["setuptools"]
-    assert wanted[0].specifier.contains(pins_for("3.11")["setuptools"])
+    assert wanted[0].specifier.contains(pins_for("3.15")["setuptools"])
 
 
 def test_the_projects_package_json_says_nothing_of_scripts_in_its_folder():

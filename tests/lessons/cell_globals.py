@@ -43,7 +43,7 @@ def steps(body):
 
 
 class AsGenerators(ast.NodeTransformer):
-    """Since Python 3.12, `symtable` lists a comprehension's variables with the globals, but not a generator's."""
+    """`symtable` lists a comprehension's variables with the globals, but not a generator's."""
 
     def visit(self, node):
         self.generic_visit(node)

@@ -7,7 +7,7 @@
     .venv/bin/python tests/platforms/installs.py wheel --python newest --run quick lessons tour
 
 `pinned` is what lab.py installs. The others leave the checkout off the path, except for `tests`, `quick` and `tour`
-(the tour in JupyterLab). `--python newest` fetches conda-forge's newest Python with micromamba.
+(the tour in JupyterLab). `--python newest` fetches conda-forge's newest Python with micromamba, and `oldest` Colab's.
 By default each tries the main commands, and `wheel` also follows the manual's recipe for adapting a lesson.
 """
 
@@ -44,6 +44,8 @@ def check_pages(wheel: Path) -> None:
 
 def install(kind, version, folder, with_tests):
     """Return the Python of a new environment in `folder`."""
+    if version == "oldest":
+        version = cached_python("3.13")
     if version == "newest":
         version = cached_python(newest_python_version())
         print(f"Using {version}", flush=True)

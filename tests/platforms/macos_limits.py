@@ -81,5 +81,4 @@ os.stat, os.statvfs = with_absent_folders(os.stat), with_absent_folders(os.statv
 socket.socketpair = small_socketpair
 for name in ABSENT_FROM_OS:
     vars(os).pop(name, None)
-if hasattr(os, "process_cpu_count"):  # on Linux, it calls sched_getaffinity
-    os.process_cpu_count = os.cpu_count
+os.process_cpu_count = os.cpu_count  # on Linux, it calls sched_getaffinity

@@ -1,7 +1,4 @@
-"""Run the README's test command as a new user would, in a clean copy with an empty home folder. Then save a PNG.
-
-.venv/bin/python tests/platforms/readme.py 3.15    this Python, which micromamba fetches once
-"""
+"""Run the README's test command as a new user would, in a clean copy with an empty home folder. Then save a PNG."""
 
 import os
 import subprocess
@@ -9,7 +6,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from common import cached_python, copy_checkout
+from common import copy_checkout
 from PIL import Image
 
 DROPPED = ("CI", "PYTHONPATH", "PYTHONDONTWRITEBYTECODE")  # CI=1 would demand the optional packages
@@ -35,4 +32,4 @@ def main(python, folder):
 
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as name:
-        main(cached_python(sys.argv[1]), Path(name))
+        main(os.path.realpath(sys.executable), Path(name))

@@ -26,6 +26,7 @@ from common import COMMANDS, NOT_APPLICABLE, ROOT, UV, lessons, readme_example, 
 
 CACHE = Path(os.environ.get("RINGLAB_WINE_CACHE", Path.home() / ".cache/ringlab/wine")).resolve()
 PYTHON, PREFIX = CACHE / "python", CACHE / "prefix"
+VERSION = "3.14"  # as in environment.yml: this Python comes from conda-forge too
 PACKAGES = PYTHON / "Lib/site-packages"
 VENV = CACHE / f"venv-{hashlib.sha256(bytes(ROOT)).hexdigest()[:8]}"
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
@@ -87,7 +88,7 @@ def create_prefix():
     for folder in (PYTHON, PREFIX):
         shutil.rmtree(folder, ignore_errors=True)
     channel = ["--platform", "win-64", "--override-channels", "-c", "conda-forge"]
-    subprocess.run(["micromamba", "create", "-qy", "-p", PYTHON, *channel, "python=3.11"], check=True)
+    subprocess.run(["micromamba", "create", "-qy", "-p", PYTHON, *channel, f"python={VERSION}"], check=True)
     shutil.rmtree(PYTHON / "lib", ignore_errors=True)  # it would hide Lib
     if wine("wineboot", "-i") or wine("winecfg", "-v", "win10"):
         sys.exit("Wine could not create its prefix.")
@@ -102,7 +103,7 @@ def create_prefix():
 
 
 def install_packages():
-    target = ["--python-platform", "x86_64-pc-windows-msvc", "--python-version", "3.11.9", "--target", PACKAGES]
+    target = ["--python-platform", "x86_64-pc-windows-msvc", "--python-version", VERSION, "--target", PACKAGES]
     wanted = ["-c", "constraints.txt", "-r", "pyproject.toml", "--extra", "test", "setuptools"]
     subprocess.run([*UV, "pip", "install", "--only-binary", ":all:", *target, *wanted], cwd=ROOT, check=True)
 
@@ -125,7 +126,7 @@ def set_up():
     with open(CACHE / "lock", "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         for step, folder, key in [
-            (create_prefix, PREFIX, ""),
+            (create_prefix, PREFIX, VERSION),
             (install_packages, PYTHON, inputs),
             (link_checkout, VENV, inputs),
         ]:

@@ -36,7 +36,7 @@ def logged{}(f):
 @logged
 """
 CASES = {  # by the minor version of the first Python that runs them
-    11: {
+    13: {
         "new type": "Rank = typing.NewType('Rank', int)\n" + RING.format("list[Rank]"),
         "variadic": "Ts = typing.TypeVarTuple('Ts')\n" + RING.format("tuple[*Ts]"),
         "decorator": "P = typing.ParamSpec('P')" + DECORATOR.format("") + RING.format("list"),
@@ -49,8 +49,6 @@ CASES = {  # by the minor version of the first Python that runs them
         + PROBED.format("Pair(1) == (1, '') and Pair.__new__.__annotations__['a'] is int"),
         "fields": "@dataclasses.dataclass\nclass A:\n    x: int\n"
         + PROBED.format("dataclasses.fields(A(1))[0].type is int"),
-    },
-    12: {
         "alias": "type Parts = list[np.ndarray]\n" + RING.format("Parts"),
         "recursive alias": "type Tree[T] = T | list[Tree[T]]\ntype A = list[B]\ntype B = set[A]\n"
         + PROBED.format("Tree[int].__origin__ is Tree and A.__value__.startswith('list[')"),

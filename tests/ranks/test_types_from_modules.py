@@ -28,9 +28,7 @@ STORES = {
     "lock": "class Store:\n    shared = threading.Lock()",
     "large": "class Store:\n    table = np.zeros(2**21 + 1)",
 }
-HANDLES = ["Handle = typing.NewType('Handle', Store)"]
-if sys.version_info >= (3, 12):
-    HANDLES.append("type Handle = Store")
+HANDLES = ["Handle = typing.NewType('Handle', Store)", "type Handle = Store"]
 INPUTS = [[1, 2], [3, 4]]
 
 

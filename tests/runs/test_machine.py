@@ -79,9 +79,8 @@ def test_cores_are_those_this_process_may_use():
     assert machine.cores() == (len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count())
 
 
-def test_cores_without_affinity(monkeypatch):
-    monkeypatch.delattr(os, "sched_getaffinity", raising=False)
-    monkeypatch.setattr(os, "cpu_count", lambda: None)
+def test_an_unknown_number_of_cores_counts_as_one(monkeypatch):
+    monkeypatch.setattr(os, "process_cpu_count", lambda: None)
     assert machine.cores() == 1
 
 

@@ -1,6 +1,5 @@
 """`save`: each format is read back, and a square whose place is known tells which moment a frame shows."""
 
-import importlib.util
 import os
 import subprocess
 import sys
@@ -26,14 +25,10 @@ FIGURES = {
 }
 
 
-@pytest.fixture(params=["resvg", "resvg_py"])
-def renderer(request, monkeypatch):
-    """Leave only one of the two renderers installed."""
-    installed = importlib.util.find_spec(request.param) and not saving_formats._missing_media()
-    if not installed and not os.environ.get("CI"):
-        pytest.skip(f"needs the media extra, with {request.param}")
-    (other,) = {"resvg", "resvg_py"} - {request.param}
-    monkeypatch.setitem(sys.modules, other, None)
+@pytest.fixture
+def renderer():
+    if saving_formats._missing_media() and not os.environ.get("CI"):
+        pytest.skip("needs the media extra")
 
 
 class Square(Saveable):
@@ -146,10 +141,7 @@ def test_greek_and_arrows_are_drawn_without_the_systems_fonts(tmp_path, monkeypa
 def test_a_new_process_draws_text_without_the_systems_fonts(tmp_path):
     """resvg-py reads the system's fonts once for each process, so an earlier test may have loaded them."""
     (tmp_path / "fonts.conf").write_text(f"<fontconfig><dir>{tmp_path}</dir></fontconfig>")
-    hidden = [name for name in ("resvg", "resvg_py") if sys.modules.get(name, True) is None]
-    script = f"""if True:
-        import sys
-        sys.modules.update(dict.fromkeys({hidden}))
+    script = """if True:
         from ringlab.views.saving_raster import Rasterizer
         svg = '<svg xmlns="http://www.w3.org/2000/svg" width="24" height="24"><text y="18">%s</text></svg>'
         assert Rasterizer(24).png(svg % "a") != Rasterizer(24).png(svg % "b")
@@ -272,9 +264,8 @@ def test_letters_that_no_font_has_are_reported_once(tmp_path, monkeypatch, name)
     assert [str(one.message).split("'")[1] for one in caught] == ["\\U0002fa1e"]
 
 
-def test_without_a_renderer_the_advice_fits_every_python(tmp_path, monkeypatch):
-    for module in ("resvg", "resvg_py"):
-        monkeypatch.setitem(sys.modules, module, None)
+def test_without_the_renderer_the_advice_names_its_package(tmp_path, monkeypatch):
+    monkeypatch.setitem(sys.modules, "resvg_py", None)
     with pytest.raises(NoResource, match=r"pip install .*resvg-py`"):
         Square().save(tmp_path / "a.png")
 

@@ -4,6 +4,8 @@
 message that this rank has received.  base: where the whole array lies, when that is in shared memory.
 """
 
+from typing import Any
+
 import numpy as np
 
 from ...algorithms.chunks import Row, bounds
@@ -193,7 +195,8 @@ class Preparation:
 
     def of(self, steps):
         """All steps; Unfit when some cannot be prepared, or are better not."""
-        found, copied, before = [], 0, (0, len(self._chunks))
+        found: list[list[Any]] = []
+        copied, before = 0, (0, len(self._chunks))
         for at, (kind, first, last, peer, listed) in enumerate(steps):
             part = self._chunks[first:last] if listed or last - first > 1 else self._chunks[first]
             if peer == self._wire.rank or part.__class__ is list:

@@ -13,8 +13,8 @@ ENDS = ("STORE_", "DELETE_", "POP_TOP", "POP_JUMP", "NOP")  # the last instructi
 class Layout:
     """Offsets of instructions.
 
-    `mid_line` may begin a statement after a semicolon or a colon. `inlined` belong to comprehensions, which from
-    Python 3.12 run in their function's frame and report a line for every item.
+    `mid_line` may begin a statement after a semicolon or a colon. `inlined` belong to comprehensions, which
+    run in their function's frame and report a line for every item.
     """
 
     mid_line: frozenset[int]

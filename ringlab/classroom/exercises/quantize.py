@@ -116,7 +116,7 @@ def _fault(tally: Any, x: list[float], levels: int) -> tuple[str, int, Any, int 
     beside = (np.abs(units - units.round()) < 1e-3) & (np.abs(np.abs(units - exact) - 1) < 1e-3)
     misplaced &= ~(beside & (np.dot(counts, beside) <= RARE))
     if misplaced.any():
-        row, i = np.argwhere(misplaced)[0]
+        row, i = np.argwhere(misplaced)[0].tolist()
         nearest = "is not one of its two nearest multiples" if exact[i] % 1 else "changes an exact multiple"
         text = f"turned {x[i]:g} into {draws[row][i]:.6g}, which {nearest} of {spacing:.4g}"
         return text, numbers[row], draws[row], None

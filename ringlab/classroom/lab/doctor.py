@@ -67,8 +67,8 @@ def examine(self_test=True):
 def python(version=None):
     version = tuple(version or sys.version_info)[:3]
     text = f"{'.'.join(map(str, version))} ({sys.executable})"
-    if version < (3, 11):
-        return Finding("bad", "Python", text, "the lab needs 3.11 or newer: start lab.py with a newer Python")
+    if version < (3, 13):
+        return Finding("bad", "Python", text, "this Python is too old: start lab.py with Python 3.15 or newer")
     return Finding("ok", "Python", text)
 
 

@@ -253,6 +253,7 @@ class _Tree:
 
     def _place(self, tree, side="top center"):
         """(x, y) of a node; notes it and the lines to its parts. side: of its text, away from the line upwards."""
+        x: float
         if isinstance(tree, int):
             x, y = self.next_leaf, 0
             self.next_leaf += 1

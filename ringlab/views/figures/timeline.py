@@ -154,8 +154,8 @@ class Timeline(Figure):
         critical = self._critical()
         for span in sorted(self.spans, key=lambda span: (span.start, span.rank)):
             mark = "*" if span.kind == SEND and (span.rank, span.event.peer, span.start) in critical else ""
-            times = [f"{float(time) / size:.3f}" for time in (span.start, span.end)]
-            rows.append((*times, _words(self.trace, span), mark))
+            start, end = (f"{float(time) / size:.3f}" for time in (span.start, span.end))
+            rows.append((start, end, _words(self.trace, span), mark))
         widths = [max(len(row[i]) for row in rows) for i in range(2)]
         lines = [f"{a.rjust(widths[0])}  {b.rjust(widths[1])}  {text} {mark}".rstrip() for a, b, text, mark in rows]
         path = [] if self.path is None else [f"{self.path!r}, {float(self.path.seconds) / size:.4g} {unit}"]

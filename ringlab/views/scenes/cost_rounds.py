@@ -52,7 +52,7 @@ def rounds_scene(model: CostModel, ranks: Sequence[int]) -> Scene:
     for ring, y in zip(rings, ys, strict=True):
         marks += [*_ring(ring, y, pace), *_labels(ring, y, model), *_bar(ring, y, scale, pace)]
     marks += _axis(SPAN / scale)
-    crossed = [y for ring, y in zip(rings, ys, strict=True) if 0 <= (limit - ring.starts[-1]) * scale < LABEL]
+    crossed = [float(y) for ring, y in zip(rings, ys, strict=True) if 0 <= (limit - ring.starts[-1]) * scale < LABEL]
     marks += _limit(limit * scale, time_text(limit), ys[0] - pitch / 2, crossed)
     for ring, y in zip(rings, ys, strict=True):
         total = ring.starts[-1]

@@ -38,7 +38,8 @@ class Histogram:
 
     def x(self, errors: Array) -> Array:
         """Positions of relative errors. Those beyond the axis are at its ends."""
-        return self.centre + self.half * np.clip(errors / self.reach, -1, 1)
+        positions: Array = self.centre + self.half * np.clip(errors / self.reach, -1, 1)
+        return positions
 
     @property
     def edges(self) -> Array:

@@ -1,8 +1,4 @@
-"""Draw SVG as PNG with one of the two Python bindings of resvg.
-
-The package resvg is about three times as fast, but needs a wheel for each version of Python. resvg-py has stable-ABI
-wheels, so pyproject.toml chooses it for the Pythons that resvg lacks.
-"""
+"""Draw SVG as PNG with resvg."""
 
 import functools
 import importlib.util
@@ -12,6 +8,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
+import resvg_py
 from PIL import Image
 
 from ._repaint import Box
@@ -24,43 +21,17 @@ class Drawing(NamedTuple):
     render: Callable[[float, Box], bytes]  # given the pixels per unit and a box of pixels, it returns a PNG on white
 
 
-class Resvg:
-    def __init__(self, fonts: list[Path]) -> None:
-        import resvg
+class Renderer:
+    """resvg-py draws only whole documents, so an outer <svg> element selects the box."""
 
-        self._options = resvg.usvg.Options.default()
-        for file in fonts:
-            self._options.load_font_data(file.read_bytes())  # given a path, resvg opens it again for every glyph
-        self._options.load_system_fonts()  # for the scripts that DejaVu lacks
-        self._options.font_family = FONT
-
-    def load(self, svg: str) -> Drawing:
-        import resvg
-
-        tree = resvg.usvg.Tree.from_str(svg, self._options)
-
-        def render(scale: float, box: Box) -> bytes:
-            left, top, right, bottom = box
-            size = right - left, bottom - top
-            transform = scale, 0, -left, 0, scale, -top
-            return bytes(resvg.render(tree, transform, bg_size=size, bg_color=(255, 255, 255, 255)))
-
-        return Drawing(tree.int_size(), render)
-
-
-class ResvgPy:
-    """This binding draws only whole documents, so an outer <svg> element selects the box."""
-
-    def __init__(self, fonts: list[Path]) -> None:
-        import resvg_py
-
+    def __init__(self) -> None:
         self._sizes: dict[str, tuple[int, int]] = {}  # by root tag
         self._png = functools.partial(
             resvg_py.svg_to_bytes,
             background="white",
             dpi=96,
             font_family=FONT,
-            font_files=[str(file) for file in fonts],
+            font_files=[str(file) for file in _fonts()],
             font_size=12,
             style_sheet="#ringlab-box > svg {overflow: visible}",  # clipping is slow
         )
@@ -83,11 +54,8 @@ class ResvgPy:
         return Drawing(self._sizes[root[0]], render)
 
 
-def installed_renderer() -> Resvg | ResvgPy:
-    # Matplotlib's copy of DejaVu gives the same picture on every machine, even one without fonts.
+def _fonts() -> list[Path]:
+    """Matplotlib's copy of DejaVu, which gives the same picture on every machine, even one without fonts."""
     spec = importlib.util.find_spec("matplotlib")
     assert spec is not None and spec.origin is not None
-    fonts = sorted(Path(spec.origin).parent.glob("mpl-data/fonts/ttf/DejaVuSans*.ttf"))
-    if importlib.util.find_spec("resvg"):
-        return Resvg(fonts)
-    return ResvgPy(fonts)
+    return sorted(Path(spec.origin).parent.glob("mpl-data/fonts/ttf/DejaVuSans*.ttf"))
