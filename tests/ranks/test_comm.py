@@ -289,7 +289,25 @@ def test_send_with_its_arguments_swapped_is_told(wire):
 
 
 def test_parts_are_gathered_in_the_order_in_which_reduce_scatter_leaves_them():
-    assert [x.tolist() for x in rl.launch(lambda comm: comm.all_gather(comm.rank), 3)] == [[2, 0, 1]] * 3
+    def program(comm):
+        x, results = np.arange(7), []
+        for order in ("rank", "ring", "rank"):
+            results.append(comm.all_gather(comm.own(x, order)))
+            results.append(comm.all_gather(comm.reduce_scatter(x, order=order), out=np.zeros_like(x)) // 3)
+        return np.array(results).tolist(), comm.all_gather(comm.rank, order="ring").tolist()
+
+    assert list(rl.launch(program, 3, wire="virtual")) == [([list(range(7))] * 6, [2, 0, 1])] * 3
+
+
+def test_a_gather_that_undoes_nothing_of_its_own_group_asks_for_the_order():
+    def program(comm):
+        comm.own(np.arange(4))
+        group = comm.split(color=0)
+        with pytest.raises(rl.BadInput, match="order="):
+            group.all_gather(comm.rank)
+        return group.all_gather(comm.rank, order="rank").tolist()
+
+    assert rl.launch(program, 3, wire="virtual")[0] == [0, 1, 2]
 
 
 @pytest.mark.parametrize("wire", WIRES)

@@ -185,7 +185,8 @@ def test_events_carry_their_collective_through_a_file(wire, tmp_path):
 
 def test_every_kind_of_collective_opens_in_the_player():
     def program(comm):
-        comm.broadcast(X, 1), comm.reduce(X, "max", 2), comm.gather(X), comm.scatter(X[:3]), comm.all_gather(X)
+        comm.broadcast(X, 1), comm.reduce(X, "max", 2), comm.gather(X), comm.scatter(X[:3])
+        comm.all_gather(X, order="ring")
         comm.all_to_all(X[:3]), comm.barrier()
 
     trace = rl.launch(program, 3, "virtual").trace

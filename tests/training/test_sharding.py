@@ -41,7 +41,7 @@ def test_reduce_scatter_and_all_gather_are_the_two_halves_of_a_ring(ranks, wire)
 
 def test_one_rank_in_the_other_half_is_a_mismatch():
     def program(comm):
-        return comm.all_gather(np.ones(2)) if comm.rank == 1 else comm.reduce_scatter(np.ones(4))
+        return comm.all_gather(np.ones(2), order="ring") if comm.rank == 1 else comm.reduce_scatter(np.ones(4))
 
     with pytest.raises(Mismatch, match=r"reduce_scatter of float64|all_gather of float64"):
         rl.launch(program, 2)

@@ -755,7 +755,7 @@ def test_what_was_lent_before_is_told_to_be_read(size):
                     comm.send(a, 2)
                 if comm.rank == 2:
                     comm.recv(0)
-                comm.all_gather(np.ones(1))
+                comm.all_gather(np.ones(1), order="ring")
                 x[:] = 1
                 comm.allreduce(x, algorithm="star", out=x)
         return float(x[0])

@@ -362,7 +362,7 @@ def test_what_is_gathered_within_lending_is_kept_until_all_is_there(world):
         if comm.rank == 0:
             time.sleep(0.1)  # the others have time to reuse what they should not
         with comm.lending([part], reads=True):
-            return comm.all_gather(part)[::10_000].tolist()
+            return comm.all_gather(part, order="ring")[::10_000].tolist()
 
     assert world.launch(program, ranks=3) == [[2, 0, 1]] * 3
 

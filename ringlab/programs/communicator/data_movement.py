@@ -32,6 +32,7 @@ class DataMovement(PointToPoint):
     """Every rank of the group must call the same collectives in the same order, with the same `root` and `name`."""
 
     _calls = 0  # collectives started in this group
+    _last_order: str | None = None  # of the last `own` or `reduce_scatter`
 
     def broadcast(self, x: Any = None, root: int = 0, out: Any = None, name: str = "") -> Any:
         """Return a copy of the root's `x` on every rank, using a binomial tree.
@@ -115,7 +116,7 @@ class DataMovement(PointToPoint):
         call = self._call("all_to_all", "all_to_all", "", name)
         return self._move(call, movement.all_to_all, self._one_per_rank(parts))
 
-    def all_gather(self, part: Any, name: str = "", order: str = "ring", out: Any = None) -> Any:
+    def all_gather(self, part: Any, name: str = "", order: str | None = None, out: Any = None) -> Any:
         """Return the concatenation of every rank's flattened `part`: the second phase of a ring all-reduce.
 
         Parameters
@@ -125,13 +126,22 @@ class DataMovement(PointToPoint):
         name
             A label for the trace and for error messages.
         order
-            "rank": rank r brings part r, as in MPI, NCCL and PyTorch. "ring": it brings part (r + 1) % P, so that on
-            3 ranks `comm.all_gather(comm.rank)` is [2, 0, 1].
+            "rank": rank r brings part r, as in MPI, NCCL and PyTorch. "ring": it brings part (r + 1) % P. The
+            default undoes this communicator's last `own` or `reduce_scatter`. If there was none, `order` is required.
         out
             A contiguous array or tensor that receives the result and is returned. Each part must then have the length
             of that rank's `comm.own(out, order)`.
         """
-        shift, array = shift_of(order), check_array(to_numpy(part), self.rank).reshape(-1)
+        check_name(name)
+        array = check_array(to_numpy(part), self.rank).reshape(-1)
+        if order is None:
+            order = self._last_order
+        if order is None:
+            raise BadInput(
+                "all_gather needs order=, because no own() or reduce_scatter() of this communicator came before it",
+                'pass order="rank" if rank r brings part r, as in MPI, or order="ring" if it brings part (r + 1) % P',
+            )
+        shift = shift_of(order)
         what = f"all_gather of {array.dtype}" + " in rank order" * shift
         call = self._call("all_gather", what, f"all_gather shift={shift}", name)
         ring = functools.partial(algorithms.all_gather, shift=shift)

@@ -38,8 +38,8 @@ def torch_allreduce(comm, nbytes, count, warm, folder):
 
     The numbers lie on the device before the clock starts.  folder: one that all ranks see, where they meet.
     """
-    hosts = comm.all_gather(zlib.crc32(socket.gethostname().encode()))
-    here = np.roll(hosts, -1) == zlib.crc32(socket.gethostname().encode())  # in the order of ranks
+    hosts = comm.all_gather(zlib.crc32(socket.gethostname().encode()), order="rank")
+    here = hosts == zlib.crc32(socket.gethostname().encode())
     dist, device, synchronize = _torch(comm, folder, int(here[: comm.rank].sum()), int(here.sum()))
     import torch
 
