@@ -260,3 +260,14 @@ def test_limits(read, tmp_path):
         file.truncate(section.MAX_LOG_BYTES + 1)
     with pytest.raises(BadInput, match="128 MiB"):
         rl.read_nccl(tmp_path / "large")
+
+
+@pytest.mark.parametrize("columns", [13, 9, 8], ids=["whole", "one half", "no validation"])
+def test_a_rank_count_never_changes_the_collective(read, columns):
+    rows = [line.split() for line in table(ranks=2).splitlines() if not line.startswith("#")]
+    text = "".join(" ".join(row[:columns]) + "\n" for row in rows)
+    assert read(text, ranks=2).collective == "allreduce"
+    for ranks in (1, 3, 16):
+        with pytest.raises(BadInput, match=f"contradicts ranks={ranks}"):
+            read(text, ranks=ranks)
+    assert {read(table("sendrecv"), ranks=ranks).collective for ranks in (2, 16)} == {"sendrecv"}

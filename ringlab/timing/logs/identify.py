@@ -120,27 +120,44 @@ def identify(section: Section, name: str, ranks: int | None, collective: str | N
             raise BadInput(f"{name} is about {section.program}, which is not known here", advice)
         names, bounds = [collective], None
     possible = {one: _rank_range(one, bounds, SLACK) for one in ([collective] if collective else names)}
+    names = _likely(section, possible, layout.ranks)
+    assumed = len(names) > 1 and "allreduce" in names
+    if assumed and ranks is not None:  # or a wrong count would choose another collective
+        names = ["allreduce"]
+    possible = {one: possible[one] for one in names}
     count, notes = ranks or layout.ranks, [*section.notes, *layout.notes]
     if count is None or not any(count in allowed for allowed in possible.values()):
-        implied = _implied_ranks(section, list(possible), bounds)
-        implied = implied or _implied_ranks(section, _narrow(section, list(possible)), bounds)
+        implied = _implied_ranks(section, names, bounds)
         if ranks is not None or implied is None or implied < (count or 0):
-            raise _rank_error(name, count, ranks is not None, possible, bounds)
+            error = _rank_error(name, count, ranks is not None, possible, bounds)
+            if assumed and ranks is not None:
+                raise BadInput(*error.lines, "if this is no all-reduce, pass collective= in Python")
+            raise error
         count = implied
         notes.append(f"the rank count is derived from busbw; the log lists {len(section.devices):,}")
     if count != layout.ranks and len({device.host for device in section.devices.values()}) < 2:
         layout = Layout()  # the list may stop within the first host
-    names = _narrow(section, [one for one, allowed in possible.items() if count in allowed])
+    if ranks is None:
+        names = [one for one in names if count in possible[one]]
     if len(names) > 1 and "allreduce" not in names:
         raise BadInput(
             f"{name} names no program, and its table could be from {' or '.join(names)}",
             "pass collective= to say which",
         )
-    if len(names) > 1:
+    if len(names) > 1 or (assumed and ranks is not None):
         notes.append("the log names no program and its columns do not settle it; all-reduce is assumed")
     if layout.per_host and not layout.complete:
         notes.append(f"ranks per host ({layout.per_host}) are inferred from the lines that remain")
     return Identity(names[0], count, layout.per_host, tuple(notes))
+
+
+def _likely(section: Section, possible: dict[str, range], listed: int | None) -> list[str]:
+    """The collectives that the log itself points to: by its busbw, then by its other columns, then by its rank list."""
+    names = [one for one, allowed in possible.items() if allowed] or list(possible)
+    names = _narrow(section, names)
+    if listed is None or listed == 1:  # a list of one rank may be a shortened one
+        return names
+    return [one for one in names if listed in possible[one]] or names
 
 
 def _narrow(section: Section, names: list[str]) -> list[str]:
