@@ -9,6 +9,7 @@ from ..verdicts.units import in_bytes, in_unit
 from ..views._heading import titled
 from ..views.figures.plot import Plot, plot
 from ..wires.network import Network
+from ._chart_times import require_closed_form
 from .measured import Point
 
 NAMES = {"message": "one message", "add": "one addition"}
@@ -17,6 +18,7 @@ TITLE = "Time of one step of an all-reduce\nPoints are measured. Lines are the m
 
 def message_curves(network: Network, points: Sequence[Point], headline: str) -> Plot:
     """Draw the measured times against the size, over those that `network` predicts."""
+    require_closed_form(network)
     terms = {"message": (float(network.alpha), float(network.beta)), "add": (0.0, float(network.gamma))}
     lines, dots = {}, {}
     rows = [f"{'':<12} {'size':>10} {'model':>10} {'measured':>10}"]

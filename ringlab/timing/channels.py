@@ -15,7 +15,7 @@ import numpy as np
 
 from ..runs.simulate import simulate
 from ..wires.network import Network
-from .comparison import scaled
+from .hosts import scaled
 
 
 def multi_ring_allreduce(

@@ -59,8 +59,8 @@ def test_labels_stay_text(tmp_path):
 
 @pytest.mark.parametrize("title", [None, "Ours", "Ours\nOwn subtitle"])
 def test_what_the_formulas_ignore_is_said(title):
-    figure = rl.curves([NETWORK, NETWORK.but(groups=(8, 1e-5, 1e-9))], algorithm="tree", title=title)
-    assert "groups=" in str(figure) and "groups=" in figure.layout["title"]["subtitle"]["text"]
+    figure = rl.curves([NETWORK, NETWORK.but(eager=0)], algorithm="tree", title=title)
+    assert "eager=" in str(figure) and "eager=" in figure.layout["title"]["subtitle"]["text"]
 
 
 def test_the_subtitle_says_what_the_ranks_are():
