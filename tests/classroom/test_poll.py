@@ -497,8 +497,10 @@ def test_many_odd_files_leave_the_bars_on_the_screen(tmp_path):
 
 def take_away(folder, how):
     folder.rename(folder.with_name("away"))
-    if how == "unmounted":
+    if how != "gone":
         folder.mkdir()
+    if how == "written to":  # by a student whose drive is not mounted either
+        (folder / "seat-b.json").write_text(seat("ben", [(WHO, "0")], WHO))
 
 
 def bring_back(folder):
@@ -521,6 +523,43 @@ def test_a_vote_is_sent_when_the_folder_returns(learner, monkeypatch, how):
         assert time.monotonic() < deadline
 
 
+@pytest.mark.parametrize(("how", "emptied"), [("gone", False), ("unmounted", False), ("gone", True)])
+def test_a_new_kernel_sends_the_vote_that_the_old_one_could_not(learner, monkeypatch, how, emptied):
+    monkeypatch.setattr(sending, "RETRY", 0.01)
+    monkeypatch.setattr(sending, "_watch", lambda *_: None)  # the old kernel ends before it can try again
+    folder = learner("ann")
+    rl.join_class(folder, seat="7B")
+    assert sending.settled(30)
+    if emptied:
+        (folder / "seat-7B.json").unlink()
+    take_away(folder, how)
+    guesses(WHO, "1")
+    for name, empty in [("_resumed", set()), ("_watched", set()), ("_is_sent", {})]:
+        monkeypatch.setattr(sending, name, empty)
+    bring_back(folder)
+    assert not any(one.said for one in seen(folder).seats)
+    ledger.read_guess("03-1")  # as any question does
+    deadline = time.monotonic() + 30
+    while [one.said for one in seen(folder).seats] != [{WHO: "1"}]:
+        assert time.monotonic() < deadline
+
+
+def test_a_folder_that_is_emptied_starts_a_new_count(tmp_path, capsys, monkeypatch):
+    path = tmp_path / "seat-a.json"
+    path.write_text(seat("ann", [(WHO, "1")], WHO))
+    monkeypatch.setattr(progress, "lessons", lambda retired: LESSONS)
+
+    def meanwhile(_):
+        if not path.exists():
+            raise KeyboardInterrupt
+        path.unlink()
+
+    monkeypatch.setattr(command.time, "sleep", meanwhile)
+    assert main(["class", str(tmp_path), "--watch"]) == 130
+    shown = capsys.readouterr().out
+    assert "1 guess, 1 in the class" in shown and "0 guesses, 0 in the class" in shown and "stale" not in shown
+
+
 def test_a_seat_with_a_fast_clock_is_one_vote(tmp_path):
     for name, question, label in [("a", WHO, "1"), ("b", SIZE, "192"), ("c", SIZE, "384")]:
         (tmp_path / f"seat-{name}.json").write_text(seat(name, [(question, label)], question))
@@ -535,7 +574,7 @@ def test_progress_that_is_not_text_is_set_aside(learner, tmp_path):
     assert [path.read_bytes() for path in (tmp_path / "ann").glob("*-damaged-*")] == [b'{"exercises": \x81']
 
 
-@pytest.mark.parametrize("how", ["gone", "unmounted"])
+@pytest.mark.parametrize("how", ["gone", "unmounted", "written to"])
 def test_a_folder_that_is_gone_for_a_moment_does_not_end_the_watch(tmp_path, capsys, monkeypatch, how):
     folder, page = tmp_path / "class", tmp_path / "p.html"
     folder.mkdir()
@@ -607,6 +646,7 @@ def test_the_page_escapes_all_asks_nobody_and_names_nobody(tmp_path):
     (tmp_path / "seat-x.json").write_text(seat("<script>alert(1)</script>", [(WHO, "<b>2</b>")], WHO))
     shown = showing.view(seen(tmp_path), LESSONS, WHO)
     page = showing.as_page(shown, again=2)
+    page = page.replace(f"<script>{showing.SCRIPT}</script>", "")
     assert "<script" not in page and "<b>" not in page and "http://" not in page and "https://" not in page
     assert "alert" not in page and "03 question 1</th><td>1 here" in page
     assert "&lt;b&gt;2&lt;/b&gt;" in page and 'content="2"' in page

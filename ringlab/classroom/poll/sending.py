@@ -3,13 +3,14 @@
 A file per seat in the class's folder, replaced whole each time. A slow or lost network drive holds up no notebook:
 another thread writes. Several notebooks of one learner may do so at once, each at its own pace, so what was written is
 compared with the learner's own files, and written again until it is the same. Once the folder has been
-away, a third thread keeps making that comparison.
+away, a third thread keeps making that comparison. So does a new kernel, in case its predecessor could not send.
 """
 
 import atexit
 import contextlib
 import os
 import threading
+import time
 from collections.abc import Callable
 from pathlib import Path
 
@@ -26,6 +27,7 @@ _lock = threading.Lock()
 _threads: list = []  # the one that writes, if any
 _is_sent: dict[Path, bool] = {}  # a learner's folder -> whether its last write succeeded
 _watched: set[Path] = set()  # the folders for which `_watch` runs
+_resumed: set[Path] = set()  # the folders for which `resume` has been called
 
 
 def membership(folder, left=False):
@@ -98,6 +100,15 @@ def tell(folder, read, last=None):
             _threads[0].start()
 
 
+def resume(folder: Path, read: Callable[[], object]) -> None:
+    """Send what an earlier kernel could not, as soon as the class's folder is there. Only the first call counts."""
+    if folder in _resumed:
+        return
+    _resumed.add(folder)
+    if membership(folder) is not None:
+        threading.Thread(target=_catch_up, args=[folder, read], name="ringlab class", daemon=True).start()
+
+
 def settled(timeout=LAST_CALL):
     """Wait until all is written, for `timeout` seconds at most; whether it is."""
     for thread in list(_threads):
@@ -118,20 +129,50 @@ def _send():
             was_there = os.path.exists(path)  # if not, this may be the empty mount point of a drive that is away
             # The teacher is another user, and some systems let nobody else read.
             _is_sent[folder] = write_json(path, value, mode=0o644)
+            _note_outcome(folder)
             if not (was_there and _is_sent[folder]) and folder not in _watched:
                 _watched.add(folder)
                 threading.Thread(target=_watch, args=[folder, read], name="ringlab class", daemon=True).start()
 
 
+def _note_outcome(folder: Path) -> None:
+    """Record a failed write for the next kernel, which could not tell a missing seat from one that was deleted."""
+    unsent = not _is_sent[folder]
+    if _is_unsent(folder) != unsent:
+        change_json(Path(folder) / MEMBERSHIP, lambda said: said and said | {"unsent": unsent})
+
+
+def _is_unsent(folder: Path) -> bool:
+    return read_json(Path(folder) / MEMBERSHIP).get("unsent") is True
+
+
+def _catch_up(folder: Path, read: Callable[[], object]) -> None:
+    """Look at the seat's file now, and again for as long as the learner's last guess belongs to the present class."""
+    while folder not in _watched and _send_if_behind(folder, read, _is_unsent(folder)):
+        if not _is_unsent(folder) and time.time() - modified(folder / MEMBERSHIP) > RECENT:
+            return
+        threading.Event().wait(RETRY)
+
+
+def _send_if_behind(folder: Path, read: Callable[[], object], has_failed: bool) -> bool:
+    """Send again if a write has failed or the seat's file is out of date. Return whether the learner is in a class."""
+    newest = _newest(folder, read)
+    if newest is None:
+        return False
+    path, value = newest
+    is_outdated = False
+    with contextlib.suppress(OSError):  # a file that the teacher has deleted stays deleted
+        is_outdated = not value.items() <= parsed(path.read_text("utf-8", "replace")).items()
+    if is_outdated or has_failed:
+        tell(folder, read)
+    return True
+
+
 def _watch(folder: Path, read: Callable[[], object]) -> None:
     """Until the learner leaves the class, send again while a write has failed or the seat's file is out of date."""
-    while not threading.Event().wait(RETRY) and (newest := _newest(folder, read)):
-        path, value = newest
-        is_outdated = False
-        with contextlib.suppress(OSError):  # a file that the teacher has deleted stays deleted
-            is_outdated = not value.items() <= parsed(path.read_text("utf-8", "replace")).items()
-        if is_outdated or not _is_sent[folder]:
-            tell(folder, read)
+    threading.Event().wait(RETRY)
+    while _send_if_behind(folder, read, not _is_sent[folder]):
+        threading.Event().wait(RETRY)
     _watched.discard(folder)
 
 

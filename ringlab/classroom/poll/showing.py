@@ -16,7 +16,7 @@ from .gathering import counted
 
 WIDTH = 40  # characters of the longest bar
 NAMED = 8  # of what was left out: the bars stay on the screen
-PATIENCE = 10  # seconds for which a page that reloads itself trusts its counts
+PATIENCE = 10  # seconds for which a page that updates itself trusts its counts
 PAGE = re.compile(
     r'<!doctype html><html lang="en">.*<table class="bars">.*<table class="where">.*</table></main>\s*', re.S
 )
@@ -32,6 +32,45 @@ th { font-weight: 600; padding-right: 1rem; text-align: left; vertical-align: to
 .where { font-size: .6em }
 #notice { border: .15em solid #d9822b; border-radius: .3em; font-weight: 600; padding: .3em .6em }
 #notice:empty { display: none }
+"""
+# A page that reloaded itself while its drive was away would end as the browser's error page. So it loads its file into
+# a hidden frame, and takes the counts from there. Where frames are not allowed, it reloads after all.
+SCRIPT = """
+const main = () => document.querySelector("main");
+const frame = Object.assign(document.createElement("iframe"), { hidden: true });
+let canFrame = location.protocol === "file:";
+function checkAge() {
+  const { overdue, warning } = main().dataset;
+  const notice = document.getElementById("notice");
+  if (Date.now() > overdue && !notice.textContent) notice.textContent = warning;
+}
+function take({ source, data }) {
+  if (source !== frame.contentWindow) return;
+  canFrame = true;
+  document.title = data.title;
+  const newer = new DOMParser().parseFromString(data.html, "text/html").querySelector("main");
+  main().replaceWith(newer);
+  checkAge();
+}
+function load() {
+  checkAge();
+  if (!main().dataset.again) return;
+  if (frame.isConnected && !canFrame) return location.reload();
+  const address = new URL(location.href);
+  address.searchParams.set("at", Date.now());
+  address.hash = "counts";
+  frame.remove();
+  frame.src = address;
+  document.body.append(frame);
+  setTimeout(load, 1000 * main().dataset.again);
+}
+addEventListener("DOMContentLoaded", () => {
+  if (parent !== window && location.hash === "#counts") {
+    return parent.postMessage({ title: document.title, html: main().outerHTML }, "*");
+  }
+  addEventListener("message", take);
+  load();
+});
 """
 
 
@@ -120,7 +159,7 @@ def _how_many(here, solved):
 
 
 def as_page(shown, again=None, counted_at=None, trouble=""):
-    """The View as an HTML page; it loads itself again after `again` seconds.
+    """The View as an HTML page; it takes the counts from its file again every `again` seconds.
 
     counted_at: when the votes were counted, in seconds since the epoch; by default now.
     trouble: why they are not being updated. A page also notices by itself that nobody writes it any more.
@@ -128,10 +167,10 @@ def as_page(shown, again=None, counted_at=None, trouble=""):
     counted_at = counted_at or time.time()
     notice = f"These counts are from {time.strftime('%H:%M:%S', time.localtime(counted_at))}"
     alert = f"{notice}, and may be stale: {trouble}." if trouble else ""
-    check = ""
-    if again and not trouble:
-        overdue = f"Date.now() > {1000 * (counted_at + PATIENCE):.0f}"
-        check = f''' onload="if ({overdue}) notice.textContent = '{notice}, and no newer ones have arrived.'"'''
+    updating = ""
+    if again:
+        updating = f' data-again="{again}" data-overdue="{1000 * (counted_at + PATIENCE):.0f}"'
+        updating += f' data-warning="{notice}, and no newer ones have arrived."'
     most = max([1, *(one.votes for one in shown.bars)])
     bars = "".join(
         f"<tr><th scope=row>{letter} &nbsp;{escape(label)}</th>"
@@ -142,10 +181,11 @@ def as_page(shown, again=None, counted_at=None, trouble=""):
         f"<tr><th scope=row>{escape(where)}</th><td>{escape(_how_many(here, solved))}</td></tr>"
         for where, here, solved in shown.places
     )
-    refresh = f'<meta http-equiv="refresh" content="{again}">' if again else ""
+    refresh = f'<noscript><meta http-equiv="refresh" content="{again}"></noscript>' if again else ""
     return (
         f'<!doctype html><html lang="en"><meta charset="utf-8">{refresh}<title>{escape(shown.title)}</title>'
-        f'<meta name="viewport" content="width=device-width"><style>{STYLE}</style><body{check}><main>'
+        f'<meta name="viewport" content="width=device-width"><style>{STYLE}</style>'
+        f"<script>{SCRIPT}</script><body><main{updating}>"
         f'<p id="notice" role="status">{escape(alert)}</p>'
         f"<h1>{escape(shown.title)}</h1><p>{escape(shown.question)}</p>"
         f'<table class="bars">{bars}</table><p>{escape(shown.summary)}</p>'
