@@ -276,6 +276,7 @@ def test_the_search_knows_texts_by_their_headings_and_no_folded_answers(course):
         "01 · First things: Sums & parts",
     )
     assert "hippo" not in told
+    assert {part["page"] for part in parts} == {path.name for path in course[1].glob("*.html")} - {"index.html"}
 
 
 def test_the_same_lessons_give_the_same_bytes(course, tmp_path):
@@ -466,6 +467,25 @@ def test_one_lesson_is_one_file(course, tmp_path, capsys):
     assert capsys.readouterr().out.endswith(" kB, all in one file\n")
     page = soup(tmp_path / "two.html")
     assert not page.select("a[href$='.html'], [src], link[rel=stylesheet]"), "there are no files beside it"
+
+
+@pytest.mark.parametrize("folder", ["web", "new/week-1.2"])
+def test_the_folder_for_a_lesson_is_created(course, tmp_path, folder):
+    assert main(["export", "02", "-o", str(tmp_path / folder)]) == 0
+    assert [path.name for path in (tmp_path / folder).iterdir()] == ["02_second.html"]
+
+
+def test_a_lesson_alone_says_where_the_solutions_are(tmp_path):
+    book = written(tmp_path / "own.ipynb", text("See [the solutions page](solutions.md#my_ring)."))
+    sentence = BeautifulSoup(pages.alone(book), "html.parser").select_one("main .text p")
+    assert sentence.code.text == "solutions.md" and not sentence.a
+
+
+def test_the_search_finds_the_words_of_a_solution_but_has_none_to_show(tmp_path):
+    source = "# Solutions\n\n### my_ring\n\n<details><summary>Idea</summary>\n\nhippo\n\n</details>\n"
+    (tmp_path / "solutions.md").write_text(source)
+    part = pages.parts_of(pages.page_of(tmp_path / "solutions.md"))[-1]
+    assert (part["anchor"], part["text"]) == ("my_ring", "") and "hippo" in part["folded"]
 
 
 @pytest.mark.parametrize(

@@ -23,6 +23,7 @@ from ._plain_text import plain_text
 from .formulas import Formulas
 
 HERE = Path(__file__).parent
+SOLUTIONS = "solutions.md"
 PRIORITY = ["text/html", "text/markdown", "image/svg+xml", "text/latex", "image/png", "image/jpeg", "text/plain"]
 IMAGE = re.compile(r"""(<img[^>]*\ssrc=["'])([^"':]+)""")  # that lies beside the notebook
 # A heading such as "Steps" must not take the id of one of the page's controls.
@@ -38,7 +39,8 @@ class Renderer(IPythonRenderer):
     """Markdown as HTML.
 
     headings: a list that gets (level, anchor, text) of each.  pages: {name of a notebook's file: address of its page}.
-    The address of a page of the manual is "" if the book has no manual.
+    The address of a page of the manual is "" if the book has no manual, and so is that of the solutions for a
+    lesson that is exported alone.
     lesson: whether to adapt its instructions to a page.
     """
 
@@ -76,6 +78,8 @@ class Renderer(IPythonRenderer):
         file = re.sub(r"^(\.\.?/)*(notebooks/|docs/)?", "", unquote(name))
         if page := self.pages.get(file):
             return super().link(text, page + mark + anchor, title)
+        if file in self.pages and file == SOLUTIONS:
+            return f"{text} (<code>{SOLUTIONS}</code>, beside the lessons in the lab)"
         if file in self.pages:
             return f"{text} (<code>docs/{html.escape(file)}</code> in the repository)"
         return super().link(text, url, title) if ":" in name or not name else text

@@ -14,7 +14,7 @@ def add_arguments(parser):
     parser.add_argument(
         "lesson", nargs="?", help="number or name of a lesson, such as 03, or a notebook of your own (default: all)"
     )
-    parser.add_argument("-o", "--output", help="the folder (default: site, or colab), or the file of a lesson's page")
+    parser.add_argument("-o", "--output", help="the folder (default: site, or colab), or a lesson's .html file")
     add = parser.add_argument_group("notebooks for Google Colab, instead of web pages").add_argument
     add("--colab", metavar="ADDRESS", help="your public repository or wheel, from which the notebooks install ringlab")
     add("--branch", metavar="NAME", help="the repository's branch or tag (default: the address's, or the default one)")
@@ -39,7 +39,8 @@ def _pages(lesson, output, published=None, repository=""):
         return _site(pages, Path(output or "site"), published, repository)
     path, stranger = chosen(lesson)
     file = Path(output or f"{path.stem}.html")
-    file = file / f"{path.stem}.html" if file.is_dir() or (output or "").endswith(("/", "\\")) else file
+    if file.is_dir() or not file.suffix[1:2].isalpha() or (output or "").endswith(("/", "\\")):
+        file = file / f"{path.stem}.html"
     if file.suffix.lower() not in (".html", ".htm"):
         raise BadInput(f"{file} is not an HTML file", f"name it so: -o {file.stem}.html")
     text = pages.alone(path, stranger, published)

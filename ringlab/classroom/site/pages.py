@@ -29,7 +29,7 @@ from ..lab._tour import TOUR
 from ..lab.core_path import is_core
 from . import instructions, writing
 from ._plain_text import plain_text
-from .cells import HERE, body
+from .cells import HERE, SOLUTIONS, body
 
 LOOKS = HERE.parents[1] / "views"
 MARK = '<meta name="generator" content="ringlab">'  # how a page of ours is known
@@ -161,7 +161,7 @@ def framed(template, alone=False, **told):
 
 def alone(path, stranger=False, published=None):
     """One lesson as the text of one HTML file."""
-    page = page_of(path, stranger=stranger, published=published)
+    page = page_of(path, {SOLUTIONS: ""}, stranger, published)
     text = framed("lesson.html.j2", alone=True, page=page, body=markup(page.body), lesson=not stranger)
     if not stranger:
         return text
@@ -217,7 +217,7 @@ def site(folder, published=None, repository=""):
         track = next((track for track in tracks.values() if page in track), None)
         told = {"page": page, "body": markup(page.body), "lesson": page not in guides, "track": track}
         texts[page.address] = framed("lesson.html.j2", **told, **book)
-    parts = [part for page in (*lessons, *tour) for part in parts_of(page)]
+    parts = [part for page in made for part in parts_of(page)]
     texts["assets/search.js"] = f"window.ringlabParts = {json.dumps(parts, ensure_ascii=False)};\n"
     texts |= {"assets/page.css": looks(), "assets/page.js": script("page"), "assets/plotly.min.js": plotly()}
     texts |= {f"assets/katex.{suffix}": katex(suffix) for suffix in ("js", "css")}
@@ -225,16 +225,24 @@ def site(folder, published=None, repository=""):
 
 
 def parts_of(page):
-    """What the search looks through: per heading of a page its text and code, without outputs and folded answers."""
+    """What the search looks through: per heading of a page its text and code, without outputs and folded answers.
+
+    The solutions are all folded. Their words are found, but are kept apart in `folded`, which no result shows.
+    """
     soup = BeautifulSoup(page.body, "html.parser")
-    for node in soup.select("details, .outputs, .lab, .in-lab"):
+    for node in soup.select(".outputs, .lab, .in-lab"):
         node.decompose()
+    if page.address != _page_name(Path(SOLUTIONS)):
+        for node in soup.select("details"):
+            node.decompose()
     found = []
     for node in soup.select("section.text > *, section.code > .input"):
         if node.name in HEADINGS or not found:
             title = plain_text(node) if node.name in HEADINGS else page.title
             whole = title if title == page.title else f"{page.title}: {title}"
             found.append({"page": quote(page.address), "anchor": str(node.get("id", "")), "title": whole, "text": ""})
-        if node.name not in HEADINGS:
+        if node.name == "details":
+            found[-1]["folded"] = found[-1].get("folded", "") + plain_text(node) + " "
+        elif node.name not in HEADINGS:
             found[-1]["text"] += plain_text(node) + " "
     return found

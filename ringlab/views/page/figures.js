@@ -2,6 +2,7 @@
 
 import { adaptPage } from "../widgets/adapting.js";
 import { giveKeys } from "../widgets/sliders.js";
+import { stepFrames } from "./frames.js";
 
 const SETTINGS = { displayModeBar: false };
 
@@ -19,7 +20,7 @@ function cells({ text }) {
   return AXIS + text[0].length * (SMALL * longest + 4);
 }
 
-// What a figure needs, in pixels: where a phone is narrower, it is scrolled. Panels, timelines and long names need more.
+// What a figure needs, in pixels: where a phone is narrower, it is scaled down. Panels, timelines and long names need more.
 function least(data, { xaxis, legend }) {
   const isWide = xaxis?.domain?.[1] < 0.9 || legend?.valign || data.some((trace) => trace.base && trace.text);
   return Math.min(880, Math.max(...data.map(cells), isWide ? 640 : 0));
@@ -71,8 +72,16 @@ function narrow(figure, width) {
   layout.margin.r = 16;
 }
 
+// Scale a plot down to the room that it has. The margins give back the space that a transform would leave taken.
+function shrink(place, width, room) {
+  const scale = room / width;
+  const margin = `0 ${room - width}px ${(scale - 1) * place.offsetHeight}px 0`;
+  const look = { width: `${width}px`, margin, transform: `scale(${scale})`, transformOrigin: "0 0" };
+  for (const [name, value] of Object.entries(look)) place.style[name] = scale < 1 ? value : "";
+}
+
 // Draw a figure, and again whenever its width changes, or a projection puts its sliders back.
-function plot(holder) {
+function plot(holder, onDrawn) {
   const place = Object.assign(document.createElement("div"), { className: "plot" });
   const { Plotly } = /** @type {any} */ (window);
   let drawn = 0;
@@ -84,7 +93,13 @@ function plot(holder) {
     const figure = JSON.parse(holder.querySelector("script").textContent);
     if (width < NARROW) narrow(figure, width);
     figure.layout.width = Math.max(width, least(figure.data, figure.layout));
-    requestAnimationFrame(() => Plotly.newPlot(place, { ...figure, config: SETTINGS }).then(() => holder.classList.add("drawn")));
+    requestAnimationFrame(async () => {
+      shrink(place, width, width); // plotly measures what it draws
+      await Plotly.newPlot(place, { ...figure, config: SETTINGS });
+      shrink(place, figure.layout.width, width);
+      holder.classList.add("drawn");
+      onDrawn(place);
+    });
   }
   new ResizeObserver(redraw).observe(holder);
   addEventListener("ringlab-restart", () => {
@@ -97,15 +112,17 @@ export function draw() {
   if (!("Plotly" in window)) return;
   giveKeys();
   adaptPage();
+  const holders = [...document.querySelectorAll(".figure")];
+  const whenDrawn = new Map(holders.map((holder) => [holder, stepFrames(holder)]));
   const near = new IntersectionObserver(
     (entries) => {
       for (const { isIntersecting, target } of entries) {
         if (!isIntersecting) continue;
         near.unobserve(target);
-        plot(target);
+        plot(target, whenDrawn.get(target));
       }
     },
     { rootMargin: "800px" },
   );
-  for (const figure of document.querySelectorAll(".figure")) near.observe(figure);
+  for (const holder of holders) near.observe(holder);
 }

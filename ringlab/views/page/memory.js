@@ -4,8 +4,25 @@ const chosen = new Map();
 let byClass = null; // what is chosen during a projection
 
 // Each projection starts with an empty memory of its own, and leaves the reader's as it was.
-export function setProjecting(on) {
-  byClass = on ? new Map() : null;
+// One that goes on after a reload has its earlier `choices`.
+export function setProjecting(on, choices = []) {
+  byClass = on ? new Map(choices) : null;
+  history.scrollRestoration = on ? "manual" : "auto"; // a projection scrolls to its step itself
+  if (!on) keepProjection(null);
+}
+
+// The projection that was under way when the page was reloaded, as { step, choices }, or null.
+export const recallProjection = () => history.state?.projection ?? null;
+
+// The page's entry in the history survives a reload, but a new visit starts without it.
+export function keepProjection(step) {
+  const projection = byClass && { step, choices: [...byClass] };
+  if (JSON.stringify(projection) === JSON.stringify(recallProjection())) return;
+  try {
+    history.replaceState({ projection }, "");
+  } catch {
+    // browsers limit how often this may be done
+  }
 }
 
 export function recall(key) {
@@ -20,7 +37,7 @@ export function recall(key) {
 // value: null to forget it
 export function keep(key, value) {
   (byClass ?? chosen).set(key, value);
-  if (byClass) return;
+  if (byClass) return keepProjection(recallProjection()?.step ?? 0);
   try {
     if (value === null) localStorage.removeItem(`ringlab ${key}`);
     else localStorage.setItem(`ringlab ${key}`, value);

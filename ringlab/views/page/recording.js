@@ -1,5 +1,6 @@
 // Replays a recorded training run in the lab's own kill panel. It opens at the end of the run.
 
+import { takeClicks } from "../player/presenting.js";
 import panel from "../widgets/killing.js";
 import { modelOf } from "./model.js";
 
@@ -14,25 +15,47 @@ export function replay(place) {
   const [bar, clock, el] = ["div", "span", "div"].map((name) => document.createElement(name));
   const button = document.createElement("button");
   const slider = document.createElement("input");
+  const events = frames.filter((frame) => frame.deaths?.length).map((frame) => frame.seconds);
+  const pauses = [...new Set([0, ...events, end])]; // a click plays from one to the next
+  const calm = matchMedia("(prefers-reduced-motion: reduce)");
   let timer = null;
+  let goal = end; // where playing stops
+  let untouched = true; // it shows its end, but the clicker starts at the beginning
 
   function show(seconds) {
+    untouched = false;
     slider.value = `${seconds}`;
     clock.textContent = `${seconds.toFixed(0)} of ${end.toFixed(0)} s, at ${SPEED}\u00d7`;
     change(at(seconds));
   }
 
-  function play(on) {
+  function play(on, until = end) {
+    goal = until;
     clearInterval(timer);
     timer = on ? setInterval(advance, TICK) : null;
     button.textContent = on ? "Pause" : "Play the recording";
   }
 
   function advance() {
-    const next = Math.min(end, slider.valueAsNumber + (SPEED * TICK) / 1000);
+    const next = Math.min(goal, slider.valueAsNumber + (SPEED * TICK) / 1000);
     show(next);
-    if (next === end || !place.isConnected) play(false);
+    if (next === goal || !place.isConnected) play(false);
   }
+
+  const clicks = {
+    count: () => pauses.length - 1,
+    at() {
+      if (untouched) return 0;
+      const now = timer === null ? slider.valueAsNumber : goal;
+      const next = pauses.findIndex((pause) => pause >= now);
+      return pauses[next] === now ? next : next - 0.5;
+    },
+    show(count, moving) {
+      const plays = moving && !calm.matches;
+      show(pauses[plays ? count - 1 : count]);
+      play(plays, pauses[count]);
+    },
+  };
 
   bar.className = "playback";
   button.type = "button";
@@ -41,7 +64,10 @@ export function replay(place) {
     if (slider.valueAsNumber >= end) show(0);
     play(timer === null);
   });
-  slider.addEventListener("input", () => show(slider.valueAsNumber));
+  slider.addEventListener("input", () => {
+    goal = end;
+    show(slider.valueAsNumber);
+  });
   bar.append(button, slider, clock);
   place.replaceChildren(bar, el);
   panel.render({ model, el });
@@ -50,7 +76,9 @@ export function replay(place) {
   function restart() {
     play(false);
     show(end);
+    untouched = true;
   }
+  takeClicks(place, clicks, new AbortController().signal);
   addEventListener("ringlab-restart", restart);
   restart();
 }

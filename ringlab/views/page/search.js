@@ -1,15 +1,15 @@
-// The search in the header. The words of all lessons come as a script: a page from a folder may not fetch anything.
+// The search in the header. The words of all pages come as a script: a page from a folder may not fetch anything.
 
 const MOST = 30;
 const ROOM = 90; // letters around the first word that was found
 
 export const wordsOf = (text) => text.toLowerCase().split(/\s+/).filter(Boolean);
 
-// Parts of lessons, { page, anchor, title, text }, that have all the words; those with a word in their title first,
-// and then those that use the words most often.
+// Parts of pages, { page, anchor, title, text, folded }, that have all the words; those with a word in their title
+// first, and then those that use the words most often. What is folded is searched, but never shown.
 export function find(parts, words) {
   const has = (text, word) => text.toLowerCase().includes(word);
-  const found = parts.filter(({ title, text }) => words.every((word) => has(`${title} ${text}`, word)));
+  const found = parts.filter(({ title, text, folded = "" }) => words.every((word) => has(`${title} ${text} ${folded}`, word)));
   const weight = ({ title }) => words.filter((word) => has(title, word)).length;
   const uses = ({ text }) => words.reduce((sum, word) => sum + text.toLowerCase().split(word).length, 0);
   return found.sort((a, b) => weight(b) - weight(a) || uses(b) - uses(a));

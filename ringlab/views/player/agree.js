@@ -9,6 +9,7 @@ import { button, makeTheme } from "./frame.js";
 import { classes, html, label, svg } from "./glyphs.js";
 import { clamp } from "./layout.js";
 import { colourOf, inNode, left, placeOf, sentence, short } from "./gossip.js";
+import { takeClicks } from "./presenting.js";
 import STYLE from "./player.css";
 import AGREE from "./agree.css";
 
@@ -148,6 +149,8 @@ export function mountGraph(host, data) {
   parts.track.addEventListener("input", () => jump(+parts.track.value));
   details.addEventListener("toggle", () => parts.table.firstChild ?? parts.table.append(tableOf(data)));
   addEventListener("ringlab-restart", () => (state.s || state.playing) && jump(0));
+  const show = (s, moving) => (moving ? step(s - state.s) : jump(s));
+  takeClicks(host, { count: () => last, at: () => state.s, show }, new AbortController().signal);
   keepToItself(host);
   makeTheme(host, frame, (target, name, act) => target.addEventListener(name, act)).watch();
   draw(1);
