@@ -15,6 +15,7 @@ dependencies:
   - ipywidgets>=7.7.1
   - jinja2>=3.1
   - jupyter_client>=7.4.9
+  - jupyter_server>=2.14
   - jupyterlab>=4.4
   - latex2mathml>=3.77  # formulas on exported pages
   - lazy-loader>=0.4

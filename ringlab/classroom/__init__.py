@@ -9,7 +9,8 @@
     explorer/                   `rl.explore`: a panel of knobs
     audit/                      the ledger of claims, each with an experiment; `rl.audit`
     grading/                    `ringlab grade`: a class's notebooks, judged anew
-    resetting.py                a lesson as it was at first
+    resetting.py                a lesson as it was at first (_originals.py: which one; _reset_calls.py: only once)
+    notebook_history.py         the earlier versions of a notebook's text
     site/                       `ringlab export`: lessons as web pages that play offline
     lab/                        what JupyterLab gets from us: copies of the lessons, settings, the doctor
 

@@ -6,12 +6,15 @@ longer has the cell, nothing is claimed.
 
 import ast
 import symtable
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from ..verdicts import RinglabError
 from ..verdicts.stored_files import MAX_NOTEBOOK_BYTES, read_json
 from ..views.widgets.frontend import _shell, notebook_path
 from ._cells import plain, statements_in
+
+_forgotten: set[str] = set()  # the names that rl.reset has taken out of this kernel
 
 
 @dataclass(frozen=True)
@@ -36,9 +39,28 @@ def saved_notebook() -> SavedNotebook:
     return SavedNotebook(sources, tuple(by_id or by_source))
 
 
+def came_with_the_file() -> bool:
+    """Whether the running cell was loaded as it is, and not typed. Outside the lab: whether it is in the file."""
+    request = getattr(_shell(), "parent_header", {})
+    if "ringlab_loaded" in request.get("metadata", {}):
+        return bool(request["metadata"]["ringlab_loaded"])
+    return request.get("content", {}).get("code") in saved_notebook().sources
+
+
+def forget(names: Iterable[str]) -> None:
+    """Take answers that were reset out of this kernel, where a check would still find them."""
+    variables = getattr(_shell(), "user_ns", {})
+    for name in names:
+        if name in variables:
+            del variables[name]
+            _forgotten.add(name)
+
+
 def name_error_advice(name: str) -> str:
     """Return what to do about an undefined name if a cell above defines it and has not run, and otherwise ""."""
     shell, notebook = _shell(), saved_notebook()
+    if name in _forgotten and name not in shell.user_ns:
+        return f"rl.reset removed `{name}`: run the cell that defines it, and then this one."
     above = notebook.sources[: min(notebook.positions, default=1)]  # a new cell is taken to follow the first
     has_run = {source.strip() for source in shell.history_manager.input_hist_raw}
     defining = {source.strip() for source in above if name in _globals_set_by(source)}

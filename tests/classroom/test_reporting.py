@@ -147,7 +147,7 @@ def test_an_exercise_is_put_back_and_the_rest_of_the_notebook_stays(mine, monkey
     before = path.read_text(encoding="utf-8")
     rl.reset("my_ring")
     said = capsys.readouterr().out
-    assert said.startswith(f"my_ring is as it was at first. Your last saved version is in {NAME}-mine.ipynb.\n")
+    assert said.startswith("my_ring") and f"ringlab's own {NAME}.ipynb" in said and f"{NAME}-mine.ipynb" in said
     assert "File > Reload Notebook from Disk" in said
     assert "def my_ring(chunks, rank, send, recv):\n    return chunks" in text_of(path)
     assert "Ada Lovelace" not in text_of(path) and "mark = 3" in text_of(path)

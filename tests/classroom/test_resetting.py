@@ -4,15 +4,17 @@ import json
 import re
 import shutil
 import subprocess
+from types import SimpleNamespace
 
 import nbformat
 import pytest
 
 import ringlab as rl
 from ringlab.__main__ import main
-from ringlab.classroom import ledger
+from ringlab.classroom import _running_cell, ledger
+from ringlab.classroom._reset_calls import disarmed
 from ringlab.classroom.lab import copies
-from ringlab.classroom.resetting import _disarmed
+from ringlab.views.widgets import frontend
 
 LESSON = "03_the_ring_step_by_step.ipynb"
 STUB, ANSWER = "def rounds(p):\n    return None", "def rounds(p):\n    return 2 * (p - 1)"
@@ -38,6 +40,17 @@ def solve(path):
 
 
 @pytest.fixture
+def kernel(monkeypatch):
+    """A stand-in for the kernel of a notebook outside the lab."""
+    request = {"metadata": {}, "content": {"code": "rl.reset()"}}
+    shell = SimpleNamespace(user_ns={}, parent_header=request, get_parent=lambda: request)
+    for module in (frontend, _running_cell):
+        monkeypatch.setattr(module, "_shell", lambda: shell)
+    monkeypatch.setattr(_running_cell, "_forgotten", set())
+    return shell
+
+
+@pytest.fixture
 def course(tmp_path, monkeypatch):
     """A teacher's repository with lesson 03, and an exercise added to it and to a notebook of their own."""
     monkeypatch.setenv("GIT_CONFIG_GLOBAL", str(tmp_path / "no-config"))
@@ -47,7 +60,10 @@ def course(tmp_path, monkeypatch):
     book.cells += [nbformat.v4.new_code_cell(STUB), nbformat.v4.new_code_cell("assert rounds(4) == 6")]
     for name in (LESSON, "week [2].ipynb"):
         nbformat.write(book, folder / name)
+    recipe = re.search(r"printf .*? (.*) > course/.gitignore", (copies.ROOT / "docs/teaching.md").read_text("utf-8"))
+    (folder / ".gitignore").write_text("\n".join(recipe[1].replace("'", "").split()))
     git(folder, "init")
+    git(folder, "add", ".gitignore")
     commit(folder, "teacher")
     return folder
 
@@ -75,13 +91,66 @@ def test_a_reset_restores_what_the_teacher_published(course, pulled, monkeypatch
     assert ANSWER in sources(backup)
 
 
-def test_a_students_pushed_answer_is_not_the_published_lesson(course, pulled):
-    git(course, "config", "receive.denyCurrentBranch", "ignore")
-    solve(pulled / LESSON)
-    commit(pulled, "student")
-    git(pulled, "push")
+@pytest.mark.parametrize("name", [LESSON, "week [2].ipynb"])
+def test_a_renamed_copy_gets_its_teachers_version(course, pulled, monkeypatch, capsys, name):
+    book = nbformat.read(course / name, 4)
+    book.cells.insert(0, nbformat.v4.new_markdown_cell(f"Only in {name}"))
+    nbformat.write(book, course / name)
+    commit(course, "teacher")
+    git(pulled, "pull")
+    path = (pulled / name).rename(pulled / "ada.ipynb")
+    solve(path)
+    monkeypatch.setenv("JPY_SESSION_NAME", str(path))
+    rl.reset()
+    assert sources(path) == sources(course / name)
+    assert f"your teacher's {name}" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("setup", ["no remote", "own remote", "the recipe, but no remote", "the recipe, not pushed"])
+def test_a_students_own_repository_has_no_teachers_version(course, tmp_path, monkeypatch, capsys, setup):
+    folder = tmp_path / "own"
+    monkeypatch.setenv("RINGLAB_LESSONS", str(folder))
+    path = copies.new_copy("03")
+    fresh = path.read_bytes()
+    path.write_bytes(fresh.replace(b"return chunks", b"return my_answer"))  # committed without outputs
+    git(folder, "init")
+    commit(folder, "student")
+    if "no remote" not in setup:
+        git(tmp_path, "init", "--bare", "remote")
+        git(folder, "remote", "add", "origin", str(tmp_path / "remote"))
+        git(folder, "push", "-u", "origin", "HEAD")
+    if "recipe" in setup:
+        shutil.copy(course / ".gitignore", folder)
     rl.reset("03")
-    assert (pulled / LESSON).read_bytes() == (course / LESSON).read_bytes()
+    assert path.read_bytes() == fresh
+    assert "ringlab's own" in capsys.readouterr().out
+
+
+def test_a_lesson_in_a_subfolder_of_the_course_is_found(course, pulled, monkeypatch):
+    (course / "week 1").mkdir()
+    git(course, "mv", LESSON, "week 1")
+    commit(course, "teacher")
+    git(pulled, "pull")
+    solve(path := pulled / "week 1" / LESSON)
+    monkeypatch.setenv("JPY_SESSION_NAME", str(path))
+    rl.reset()
+    assert sources(path) == sources(course / "week 1" / LESSON)
+
+
+@pytest.mark.parametrize("tip", ["<<<<<<< HEAD", "", "[]", '{"cells": []}', '{"cells": 3, "nbformat": 4}', None])
+def test_a_course_that_cannot_be_read_changes_nothing(course, pulled, monkeypatch, tip):
+    if tip is None:
+        monkeypatch.setenv("GIT_CONFIG_NOSYSTEM", "1")
+        monkeypatch.setenv("GIT_TEST_ASSUME_DIFFERENT_OWNER", "1")
+    else:
+        (course / LESSON).write_text(tip)
+        commit(course, "teacher")
+        git(pulled, "fetch")
+    solve(pulled / LESSON)
+    before = {path: path.read_bytes() for path in pulled.glob("*.ipynb")}
+    with pytest.raises(rl.BadInput, match="safe.directory" if tip is None else "not a valid notebook"):
+        rl.reset("03")
+    assert {path: path.read_bytes() for path in pulled.glob("*.ipynb")} == before
 
 
 def test_a_copy_that_git_tracks_is_neither_renewed_nor_deleted(course, tmp_path):
@@ -98,30 +167,86 @@ def test_a_copy_that_git_tracks_is_neither_renewed_nor_deleted(course, tmp_path)
     assert sources(folder / "changed.ipynb") == sources(folder / "dropped.ipynb") == []
 
 
-@pytest.mark.parametrize("what", [None, "tour_ring"])
-def test_the_advice_for_a_renamed_lesson_works(tmp_path, monkeypatch, what):
+@pytest.fixture
+def renamed(tmp_path, monkeypatch):
+    """renamed(name, *cells): this kernel's notebook, a copy of lesson 03 with an answer and these further cells."""
     monkeypatch.setenv("RINGLAB_LESSONS", str(tmp_path))
-    copy = copies.new_copy("tour")
-    fresh = copy.read_bytes()
-    monkeypatch.setenv("JPY_SESSION_NAME", str(copy.rename(tmp_path / "ada.ipynb")))
-    (tmp_path / ledger.FILE).write_text(json.dumps({"exercises": {"tour_ring": True}}))
-    with pytest.raises(rl.BadInput) as refused:
-        rl.reset(what)
-    rl.reset(re.search(r'rl\.reset\("(\w+)"\)', str(refused.value))[1])
-    assert copy.read_bytes() == fresh
-    assert ledger.read(tmp_path / ledger.FILE)["exercises"] == {}
+
+    def make(name, *cells):
+        book = nbformat.read(copies.new_copy("03"), 4)
+        stub = next(cell for cell in book.cells if cell.source.startswith("def my_ring"))
+        stub.source = stub.source.replace("return chunks", "return my_answer")
+        book.cells += map(nbformat.v4.new_code_cell, cells)
+        nbformat.write(book, tmp_path / name)
+        monkeypatch.setenv("JPY_SESSION_NAME", str(tmp_path / name))
+        return tmp_path / name
+
+    return make
 
 
-@pytest.mark.parametrize("what", [None, "03", "rounds"])
-def test_a_backup_resets_nothing(pulled, monkeypatch, what):
-    solve(pulled / LESSON)
-    rl.reset("03")
-    (backup,) = pulled.glob("*-mine.ipynb")
-    solve(pulled / LESSON)
-    before = {path: path.read_bytes() for path in pulled.glob("*.ipynb")}
-    monkeypatch.setenv("JPY_SESSION_NAME", str(backup))
+@pytest.mark.parametrize("what", [None, "my_ring"])
+@pytest.mark.parametrize("name", ["ada.ipynb", LESSON.replace(".", "-mine.")])
+def test_a_copy_is_reset_under_any_name(renamed, kernel, name, what):
+    path = renamed(name)
+    (path.parent / ledger.FILE).write_text(json.dumps({"exercises": {"my_ring": True}}))
+    kernel.user_ns |= {"my_ring": print, "other": 1}
     rl.reset(what)
-    assert {path: path.read_bytes() for path in pulled.glob("*.ipynb")} == before
+    assert sources(path) == sources(path.with_name(LESSON))
+    assert "my_answer" in path.with_stem(f"{path.stem}-mine").read_text("utf-8")
+    assert ledger.read(path.parent / ledger.FILE)["exercises"] == {}
+    assert kernel.user_ns == {"other": 1}
+    assert "rl.reset" in _running_cell.name_error_advice("my_ring")
+
+
+@pytest.mark.parametrize(
+    "cells",
+    [
+        (STUB, "assert rounds(4) == 6"),
+        (ANSWER, "for p in [4]:\n    assert rounds(p) == 6"),
+        ('guess = rl.predict("How many?", [7, 14], id="22-1")',),
+    ],
+)
+def test_a_lesson_does_not_replace_the_homework_that_was_made_from_it(renamed, cells):
+    path = renamed("homework.ipynb", *cells)
+    before = path.read_bytes()
+    with pytest.raises(rl.BadInput, match=r'rl\.reset\("03"\)'):
+        rl.reset()
+    assert path.read_bytes() == before
+
+
+@pytest.mark.parametrize("what", [None, "03", "my_ring"])
+def test_a_call_that_a_backup_was_saved_with_resets_nothing(renamed, kernel, what):
+    path = renamed(LESSON.replace(".", "-mine."), "rl.reset()")
+    before = {one: one.read_bytes() for one in path.parent.glob("*.ipynb")}
+    rl.reset(what)
+    assert {one: one.read_bytes() for one in path.parent.glob("*.ipynb")} == before
+
+
+@pytest.mark.parametrize("deleted", [0, 2, 1000])
+def test_a_deleted_exercise_returns_to_its_place(renamed, deleted):
+    """The cells above it may be gone too."""
+    path = renamed("ada.ipynb")
+    book, expected = nbformat.read(path, 4), sources(path.with_name(LESSON))
+    position = next(at for at, cell in enumerate(book.cells) if "my_answer" in cell.source)
+    first = max(position - deleted, 0)
+    del book.cells[first : position + 1], expected[first:position]
+    nbformat.write(book, path)
+    rl.reset("my_ring")
+    assert sources(path) == expected
+
+
+def test_a_master_with_solutions_is_skipped_by_a_bulk_copy_and_by_a_reset(tmp_path, monkeypatch, capsys):
+    masters, folder = tmp_path / "masters", tmp_path / "course"
+    masters.mkdir()
+    shutil.copy(copies.ROOT / "assignments/nbgrader/source/ring/ring.ipynb", masters / "22_homework.ipynb")
+    nbformat.write(nbformat.v4.new_notebook(), masters / "23_plain.ipynb")
+    monkeypatch.setattr(copies, "masters_folder", lambda: masters)
+    monkeypatch.setenv("RINGLAB_LESSONS", str(folder))
+    assert main(["new-copy"]) == 0
+    assert "22_homework.ipynb" in capsys.readouterr().err
+    with pytest.raises(rl.BadInput, match="solutions"):
+        rl.reset("22")
+    assert [path.name for path in folder.glob("*.ipynb")] == ["23_plain.ipynb"]
 
 
 @pytest.mark.parametrize(
@@ -136,7 +261,7 @@ def test_a_backup_resets_nothing(pulled, monkeypatch, what):
     ],
 )
 def test_a_call_of_reset_becomes_a_comment(source, expected):
-    assert _disarmed(source) == _disarmed(expected) == expected
+    assert disarmed(source) == disarmed(expected) == expected
 
 
 @pytest.mark.parametrize(

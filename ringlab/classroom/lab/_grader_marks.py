@@ -10,8 +10,12 @@ OTTER = re.compile(
 REGION = re.compile(r"^\W*BEGIN (SOLUTION|HIDDEN TESTS|MARK SCHEME)\b", re.M)  # both tools know the first
 
 
+class MarkedMaster(ValueError):
+    """A notebook has solutions or hidden tests that a copy would keep."""
+
+
 def refuse_marked(master: Path) -> None:
-    """Raise a ValueError that names the right command, if the notebook has either tool's marks."""
+    """Raise a MarkedMaster that names the right command, if the notebook has either tool's marks."""
     cells = json.loads(master.read_bytes())["cells"]
     text = "\n".join("".join(cell["source"]) for cell in cells)
     roles = [(cell.get("metadata") or {}).get("nbgrader") or {} for cell in cells]
@@ -23,4 +27,4 @@ def refuse_marked(master: Path) -> None:
         remedy = "`nbgrader generate_assignment` or `otter assign`"
     else:
         return
-    raise ValueError(f"{master.name} has marked solutions or hidden tests, which a copy would keep: use {remedy}")
+    raise MarkedMaster(f"{master.name} has marked solutions or hidden tests, which a copy would keep: use {remedy}")
