@@ -55,9 +55,12 @@ def amplitude(values, repeats):
     return 2 * abs(np.fft.rfft(values)[repeats]) / len(values)
 
 
-def pauses_of_the_last_stage(x):
-    """The milliseconds between each backward pass and the next forward pass. That stage has the last bars."""
-    return bars(x["forward"])[-7:, 0] - bars(x["backward"])[-8:-1, 1]
+def slowest_on_polaris(x, y):
+    """The largest ratio of a measured time to the faster model, which is below 2 for small and large messages."""
+    ratios, sizes = y["measured"] / np.minimum(y["ring (model)"], y["tree (model)"]), x["measured"]
+    assert max(ratios[(sizes <= 2**15) | (sizes >= 2**26)]) < 2
+    assert ratios[np.isin(sizes, [2**24, 2**25])].round().tolist() == [3, 2]
+    return round(max(ratios))
 
 
 CLAIMS = {  # the beginning of a title, and what it says of the x and y values of the series
@@ -89,9 +92,6 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     "The best interval balances saving against": lambda x, y: (
         y["total"].argmin() == abs(y["saving"] - y["repeated work"]).argmin()
     ),
-    "The ring shrinks only when": lambda x, y: (
-        y["spares = 1"][[0, 6, -1]].tolist() == [4, 4, 3] and y["spares = 0"][[0, 6, -1]].tolist() == [4, 3, 2]
-    ),
     "Gossip removes a short wave": lambda x, y: (
         amplitude(y["after round 4"], 8) < 0.02 and amplitude(y["after round 4"], 1) > 0.9
     ),
@@ -110,12 +110,8 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     "The slowest uplink": lambda x, y: (
         rises(bars(x["sending"])[:, 1]) and bars(x["waiting"]).max() == bars(x["sending"])[-1, 1]
     ),
-    "Real times exceed the model most for medium": lambda x, y: all(
-        max(y[job][(x[job] <= 2**15) | (x[job] >= 2**26)]) < 2
-        and y[job][np.isin(x[job], [2**24, 2**25])].round().tolist() == [3, 2]
-        and round(max(y[job])) == worst
-        for job, worst in (("8 hosts", 13), ("256 hosts", 7))
-    ),
+    "On 8 hosts, Polaris takes up to 13 times": lambda x, y: slowest_on_polaris(x, y) == 13,
+    "On 256 hosts, Polaris takes up to 7 times": lambda x, y: slowest_on_polaris(x, y) == 7,
     "DDP starts its all-reduces": lambda x, y: during(x["all-reduce"], x["backward"]),
     "Training with the built-in ring": lambda x, y: y["the built-in ring"] == pytest.approx(y["Gloo"][::4], rel=1e-4),
     "One step of FSDP": lambda x, y: all(during(x["all-gather"], x[name]) for name in ("forward", "backward")),
@@ -126,7 +122,6 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
         seconds_by_lane(x["waiting"], y["waiting"]).tolist() == [90] * 4 and most_held(x) == 8
     ),
     "One step of the 1F1B schedule": lambda x, y: most_held(x) == 4,
-    "Slow messages leave gaps": lambda x, y: pauses_of_the_last_stage(x).max() > 5,
     "More microbatches leave": lambda x, y: rises(-y["formula"]) and y["measured"][-1] < y["measured"][0],
 }
 

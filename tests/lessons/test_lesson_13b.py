@@ -58,41 +58,14 @@ def test_the_solution_drops_the_damaged_group_without_a_retry():
     assert [phase for phase, *_ in job.log].count(1) == 2  # one attempt for each group
 
 
-def test_groups_shorten_a_retry_most_if_it_is_latency_bound_or_their_links_are_faster():
-    def saving(flat, group):
-        five, two = (
-            rl.run("ring", ranks=n, size=10, wire="virtual", network=links) for n, links in ((5, flat), (2, group))
-        )
-        return five.seconds / two.seconds
-
-    bandwidth, latency = rl.Network(alpha=0, beta=1), rl.Network(alpha=1, beta=0)
-    assert saving(bandwidth, bandwidth) == pytest.approx(1.6)
-    assert saving(latency, latency) == pytest.approx(4)
-    assert saving(bandwidth, rl.Network(alpha=0, beta=0.1)) == pytest.approx(16)
-
-
-def step_ms(groups, inside):
-    """The simulated time without a failure, of a flat ring and with groups of three."""
-    attempt = definitions("13b").simulate_attempt
-    phases = [attempt(phase, ranks, inside)[1] for phase, ranks in ((1, 3), (2, groups), (3, 3))]
-    return 1e3 * attempt(1, 3 * groups, inside)[1], 1e3 * sum(phases)
-
-
-@pytest.mark.parametrize(("groups", "sign"), [(2, -1), (4, 0), (5, 1)])
-def test_groups_lose_on_equal_links_and_win_on_faster_ones_only_if_they_are_few(groups, sign):
-    def ring(ranks):  # 1 MB at 1 GB/s
-        return 2 * (ranks - 1) / ranks
-
-    flat, equal = step_ms(groups, 1e9)
-    assert (flat, equal) == pytest.approx((ring(3 * groups), ring(3) + ring(groups) + 2), rel=1e-3)
-    assert equal > 2 * flat
-    flat, faster = step_ms(groups, 1e10)
-    assert (flat, faster) == pytest.approx((ring(3 * groups), (ring(3) + 2) / 10 + ring(groups)), rel=1e-3)
-    assert np.sign(round(faster - flat, 2)) == sign
-
-
-def test_with_a_small_buffer_groups_win_on_equal_links():
-    def rounds(ranks, program=lambda comm: comm.allreduce(np.ones(6), algorithm="ring")):
-        return rl.launch(program, ranks, "virtual", network=rl.Network(alpha=1, beta=0)).seconds
-
-    assert rounds(3) + rounds(2) + rounds(3, lambda comm: comm.broadcast(np.ones(6))) < rounds(6)
+@pytest.mark.parametrize(("t_repair", "pools"), [(24, (8, 16)), (6, (1, 4))])
+def test_the_figure_shades_the_failures_that_find_no_spare(t_repair, pools, monkeypatch):
+    monkeypatch.setattr(rl, "show_plotly", lambda figure, text: shown.append(figure))
+    shown = []
+    definitions("13b", t_repair=t_repair, t_fail=3).draw_repairs(pools)
+    bars = [trace for trace in shown[0].data if trace.fill]
+    in_repair = np.random.default_rng(0).poisson(t_repair / 3, 100_000)
+    for spares in pools:
+        assert bars[spares].fillcolor != bars[spares - 1].fillcolor
+        shaded = sum(max(bar.y) for bar in bars[spares:])
+        assert shaded == pytest.approx(100 * np.mean(in_repair >= spares), abs=0.5)

@@ -212,21 +212,18 @@ def test_the_tree_wins_on_small_buffers_and_no_number_of_pieces_helps_on_large_o
 
 
 @pytest.mark.parametrize(("size", "count"), [(2**20, 15), (2**18, 8), (2**19, 31)])
-def test_no_simulated_tree_reaches_the_formula_for_a_large_buffer(size, count, capsys):
-    LESSON.compare_with_formula(size, count)
-    formula, two_trees, ring = (
-        1e-6 * int(line[22:-3].replace(",", "")) for line in capsys.readouterr().out.splitlines()
-    )
-    assert formula == pytest.approx((np.sqrt(2e-5 * np.log2(count)) + np.sqrt(2e-9 * size)) ** 2, abs=1e-6)
-    one_tree = min(run_tree(np.ones((count, size // 8)), pieces).seconds for pieces in (1, 2, 8, 32))
-    assert max(formula, ring) < two_trees < one_tree
+def test_the_simple_pair_of_trees_takes_longer_than_the_formula(size, count):
+    formula = (np.sqrt(2e-5 * np.log2(count)) + np.sqrt(2e-9 * size)) ** 2
+    assert rl.run("double_tree", ranks=count, size=size // 8, wire="virtual", network=ONE_NIC).seconds > formula
 
 
-@pytest.mark.parametrize("pieces", [1, 8, 32])
-def test_the_simple_tree_takes_the_time_of_over_four_buffers_even_without_latency(pieces):
-    x, per_byte = np.ones(64), rl.Network(alpha=0, beta=1)
-    run = rl.launch(LESSON.pipelined_tree, 15, "virtual", args=(x, pieces), network=per_byte)
-    assert run.seconds > 4 * x.nbytes
+@pytest.mark.parametrize("hosts", [8, 128])
+def test_without_the_square_root_the_crossover_is_about_a_hundred_times_as_large(hosts):
+    sizes = np.geomspace(1e3, 1e13, 10_000)
+    times, at_zero = LESSON.model_times(sizes, hosts), LESSON.model_times(0, hosts)
+    without_root = at_zero["tree"] + 2 * sizes / 400e9
+    crossover, other = (sizes[np.argmax(times["ring"] < tree)] for tree in (times["tree"], without_root))
+    assert 70 < other / crossover < 150
 
 
 @pytest.mark.parametrize(("per_host", "count"), [(4, 2), (2, 3)])

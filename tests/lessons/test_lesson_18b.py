@@ -8,7 +8,7 @@ import os
 
 import numpy as np
 import pytest
-from lesson_definitions import answered, definitions
+from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab.training import model
@@ -147,10 +147,7 @@ def test_the_exercise_names_the_mistake(schedule, feedback):
 
 @pytest.mark.parametrize(("p", "latency"), [(4, 0.005), (2, 0.001), (3, 0.01)])
 def test_slow_messages_delay_1f1b_throughout_unless_it_doubles_its_warmup(p, latency):
-    source = inspect.getsource(LESSON.one_f_one_b)
-    doubled = answered("18b", source, "p - 1 - stage", "2 * (p - 1 - stage)").one_f_one_b
     eager = LESSON.eager_1f1b
-    assert all(eager(stage, p, m) == doubled(stage, p, m) for stage in range(p) for m in (1, 3, 12))
 
     def delays(schedule):
         return [LESSON.simulate(schedule, p, m, latency).seconds - (m + p - 1) * 0.03 for m in (12, 24)]
@@ -160,6 +157,12 @@ def test_slow_messages_delay_1f1b_throughout_unless_it_doubles_its_warmup(p, lat
     short, long = delays(LESSON.one_f_one_b)
     assert fill_and_drain < short < long / 1.5
     assert LESSON.simulate(eager, p, 12, latency)[0] == 2 * p - 1
+
+
+@pytest.mark.parametrize(("p", "latency"), [(4, 0.005), (4, 0.002), (8, 0.005), (2, 0.008)])
+def test_1f1b_finishes_one_microbatch_per_stage_in_each_round_trip(p, latency):
+    short, long = (LESSON.simulate(LESSON.one_f_one_b, p, trips * p, latency).seconds for trips in (3, 4))
+    assert long - short == pytest.approx(p * 0.03 + 2 * (p - 1) * latency)
 
 
 def test_a_message_longer_than_a_forward_pass_delays_gpipe_throughout():

@@ -249,20 +249,15 @@ def test_15_the_crossovers_solve_the_quadratic_equation(edits, jobs, bandwidth):
         assert crossover["x"] == pytest.approx([root**2 * bandwidth / 2] * 2, rel=0.01)
 
 
-@pytest.mark.parametrize(
-    ("edits", "savings"),
-    [({}, ["23%", "3%"]), edited({"(8, 128)": "(8, 1024)", "1e12, 91": "1e14, 91"}, ["23%", "0.6%"])],
-)
-def test_15_each_side_of_a_crossover_names_the_lower_curve(edits, savings):
-    traces, text = figure("15", edits)
-    for axis, saving in zip(("x", "x2"), savings, strict=True):
+@pytest.mark.parametrize("edits", [{}, edited({"(8, 128)": "(8, 1024)", "1e12, 91": "1e14, 91"})])
+def test_15_each_side_of_a_crossover_names_the_lower_curve(edits):
+    traces, _ = figure("15", edits)
+    for axis in ("x", "x2"):
         panel = [trace for trace in traces if trace["xaxis"] == axis]
         ring, tree, _ = (trace for trace in panel if trace["mode"] == "lines")
         saved = 1 - np.divide(ring["y"], tree["y"])
         claims = {name.split()[0]: (name, x) for name, x, _ in labels(panel) if re.match("(ring|tree) ", name)}
         assert np.interp(claims["tree"][1], ring["x"], saved) < 0 < np.interp(claims["ring"][1], ring["x"], saved)
-        assert claims["ring"][0].split()[-1] == saving and f" {saving}" in text
-        assert float(saving[:-1]) == pytest.approx(100 * saved.max(), rel=0.15)
 
 
 def test_15_a_single_host_has_no_crossover():

@@ -231,7 +231,7 @@ def test_the_views_of_many_elements_name_their_order(view, ranks):
     shown = rl.show_drift(numerics.normals(0, (ranks, 4)), view=view)
     many, simulated = view != "rounding", ranks > 8
     subtitles = [shown._scene.subtitle, shown.to_plotly().layout.title.subtitle.text.replace("<br>", " ")]
-    assert ["own order" in text for text in subtitles] == [many, many]
+    assert ["own order" in text for text in subtitles] == [many and not (view == "spread" and simulated), many]
     assert ("own order" in repr(shown)) == (many and not simulated)
     for text in (*subtitles, repr(shown)):
         assert ("simulated" in text) == simulated

@@ -148,11 +148,15 @@ def test_measured_points_are_kept():
     assert (measured.x, measured.y) == ((4, 8), (0.5, 0.7))
 
 
+def in_ring_order(inputs):
+    for chunk, columns in enumerate(np.array_split(inputs, len(inputs), axis=1)):
+        columns[:] = np.roll(columns, -chunk, axis=0)  # chunk c starts at rank c
+    return inputs
+
+
 def ring_errors(data, form):
     """The error of the running sum at each rank."""
-    inputs = data.astype(DTYPES[form])
-    for chunk, columns in enumerate(np.array_split(inputs, len(data), axis=1)):
-        columns[:] = np.roll(columns, -chunk, axis=0)  # chunk c starts at rank c
+    inputs = in_ring_order(data.astype(DTYPES[form]))
     sums = [inputs[0]]
     for row in inputs[1:]:
         sums.append(sums[-1] + row)
@@ -169,9 +173,10 @@ def test_the_three_drift_charts_have_the_errors_of_sums_in_numpy(form):
 
     walks = [(ring_errors(data, trace.name).T == trace.y).all(axis=1) for trace in traces("rounding")]
     assert np.logical_and(*walks).sum() == 1  # the same element in both formats
+    sizes = np.sqrt(np.mean(in_ring_order(data.copy()).cumsum(axis=0) ** 2, axis=1))
     for trace in traces("spread"):
         paths = np.array(trace.y, float).reshape(20, 17)[:, :-1]
-        np.testing.assert_allclose(paths.T, ring_errors(data, trace.name[:4]) / size)
+        np.testing.assert_allclose(paths.T, ring_errors(data, trace.name[:4]) / sizes[:, None])
     level = inputs = data.astype(DTYPES[form])
     while len(level) > 1:
         level = level[::2] + level[1::2]

@@ -7,7 +7,7 @@ import numpy as np
 
 from ...numerics.additions import Array
 from ..palette import CYAN, colour_of
-from ..scenes.drift_spread import PATHS, counted_from
+from ..scenes.drift_spread import counted_from, followed, running_errors
 from ..scenes.drift_sums import Sums, colour_of_format
 from ..scenes.drift_ticks import Walk, typical_element
 from .figures import Figure, layout, painted, title
@@ -39,15 +39,15 @@ def spread_chart(finding: str, pair: Sequence[Sums]) -> Figure:
     """The relative errors of some elements at each rank. Each format is one trace, with a gap between elements."""
     data = []
     for sums in pair:
-        errors = sums.drawn.take(sums.chain) / sums.size
+        errors = running_errors(sums)
         trace: Spec = {"type": "scatter", "mode": "lines", "name": _name(sums.form, sums), "x": [], "y": []}
         trace["line"] = {"color": colour_of_format(sums.form), "width": 1}
-        for element in np.unique(np.linspace(0, errors.shape[1] - 1, PATHS).astype(int)):
+        for element in followed(errors):
             trace["x"] += [*range(sums.ranks), None]
             trace["y"] += [*_with_gaps(errors[:, element]), None]
         data.append(trace)
     heading = _heading(finding, "Each line is one element on its way round the ring", pair[0], counted_from(pair[0]))
-    return Figure(heading, data, layout(heading, _rank_axis(pair[0]), _error_axis(RELATIVE)))
+    return Figure(heading, data, layout(heading, _rank_axis(pair[0]), _error_axis("error / RMS of the partial sums")))
 
 
 def order_chart(finding: str, pair: Sequence[Sums]) -> Figure:

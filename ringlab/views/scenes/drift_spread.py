@@ -14,16 +14,45 @@ from .scene import Mark, Scene, Step, fade_in, lines, rule, text
 
 PAIRS = (("fp16", "fp32"), ("bf16", "fp16"))
 TOP, BOTTOM = 34, 236  # the first and last rank
-PATHS = 28
+MOST_PATHS = 28  # with more elements, a band and a line for each of these quantiles stand for them
+QUANTILES = (0.1, 0.3, 0.5, 0.7, 0.9)
+BAND = "The band holds the middle 80% of the errors."
 
 
 def spread_scenes(pairs: list[tuple[Sums, Sums]]) -> list[Scene]:
     """A scene for each pair of a ring's sums in two formats, all on one scale."""
-    reach, finer = reach_of(sums for pair in pairs for sums in pair), reach_of(pair[1] for pair in pairs)
+    reach = reach_of([sums for pair in pairs for sums in pair], running_errors)
+    finer = reach_of([pair[1] for pair in pairs], running_errors)
     panels = [Histogram(centre, HALF, reach) for centre in CENTRES]
     if finer < 0.4 * reach or not any(pair[1].drawn.any() for pair in pairs):  # the second needs less room
         panels = [Histogram(340, 340, reach), Histogram(864, 136, 0.4 * reach)]
     return [_scene(pair, panels) for pair in pairs]
+
+
+def running_errors(sums: Sums) -> Array:
+    """The errors with a row for each rank on the way, each row relative to the size of its own partial sums."""
+    partial_sums = sums.original.take(sums.chain)
+    sizes = np.sqrt(np.mean(np.square(partial_sums), axis=1, keepdims=True))
+    if sizes[-1]:
+        sizes *= sums.size / sizes[-1]  # a sample's final sums stand for those of all elements
+    sizes[sizes == 0] = sums.size
+    errors: Array = sums.drawn.take(sums.chain) / sizes
+    return errors
+
+
+def followed(errors: Array) -> list[int]:
+    """The elements that get a line: all of a few, or else those at the quantiles of the final error.
+
+    If any element overflows, one that does so first is among them.
+    """
+    count = errors.shape[1]
+    if count <= MOST_PATHS:
+        return list(range(count))
+    by_error = np.argsort(errors[-1], kind="stable")
+    chosen = {int(by_error[round(quantile * (count - 1))]) for quantile in QUANTILES}
+    if not np.isfinite(errors).all():
+        chosen.add(int(np.isfinite(errors).sum(axis=0).argmin()))
+    return sorted(chosen)
 
 
 def _scene(pair: tuple[Sums, Sums], panels: list[Histogram]) -> Scene:
@@ -41,15 +70,17 @@ def _scene(pair: tuple[Sums, Sums], panels: list[Histogram]) -> Scene:
     ]
     for sums, panel in zip(pair, panels, strict=True):
         marks += _panel(sums, panel, ys, steps)
-    drawn = f"{PATHS} of {elements:,} are drawn; " if elements > PATHS else ""
+    subject = "Each line follows one element's rounding error round the ring"
+    remarks = first.note()
+    if elements > MOST_PATHS:
+        remarks = f" {BAND}{remarks}"
     results = " ".join(f"Typical error in {sums.form}: {sums.typical()}." for sums in pair)
     source, trouble = first.algorithm.in_text, first.trouble() or pair[1].trouble()
-    method = drawn + first.algorithm.in_subtitle
-    footnote = counted_from(first) + first.footnote(with_inputs=False)
     return Scene(
         _title(first),
-        f"Each line is the rounding error of one element on its way round the ring ({method})." + footnote,
+        f"{subject} ({source}).{remarks}",
         f"Rounding errors of the sum on a ring of {ranks} ranks ({source}). {results} {trouble or ''}".strip()
+        + counted_from(first)
         + first.note()
         + first.scope(),
         HEIGHT,
@@ -57,7 +88,7 @@ def _scene(pair: tuple[Sums, Sums], panels: list[Histogram]) -> Scene:
         marks,
         steps,
         opens=ranks,
-        key="Each line is the rounding error of one element on its way round the ring." + footnote,
+        key=f"{subject}.{remarks}",
     )
 
 
@@ -129,9 +160,9 @@ def _steps(pair: tuple[Sums, Sums]) -> list[Step]:
 
 def _panel(sums: Sums, histogram: Histogram, ys: Array, steps: list[Step]) -> Iterator[Mark]:
     colour, centre, half, result = colour_of_format(sums.form), histogram.centre, histogram.half, steps[-1]
-    errors = sums.drawn.take(sums.chain) / sums.size
+    errors = running_errors(sums)
     paths, lost = [], []
-    for element in np.unique(np.linspace(0, errors.shape[1] - 1, PATHS).astype(int)):
+    for element in followed(errors):
         finite = int(np.isfinite(errors[:, element]).cumprod().sum())
         path = np.round(histogram.x(errors[:finite, element]))
         if finite < sums.ranks:  # it leaves the picture
@@ -143,13 +174,21 @@ def _panel(sums: Sums, histogram: Histogram, ys: Array, steps: list[Step]) -> It
     yield text(centre - half, 22, sums.form, anchor="start", colour=colour, size=16, bold=True)
     if centre < CENTRES[1]:
         yield text(centre, 22, "exact sum", size=12, only=None if half > HALF else "wide")
+    has_band = errors.shape[1] > MOST_PATHS
+    if has_band:
+        places = histogram.x(np.where(np.isnan(errors), np.inf, errors))
+        left, right = np.quantile(places, [QUANTILES[0], QUANTILES[-1]], axis=1).round(1)
+        outline = np.concatenate([left, right[::-1]])
+        shading = {"opacity": [(result.begin, 0), (result.end, 0.18)]}
+        yield lines([outline], np.concatenate([ys, ys[::-1]]), colour=colour, fill=True, keys=shading)
+        yield lines([left, right], ys, colour=colour, stroke=2.5, keys=growing)
     yield rule(centre, TOP - 7, centre, BASE, colour="soft")
     yield lines(
         paths,
         ys,
         colour=colour,
-        stroke=1.3 if len(paths) > 1 else 2.5,
-        alpha=0.45 if len(paths) > 8 else 1,
+        stroke=1.3 if has_band or len(paths) > 1 else 2.5,
+        alpha=0.45 if has_band or len(paths) > 8 else 1,
         keys=growing,
     )
     if lost:

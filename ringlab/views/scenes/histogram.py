@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 
 import numpy as np
@@ -17,12 +17,16 @@ BASE, HEIGHT = 308, 356  # the axis; the picture
 BIN = 14  # its width
 
 
-def reach_of(every: Iterable[Sums]) -> float:
+def _relative_to_result(sums: Sums) -> Array:
+    return sums.drawn / sums.size
+
+
+def reach_of(every: Iterable[Sums], relative_errors: Callable[[Sums], Array] = _relative_to_result) -> float:
     """A round relative error above the typical ones, which at most one element in 500 exceeds at any time."""
     most = 0.0
     for sums in every:
-        worst = np.abs(np.nan_to_num(sums.drawn, posinf=0, neginf=0)).max(axis=0)
-        most = max(most, float(np.quantile(worst, 0.998, method="higher")) / sums.size, sums.rms_error / sums.size)
+        worst = np.abs(np.nan_to_num(relative_errors(sums), posinf=0, neginf=0)).max(axis=0)
+        most = max(most, float(np.quantile(worst, 0.998, method="higher")), sums.rms_error / sums.size)
     most = most or 1e-3
     decade = 10.0 ** math.floor(math.log10(most))
     return next(k * decade for k in (1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10, 12) if k * decade > most)
