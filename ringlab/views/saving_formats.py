@@ -30,9 +30,6 @@ PAGE = """<!DOCTYPE html>
 </body>
 </html>
 """
-# On a phone, a still picture keeps its size and scrolls sideways, because its labels cannot shrink with it.
-STILL = """<style>@media screen and (max-width: 760px) {{ img {{ max-width: none !important }} }}</style>
-<div style="overflow-x:auto">{figure}</div>"""
 
 
 def checked_format(path: str | os.PathLike[str], frame: int | None, width: int | None) -> str:
@@ -90,8 +87,6 @@ def save(
     if suffix == ".html":
         schemes = "light" if slide else "light dark"
         figure = animation._repr_html_()
-        if "<script" not in figure:  # an animation lays itself out for the screen
-            figure = STILL.format(figure=figure)
         contents = [PAGE.format(title=html.escape(name.stem), schemes=schemes, figure=figure)]
     elif suffix in RASTER:
         from . import saving_raster
