@@ -33,7 +33,8 @@ class Notebook:
         self.dialogs = page.locator(".jp-Dialog")
 
     def cell(self, number):
-        return self.page.locator(".jp-NotebookPanel:not(.lm-mod-hidden) .jp-Cell").nth(number)
+        panel = self.page.evaluate(f"{PANEL}?.id")
+        return self.page.locator(f".jp-NotebookPanel[id='{panel}'] .jp-Cell").nth(number)
 
     def sources(self):
         return self.page.evaluate(f"{PANEL}.model.sharedModel.cells.map(cell => cell.source)")
