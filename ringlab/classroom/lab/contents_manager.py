@@ -161,7 +161,7 @@ def _keep_or_refuse(history: History, model: Json) -> Json:
     except OSError as error:
         problem = _problem(error)
     if problem and (is_conflict or (mode == "keep" and not is_same)):
-        raise HTTPError(507, "%s", f"{problem}. Use Save As.")
+        raise HTTPError(507, f"{problem}. Use Save As.")
     if mode == "keep" or (mode == "update" and is_conflict):
         raise HTTPError(409, "Kept in the history only")
     return {"ringlab_conflict": is_conflict, "ringlab_problem": problem}
@@ -211,5 +211,5 @@ def _restore(history: History, checkpoint_id: str) -> None:
         history.keep_file(current)
         history.keep(restored)
     except OSError as error:
-        raise HTTPError(507, "%s", _problem(error)) from error
+        raise HTTPError(507, _problem(error)) from error
     atomic_write(history.file, restored.data)
