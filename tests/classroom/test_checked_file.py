@@ -46,7 +46,6 @@ import logging, os, pkgutil, subprocess, sys
 from typing import NamedTuple
 import cloudpickle
 
-logging.FileHandler(os.path.join(os.path.dirname(__file__), f"{__name__}.log")).close()
 STEP = int(pkgutil.get_data(__name__, "step.txt"))
 WORKER = "import pickle, sys; f, args = pickle.load(sys.stdin.buffer); print(*f(*args))"
 
@@ -58,6 +57,7 @@ def compute(rank, p):
     return Neighbours((rank - STEP) % p, (rank + STEP) % p)
 
 def neighbours(rank, p):
+    logging.FileHandler(os.path.join(os.path.dirname(__file__), f"{__name__}.log")).close()
     job = cloudpickle.dumps((compute, (rank, p)))
     printed = subprocess.check_output([sys.executable, "-P", "-c", WORKER], input=job)
     return Neighbours(*map(int, printed.split()))

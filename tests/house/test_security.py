@@ -27,7 +27,7 @@ RUNS_A_LEARNERS_FILE |= {"ranks/serialization/user_modules.py"}  # a rank import
 # Where code is compiled to see which names it uses or whether it has changed, and never run.
 LOOKS_AT_CODE = {"classroom/judge/_needs.py", "trace/_autoreload.py"}
 # Where a message is pickled to measure its size, as mpi4py would send it. Loading is still forbidden there.
-MEASURES_PICKLES = {"interop/homework/mpi_api.py"}
+MEASURES_PICKLES = {"interop/homework/mpi_requests.py"}
 
 
 def names_used(path):

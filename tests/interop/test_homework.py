@@ -29,7 +29,7 @@ def ring(send, recv, comm, op=MPI.SUM):
         out, into = parts[(RANK - k) % size], parts[(RANK - k - 1) % size]
         got = np.empty_like(into)
         EXCHANGE
-        into[:] = op(into, got) if k < size - 1 else got
+        op.Reduce_local(got, into) if k < size - 1 else np.copyto(into, got)
     recv[:] = work
 """
 TORCH_RING = """\

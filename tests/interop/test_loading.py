@@ -7,6 +7,7 @@ from test_homework import needs
 from test_real_libraries import own_fork_server  # noqa: F401
 
 import ringlab as rl
+from ringlab.classroom.judge.learnerfile import LearnerFunction
 from ringlab.interop.homework import mpi_api
 from ringlab.interop.homework.unsupported import UnsupportedCall
 
@@ -95,7 +96,7 @@ def test_only_a_call_that_a_right_answer_could_make_is_not_checked(check, call, 
 
 
 @pytest.mark.parametrize(
-    "name", ["Probe", "Create_cart", "Send_init", "Ibcast", "Allgatherv", "iprobe", "Bsend", "Dup"]
+    "name", ["Mprobe", "Create_graph", "Bsend_init", "Ibcast", "Allgatherv", "iprobe", "Bsend", "Split"]
 )
 def test_a_call_of_the_real_library_is_not_taken_for_a_typing_mistake(name):
     with pytest.raises(UnsupportedCall):
@@ -155,3 +156,59 @@ def test_a_torchrun_script_finds_its_rank_in_the_environment(tmp_path):
     source = HEADS["torch"] + START + ALGORITHMS["chunked"].replace("EXCHANGE", exchange)
     ring = adapted(tmp_path, source + "import os\nP = int(os.environ['WORLD_SIZE'])\n", "torch")
     assert rl.check(ring, ranks=3, wire="virtual", confirm=False)
+
+
+@pytest.mark.parametrize(
+    "write",
+    [
+        "log = open('results.csv', 'w')",
+        "os.remove('results.csv')",
+        "pathlib.Path('results.csv').rename('old.csv')",
+        "os.makedirs('plots/today')",
+        "os.system('echo > results.csv')",
+        "with open('options.json', 'w') as file:\n    json.dump(S, file)",
+        "import careless",
+        "atexit.register(os.remove, 'results.csv')",
+    ],
+)
+def test_loading_changes_nothing_on_disk_and_the_function_still_gets_its_globals(check, tmp_path, write):
+    (tmp_path / "results.csv").write_text("100,0.1\n", encoding="utf-8")
+    (tmp_path / "careless.py").write_text("open('results.csv', 'w')\n", encoding="utf-8")
+    start = f"import atexit, json, os, pathlib\nos.chdir({str(tmp_path)!r})\nS = []\n"
+    assert check(f"{start}{write}\nfor n in (1,):\n    S.append(n)\n", "S[0]")
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["answer.py", "careless.py", "results.csv"]
+    assert (tmp_path / "results.csv").read_text(encoding="utf-8") == "100,0.1\n"
+
+
+def test_a_library_below_the_files_folder_is_imported_once(check, tmp_path):
+    (tmp_path / "lib" / "fragile-1.0.dist-info").mkdir(parents=True)
+    once = "import sys\nassert not hasattr(sys, 'has_fragile')\nsys.has_fragile = ONE = 1\n"
+    (tmp_path / "lib" / "fragile.py").write_text(once, encoding="utf-8")
+    assert check(f"import sys\nsys.path.append({str(tmp_path / 'lib')!r})\nimport fragile\n", "fragile.ONE")
+
+
+@pytest.mark.parametrize("order", ["s = comm.Isend(out, right); r = comm.Irecv(got, left)", None])
+def test_a_buffer_that_is_read_before_its_wait_is_named_as_the_cause(check, order):
+    posts = order or "r = comm.Irecv(got, left); s = comm.Isend(out, right)"
+    assert check(exchange=f"{posts}; got = got.copy(); r.Wait(); s.Wait()").family == "pending_receive"
+
+
+def test_a_scaled_input_is_not_said_to_equal_the_input(check):
+    scaled = "plain = ring\ndef ring(data, result, comm):\n    plain(data, data.copy(), comm)\n    result[:] = data{}\n"
+    assert "equals its own input" in str(check(scaled.format("")))
+    assert "equals its own input" not in str(check(scaled.format(" / comm.size"), what="mean"))
+
+
+def test_a_global_rank_is_named_if_the_file_is_not_loaded_on_each_rank():
+    source = HEADS["mpi4py"].replace("rank, size = comm.rank,", "size =") + START + ALGORITHMS["whole"]
+    names = {"__name__": "__main__", "rank": 0}
+    exec(source.replace("EXCHANGE", EXCHANGE).replace("from mpi4py import MPI", ""), names)
+    verdict = rl.check(rl.interop.from_mpi4py(names["ring"]), ranks=3, confirm=False, seed=0)
+    assert not verdict and "global `rank` is 0" in str(verdict)
+
+
+@pytest.mark.parametrize("name", ["total", "Team.total"])
+def test_a_method_is_called_a_method(tmp_path, name):
+    (tmp_path / "answer.py").write_text("class Team:\n    def total(self, data): ...\n", encoding="utf-8")
+    with pytest.raises(rl.verdicts.BadInput, match="method of the class Team"):
+        LearnerFunction.read(str(tmp_path / "answer.py"), name)

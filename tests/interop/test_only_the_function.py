@@ -184,7 +184,7 @@ def test_a_result_inside_a_container_is_named(check, library, returned, name):
 def test_a_tuple_in_place_of_the_output_array_is_named(check, library, op):
     source = source_of(library).replace("def ring", "def inner").replace("into + got", "OP(into, got)")
     source += "def ring(x, out, comm):\n    y = blank(x)\n    inner(x, y, comm)\n    return y, 0.25\n"
-    assert "returns a tuple" in str(check(source + f"OP = MPI.{op.upper()}", op=op))
+    assert "returns a tuple" in str(check(source + f"OP = np.{'add' if op == 'sum' else 'minimum'}", op=op))
 
 
 def test_what_is_returned_beside_a_stored_result_is_harmless(check, library):

@@ -1,6 +1,7 @@
 """Find the exercises in master notebooks, ours or a teacher's. Only a master's checks count, never a student's."""
 
 import ast
+import copy
 import functools
 import json
 import re
@@ -9,12 +10,14 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
-from ...verdicts import BadInput
+from ...verdicts import BadInput, stored_files
 from ..lab._tour import exercise_id
 from . import _shipped, statements, submission
 from .statements import Aliases, Statement
 
 RELEASED = Path(__file__).with_name("released.json")
+STATEMENT = "statement.md"  # beside a master: what the students were given
+REQUIREMENT = re.compile(r"^\d+\. (.+(?:\n +\S.*)*)", re.MULTILINE)  # an item of a numbered list
 ALLREDUCE_CHECK = "ringlab.check"
 EXERCISES = "ringlab.exercises."
 ADAPTERS = "ringlab.interop.from_"
@@ -85,6 +88,7 @@ class Lesson:
     unused: tuple[str, ...] = ()  # code that its author may take for part of an exercise, and why it is not
     shipped_as: str = ""  # the name of the shipped lesson with exactly this code; empty for a teacher's own
     order: tuple[str, ...] = field(default=(), compare=False, repr=False)  # of `fingerprints`; unknown for a release
+    requirements: frozenset[str] = frozenset()  # the numbered sentences of its `STATEMENT`, which are no secret
 
     def _has_exercises_of(self, other: "Lesson") -> bool:
         """Whether it has all of the other's tests, and no further one. A solved exercise may show only by its tests."""
@@ -118,7 +122,14 @@ def lesson(path: Path) -> Lesson:
     errors, unused = tuple(master.errors()), tuple(master.unused(found))
     shipped_as = _shipped.recorded().get(_shipped.digest(notebook), "")
     order = tuple(statement.fingerprint for statement in notebook.parsed[0])
-    return Lesson(path.stem, notebook.fingerprints, found, notebook.lesson_id, "", errors, unused, shipped_as, order)
+    about = errors, unused, shipped_as, order, _requirements(path.with_name(STATEMENT))
+    return Lesson(path.stem, notebook.fingerprints, found, notebook.lesson_id, "", *about)
+
+
+def _requirements(statement: Path) -> frozenset[str]:
+    if not statement.is_file():
+        return frozenset()
+    return frozenset(" ".join(item.split()) for item in REQUIREMENT.findall(stored_files.read_text(statement)))
 
 
 @functools.cache
@@ -180,6 +191,9 @@ def is_stub(node: ast.AST) -> bool:
 def is_left_blank(node: ast.AST, master_cell: str) -> bool:
     """Whether a function is the master's with placeholders for the solution, as nbgrader and otter hand it out."""
     given = {line.strip() for one in statements.parse([master_cell])[0] for line in ast.unparse(one.node).splitlines()}
+    if isinstance(node, ast.FunctionDef) and ast.get_docstring(node):  # a starter file may have one of its own
+        node = copy.copy(node)
+        node.body = node.body[1:]
     lines = [line.strip() for line in ast.unparse(node).splitlines()[1:]]
     return any(map(PLACEHOLDER.fullmatch, lines)) and all(PLACEHOLDER.fullmatch(one) or one in given for one in lines)
 
@@ -229,7 +243,7 @@ class _Master:
         self._graded = [one for one in every if "demo" not in self._tags(one.cell)]
         self._checks = {one: found for one in self._graded if (found := checkers_in(one, self._known))}
         candidates = set(filter(self._is_answer, self._graded))
-        self._answers = candidates - self._callbacks(candidates)
+        self._answers = candidates - self._callbacks(candidates) - self._wrappers(candidates)
         self._tests = [one for one in _tests(every, self._known, self._answers) if one in self._graded]
 
     def _tags(self, cell: int) -> set[str]:
@@ -241,7 +255,26 @@ class _Master:
         if ASSERTION.fullmatch(one.node.name) and not is_stub(one.node):
             return False
         checked_here = any(test.cell == one.cell and one.binds & test.uses for test in self._checks)
-        return checked_here or is_stub(one.node) or bool(self._tags(one.cell) & {"exercise", "optional"})
+        return checked_here or self._is_declared(one)
+
+    def _is_declared(self, one: Statement) -> bool:
+        return is_stub(one.node) or bool(self._tags(one.cell) & {"exercise", "optional"})
+
+    def _wrappers(self, candidates: Collection[Statement]) -> set[Statement]:
+        """Functions beside a check that call a student's function, and are there to test it.
+
+        Such a function is an exercise of its own only if what it calls has its own check, and no adapter is involved.
+        """
+        declared = set(filter(self._is_declared, candidates))
+        found = set()
+        for one in set(candidates) - declared:
+            called = declared.intersection(statements.with_dependencies(self._every, [one], declared))
+            unchecked = [answer for answer in called if not any(answer.binds & test.uses for test in self._checks)]
+            nodes = [node for test in self._checks if one.binds & test.uses for node in ast.walk(test.node)]
+            names = [name for node in nodes for name in statements.resolve(node, self._known)]
+            if unchecked or (called and any(name.startswith(ADAPTERS) for name in names)):
+                found.add(one)
+        return found
 
     def _callbacks(self, candidates: Collection[Statement]) -> set[Statement]:
         """Functions that look like stubs, but are only ever passed to an answer: a test's own `send`, say."""

@@ -114,10 +114,11 @@ class _Judge:
         return None
 
 
-def grade(paths, masters, seed, jobs=None, memory=10**9, assignment=None, progress=lambda done: None):
+def grade(paths, masters, seed, jobs=None, memory=10**9, assignment=None, progress=lambda done: None, neighbours=None):
     """{path: tuple of Marks}, in the order of `paths`. jobs: judges at a time, as many as there are cores if None.
 
     masters: the folder of the lessons.  memory: bytes for each process of a judge.  assignment: what counts.
+    neighbours: for some paths, the paths of the student's own modules by name.
     progress(1) is called after each submission. Raises Stopped for Ctrl-C, and StartupFailed if no judge ever starts.
     """
     waiting, found, judges = queue.SimpleQueue(), {}, []
@@ -142,7 +143,8 @@ def grade(paths, masters, seed, jobs=None, memory=10**9, assignment=None, progre
                     waiting.put(path)  # another judge may still take it
                     return
                 judges.append(judge)
-            found[path] = tuple(judge.marks({"path": os.path.abspath(path), "seed": seed}))
+            modules = {name: os.path.abspath(file) for name, file in (neighbours or {}).get(path, {}).items()}
+            found[path] = tuple(judge.marks({"path": os.path.abspath(path), "seed": seed, "neighbours": modules}))
             progress(1)
         if judge is not None and judge.ready:
             judge.close()

@@ -28,6 +28,7 @@ ALLOWED = frozenset(
     "numpy.testing.assert_array_almost_equal_nulp "
     "ringlab.__version__ ringlab.training.model".split()
 )
+LIBRARIES = frozenset(name.partition(".")[0] for name in ALLOWED)
 MAY_USE = {f"{asked.ALLREDUCE_CHECK}:{card}": EXPERIMENT for card in CARDS}
 CALLS = frozenset("__import__ compile delattr eval exec getattr globals locals open setattr vars".split())
 INSIDES = frozenset(
@@ -62,6 +63,20 @@ def may_use(exercise: asked.Exercise) -> frozenset[str]:
     return frozenset(names)
 
 
+def is_allowed(dotted: str, allowed: Collection[str]) -> bool:
+    """Whether a dotted name is one of the `allowed`, or an ordinary part of one."""
+    parts = dotted.split(".")
+    return any(
+        ".".join(parts[:length]) in allowed and not any(map(_is_internal, parts[length:]))
+        for length in range(1, len(parts) + 1)
+    )
+
+
+def may_import(dotted: str, allowed: Collection[str]) -> bool:
+    """A module can be imported if part of it is allowed; each use of it is screened."""
+    return is_allowed(dotted, allowed) or any(name.startswith(f"{dotted}.") for name in allowed)
+
+
 class Screen(ast.NodeVisitor):
     """The rules for one notebook. `trusted` are the fingerprints of the lesson's own statements."""
 
@@ -69,7 +84,8 @@ class Screen(ast.NodeVisitor):
         self._allowed = ALLOWED.union(allowed)
         self._own_names = {name for one in every for name in one.binds}
         self._own_attributes = {name for one in every for name in _attributes_defined(one.node)}
-        self._found: list[Doubt] = []
+        self._found: list[tuple[Doubt, ast.stmt | None]] = []
+        self._enclosing: list[ast.stmt] = []  # the statements around the node that is visited
         # A rejected statement never runs, so the name that it would bind is free for other uses.
         self._aliases = statements.aliases(every)
         rejected = {one for one in every if one.fingerprint not in trusted and _is_alias(one) and self.doubt(one)}
@@ -77,36 +93,40 @@ class Screen(ast.NodeVisitor):
 
     def doubt(self, statement: Statement) -> Doubt | None:
         """Return the first objection to a statement, if there is one."""
+        return next((doubt for doubt, _ in self.objections(statement)), None)
+
+    def objections(self, statement: Statement) -> list[tuple[Doubt, ast.stmt | None]]:
+        """Return all objections to a statement. One within a function's body comes with the statement it is in."""
         imports = {name for node in ast.walk(statement.node) for name, _ in statements.imported(node)}
         self._cell, self._globals, self._found = statement.cell, statement.uses | imports, []
         self.visit(statement.node)
-        return self._found[0] if self._found else None
+        return self._found
+
+    def visit(self, node: ast.AST) -> None:
+        if isinstance(node, ast.stmt):
+            self._enclosing.append(node)
+            super().visit(node)
+            self._enclosing.pop()
+        else:
+            super().visit(node)
 
     def _object(self, node: ast.AST, what: str, verb: str = "uses") -> None:
         verdict, text = "LOOK", f"it {verb} {what}, which the grader does not allow"
         if ".".join(what.split(".")[:2]) in SOLUTIONS:
             verdict, text = "BORROWED", f"it uses ringlab's own {what.removeprefix('ringlab.')}"
-        self._found.append(Doubt(verdict, text, self._cell, getattr(node, "lineno", 0)))
-
-    def _is_allowed(self, dotted: str) -> bool:
-        parts = dotted.split(".")
-        return any(
-            ".".join(parts[:length]) in self._allowed and not any(map(_is_internal, parts[length:]))
-            for length in range(1, len(parts) + 1)
-        )
-
-    def _may_import(self, dotted: str) -> bool:
-        """A module can be imported if part of it is allowed; each use of it is screened."""
-        return self._is_allowed(dotted) or any(name.startswith(f"{dotted}.") for name in self._allowed)
+        *outer, innermost = self._enclosing
+        in_function = any(isinstance(one, statements.FUNCTIONS) for one in outer)
+        doubt = Doubt(verdict, text, self._cell, getattr(node, "lineno", 0))
+        self._found.append((doubt, innermost if in_function else None))
 
     def visit_Import(self, node: ast.Import) -> None:
         for alias in node.names:
-            if not self._may_import(alias.name):
+            if not may_import(alias.name, self._allowed):
                 self._object(node, alias.name, "imports")
 
     def visit_ImportFrom(self, node: ast.ImportFrom) -> None:
         for _, dotted in statements.imported(node):
-            if not self._may_import(dotted):
+            if not may_import(dotted, self._allowed):
                 self._object(node, dotted, "imports")
 
     def _screen_import(self, node: ast.Name | ast.Attribute) -> bool:
@@ -118,7 +138,7 @@ class Screen(ast.NodeVisitor):
             return False
         for dotted in sorted(statements.resolve(node, self._aliases)):
             patches = dotted.startswith(("ringlab.", "sys.")) and not isinstance(node.ctx, ast.Load)
-            if patches or not self._is_allowed(dotted):
+            if patches or not is_allowed(dotted, self._allowed):
                 self._object(node, dotted)
         return True
 

@@ -1,7 +1,10 @@
 """Read one submitted file: a notebook, a Python script, or a report written by `ringlab report`."""
 
+import contextlib
 import functools
+import importlib.util
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -48,6 +51,8 @@ class Notebook:
     solved: frozenset[str] = field(default_factory=frozenset)  # according to a report's progress file
     excerpt: bool = False  # from a version 1 report, which has the answers without the rest of the lesson
     tool: str = ""  # "nbgrader" or "otter", if it is written for one of them
+    is_script: bool = False
+    neighbours: Mapping[str, str] = field(default_factory=dict, compare=False)  # paths of the student's own modules
 
     @functools.cached_property
     def parsed(self) -> tuple[list[statements.Statement], dict[int, SyntaxError]]:
@@ -66,8 +71,9 @@ def read(path: str | Path) -> list[Notebook]:
     try:
         if path.exists() and not path.is_file():  # reading a pipe might never end
             raise Unreadable("it is not a regular file")
-        text = stored_files.decode(stored_files.read_bytes(path, max_bytes=MAX_FILE_BYTES))
-        if path.suffix.lower() == ".py" and not text.lstrip().startswith("{"):
+        content, is_python = stored_files.read_bytes(path, max_bytes=MAX_FILE_BYTES), path.suffix.lower() == ".py"
+        text = _source_text(content) if is_python else stored_files.decode(content)
+        if is_python and not text.lstrip().startswith("{"):
             return [_script(_joined(text), path.stem)]
         data = _mapping(stored_files.parse_json(text, "it", "notebook or report"))
         is_report = "cells" not in data and "lessons" in data
@@ -80,17 +86,25 @@ def read(path: str | Path) -> list[Notebook]:
         raise Unreadable(f"it cannot be read: {error.strerror or type(error).__name__}") from None
 
 
+def _source_text(content: bytes) -> str:
+    """Decode a script as Python does. One that Python would refuse, such as UTF-16, is read like any other text."""
+    if b"\0" not in content:
+        with contextlib.suppress(SyntaxError, UnicodeError, LookupError):
+            return importlib.util.decode_source(content)
+    return stored_files.decode(content)
+
+
 def _script(text: str, name: str) -> Notebook:
     is_export = _colab_script.IS_EXPORT.search(text)
     if is_export:
         text = _colab_script.with_cell_marks(text)
     blocks = re.split(r"^(?=# ?%%|# In\[)", text, flags=re.M)
-    notebook = _limited(Notebook(tuple(map(Cell, blocks)), name))
+    notebook = _limited(Notebook(tuple(map(Cell, blocks)), name, is_script=True))
     if not is_export:
         return notebook
     for number in reversed(notebook.parsed[1]):  # a syntax error must not spoil the cells next to it
         blocks[number - 1 : number] = _colab_script.PARAGRAPH.split(blocks[number - 1])
-    return _limited(Notebook(tuple(map(Cell, blocks)), name))
+    return _limited(Notebook(tuple(map(Cell, blocks)), name, is_script=True))
 
 
 def _limited(notebook: Notebook) -> Notebook:

@@ -17,6 +17,7 @@ IMPORTS = (ast.Import, ast.ImportFrom)
 DEFINITIONS = (*FUNCTIONS, *IMPORTS, ast.ClassDef)
 ASSIGNMENTS = (ast.Assign, ast.AnnAssign, ast.AugAssign)
 GUARDS = ("__name__ == '__main__'", "'__main__' == __name__")
+READERS = ("dump", "dumps", "save", "savetxt", "savez", "write", "writerow", "writerows")  # these fill no argument
 Links = Mapping[str, set[str]]
 
 
@@ -41,6 +42,7 @@ class Step:
     guarded: bool  # it is inside the main guard
     defines: bool  # it is an import, a def or a class
     essential: bool  # it is executed even after the file's own run has been stopped
+    wanted: bool  # it may affect what the function needs, so it is still executed after a write
     late: bool  # it follows the function's last definition
     tests: bool  # it appears to call that function
     reads: set[str]
@@ -56,15 +58,38 @@ class Plan:
     steps: list[Step]
     needs: set[str]
     bound_once: set[str]  # if one of these exists, it has its final value
+    helpers: Links  # the globals that each function, class or table of functions uses
+
+    def needs_of(self, name: str) -> set[str]:
+        """Return a global name, and those that are read when its value is used."""
+        return _closure({name}, self.helpers)
 
 
 def plan(sources: Sequence[Source], function: str) -> Plan:
     """Work out what `function` needs, and what each statement may do to that."""
-    file = _File(sources, function)
+    return _plan(sources, _File(sources, function))
+
+
+def module_plan(sources: Sequence[Source]) -> Plan:
+    """Plan a module that the file imports. Any of its names may be needed, and its main guard is false."""
+    sources = [source for source in sources if not source.guarded]
+    file = _File(sources, "")
+    file.wanted = {name for source in sources for name in bound_by(source.code)}
+    return _plan(sources, file)
+
+
+def sources_of(text: str, path: str, where: str = "") -> list[Source]:
+    """Return the top-level statements of a file. `where` follows each line number, as in "line 7 of helpers.py"."""
+    parts = [part for whole in ast.parse(text, path).body for part in split(whole)]
+    return [Source(node, compiled(node, path), f"line {node.lineno}{where}", guarded) for node, guarded in parts]
+
+
+def _plan(sources: Sequence[Source], file: "_File") -> Plan:
+    function = file.function
     last = max((index for index, one in enumerate(sources) if function in bound_by(one.code)), default=0)
     steps = [file.step(source, late=index > last) for index, source in enumerate(sources)]
     counts = Counter(name for one in sources for name in _names(one.code, "STORE_NAME", "STORE_GLOBAL"))
-    return Plan(function, steps, file.needs, {name for name, count in counts.items() if count == 1})
+    return Plan(function, steps, file.needs, {name for name, count in counts.items() if count == 1}, file.helpers)
 
 
 class _File:
@@ -111,6 +136,7 @@ class _File:
             guarded=source.guarded,
             defines=defines,
             essential=essential,
+            wanted=is_wanted or (not tests and not self.wanted.isdisjoint(writes)),
             late=late,
             tests=tests,
             reads=reads | called,
@@ -225,6 +251,8 @@ def _written(nodes: Sequence[ast.AST], aliases: Links) -> set[str]:
     for node in nodes:
         match node:
             case ast.Call(ast.Name(name)) | ast.Expr(ast.Call(ast.Name(name))) if hasattr(builtins, name):
+                pass
+            case ast.Expr(ast.Call(ast.Attribute(_, name))) if name in READERS:
                 pass
             case (ast.Call(ast.Name()) as call) | ast.Expr(ast.Call() as call):
                 found |= _passed(call)

@@ -133,7 +133,7 @@ def _judge(function, seen, what, shift, wire, timeout, seed, op):
 
 def traffic(function, seen, wire, timeout):
     """Per rank (chunks sent, chunks received, messages sent) in a run with long chunks; None if that run fails."""
-    buffers = [np.ones(seen.ranks * LONG_CHUNK) for _ in range(seen.ranks)]
+    buffers = [np.ones(seen.ranks * LONG_CHUNK, traits_of(function).input_dtype) for _ in range(seen.ranks)]
     spec = RunSpec(function, buffers, buffers, Dtypes.of(buffers[0].dtype), wire, given.limits(timeout, None), "sum")
     try:
         with warnings.catch_warnings(action="ignore"):
@@ -143,7 +143,8 @@ def traffic(function, seen, wire, timeout):
     except RinglabError:
         return None
     sent, received, messages = counted([[one for one in mine if one[1] != rank] for rank, mine in enumerate(programs)])
-    return [n / (8 * LONG_CHUNK) for n in sent], [n / (8 * LONG_CHUNK) for n in received], messages
+    chunk = buffers[0].itemsize * LONG_CHUNK
+    return [n / chunk for n in sent], [n / chunk for n in received], messages
 
 
 def _owners(seen, case, returned):

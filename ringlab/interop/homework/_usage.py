@@ -38,7 +38,7 @@ def _definition(function: Any) -> ast.AST:
     while isinstance(function, functools.partial):
         function = function.func
     try:
-        lines = (text + "\n" for _, text in function.source()) if hasattr(function, "scope") else ()
+        lines = (text + "\n" for _, text in function.source()) if hasattr(function, "in_file") else ()
         node = ast.parse(textwrap.dedent("".join(lines) or inspect.getsource(function))).body[0]
     except (OSError, TypeError, SyntaxError, IndexError):
         return ast.Pass()

@@ -1,6 +1,5 @@
 """How a homework function is called: what each parameter gets, and where the result is found."""
 
-import copy
 import inspect
 import re
 import sys
@@ -13,6 +12,7 @@ from ...trace.source import name_of, signature_of
 from ...verdicts import BadInput
 from ...wires.tensors import to_numpy, to_tensor
 from ._usage import usage_in
+from .launch_environment import PROCESS, Process, export_rank
 from .mailbox import CURRENT, Array
 
 FORMS = {"torch": "f(tensor) or f(send, recv)", "mpi4py": "f(send, recv, comm) or f(send, recv, comm, op)"}
@@ -58,7 +58,7 @@ class Homework:
     """
 
     def __init__(self, library: str, function: Callable[..., Any]) -> None:
-        self.library, self.function, self.in_file = library, function, hasattr(function, "scope")
+        self.library, self.function, self.in_file = library, function, hasattr(function, "in_file")
         self._positional, self._keywords, self.unfilled, self.guesses = _roles(library, function)
         fixed = library != "torch" or "op" in getattr(function, "keywords", ())
         self._op = None if fixed else signature_of(function).parameters.get("op")
@@ -70,25 +70,31 @@ class Homework:
         return f"; the adapter {' and '.join(self.guesses)}: {advice}" if self.guesses else ""
 
     def __call__(
-        self, arrays: tuple[Array, Array], rank: int, size: int, scope: object = None, **mpi: object
+        self, arrays: tuple[Array, Array], rank: int, size: int, rehearsed: bool, **mpi: object
     ) -> Array | None:
         """Call the function on its input and output, with `op` and, for mpi4py, `comm`. None if it has no result.
 
         For PyTorch, `op` is "sum", "max" or "min".
-        A function from a file gets separate globals for each rank, size and `scope`, since they may hold the rank.
         """
+        token = PROCESS.set(Process(self.library, rank, size, rehearsed))
+        try:
+            if CURRENT.get():  # a real launcher has set its own variables
+                export_rank()
+            return self._call(arrays, rank, size, mpi)
+        finally:
+            PROCESS.reset(token)
+
+    def _call(self, arrays: tuple[Array, Array], rank: int, size: int, mpi: dict[str, object]) -> Array | None:
         values: dict[str, Any] = dict(zip(("input", "output"), arrays, strict=True))
         if self.library == "torch":
             values = {role: to_tensor(array) for role, array in values.items()}
         values |= {"scratch": values["output"], "rank": rank, "size": size, "group": None, **mpi}
-        function: Any = self.function
-        if self.in_file:
-            function = copy.copy(function)
-            function.scope = rank, size, scope
+        if self.library == "torch":
+            values["group"] = sys.modules["torch.distributed"].group.WORLD
         keywords = {name: values[role] for name, role in self._keywords.items()}
         if self._op and (self._op.default is self._op.empty or mpi["op"] != "sum"):
             keywords[self._op.name] = getattr(sys.modules["torch.distributed"].ReduceOp, str(mpi["op"]).upper())
-        returned = to_numpy(function(*(values[role] for role in self._positional), **keywords))
+        returned = to_numpy(self.function(*(values[role] for role in self._positional), **keywords))
         result: Array = to_numpy(values["input" if self.in_place else "output"])
         if mailbox := CURRENT.get():
             mailbox.note_return(returned, result)

@@ -1,0 +1,165 @@
+"""The stand-ins have the names and signatures of the installed libraries, and accept and refuse the same calls."""
+
+import inspect
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from buffer_orders import adapted
+from ring_variants import ALGORITHMS, HEADS, START
+from test_homework import needs
+from test_real_libraries import own_fork_server  # noqa: F401
+
+import ringlab as rl
+from ringlab.interop.homework import mpi_api, torch_api
+from ringlab.interop.homework.unsupported import REDUCTION, UnsupportedCall
+
+pytestmark = pytest.mark.slow
+
+# One rank sends to itself. Each line gives the same value on both, or fails on both.
+CALLS = """\
+c.Sendrecv(x, 0.0, 1.0, y, 0), y
+c.Sendrecv([x, x.dtype], 0, 0, y, 0)
+c.Sendrecv([x, "d"], 0, 0, y, 0), y
+c.Sendrecv([x, 2.0, MPI.DOUBLE], 0, 0, y, 0)
+c.Sendrecv([x, -1, MPI.DOUBLE], 0, 0, y, 0)
+c.Sendrecv([x, 1], 0, 0, y, 0), y
+c.Sendrecv([x], 0, 0, y, 0)
+c.Sendrecv([x, (1, 1), MPI.DOUBLE], 0, 0, y, 0), y
+c.Sendrecv([x, 1, 1, MPI.DOUBLE], 0, 0, y, 0), y
+c.Sendrecv(x, 0, 0, [b := bytearray(16), MPI.DOUBLE], 0), np.frombuffer(b)
+c.Irecv(bytes(16), 0)
+c.Irecv(y[0], 0)
+c.Isend(None, 0)
+c.Isend([1.0, 2.0], 0)
+c.Isend(np.ones(4)[::2], 0)
+c.Isend(np.ones(2, object), 0)
+c.Isend(x, 0, -1)
+c.Send(None, MPI.PROC_NULL)
+c.Isendrecv(x, 0, 0, y, 0).Wait(), y
+(r := c.Isend(x, 0, 3)) and c.Probe(0, status=(s := MPI.Status())), s.count, s.tag, c.Recv(y, 0), r.Wait()
+MPI.Prequest.Startall(r := [c.Send_init(x, 0), c.Recv_init(y, 0)]), MPI.Request.Waitall(r), y, r[0].Free()
+(d := c.Dup()) and (r := [c.isend(1, 0), d.isend(2, 0)]) and d.recv(source=0), c.recv(source=0), [q.wait() for q in r]
+(d := c.Dup()).Free(), d.Get_rank()
+c.Free()
+c.Create_cart([1], periods=[True]).Shift(0, 1), c.Create_cart([1], True).topo
+c.Create_cart([1]).Shift(0, 1) == (MPI.PROC_NULL, MPI.PROC_NULL)
+c.Create_cart([2])
+c.Create_cart(1)
+setattr(c, "label", 1)
+np.empty(2, MPI.DOUBLE)
+MPI.DOUBLE == np.float64, MPI.DOUBLE.Get_size(), MPI.FLOAT.name, MPI._typedict["d"] == MPI.DOUBLE
+dtlib.from_numpy_dtype(x.dtype) == MPI.DOUBLE, dtlib.to_numpy_dtype(MPI.FLOAT)
+c.Sendrecv([x, t := dtlib.from_numpy_dtype(x.dtype).Commit()], 0, 0, [y, t], 0), y, t.Free()
+MPI.DOUBLE.Free()
+MPI.Status().Get_count(np.float64)
+MPI.MAX(x, y)
+MPI.MAX(1, 2), MPI.SUM([1], [2]), MPI.SUM(x, x)
+MPI.MAX.Reduce_local(x, y), y
+MPI.SUM.Reduce_local(x[:1], y)
+MPI.SUM.Reduce_local(x.astype("f4"), y)
+MPI.Request.Waitall([None])
+MPI.Request.Waitall(one for one in [])
+""".splitlines()
+OUTCOMES = """
+def outcomes(calls):
+    import numpy as np
+    from mpi4py import MPI
+    from mpi4py.util import dtlib
+    found = {}
+    for call in calls:
+        try:
+            found[call] = repr(eval(call, dict(locals(), c=MPI.COMM_WORLD, x=np.array([1.0, 2.0]), y=np.zeros(2))))
+        except Exception as error:
+            found[call] = "not checked" if type(error).__name__ == "UnsupportedCall" else "refused"
+    return found
+"""
+DESCRIBE = """
+import inspect, json, os, sys
+from mpi4py import MPI
+
+def parameters(value):
+    try:
+        return [[one.name, one.default is one.empty] for one in inspect.signature(value).parameters.values()]
+    except (TypeError, ValueError):
+        return None
+
+owners = {"MPI": MPI} | {name: getattr(MPI, name) for name in sys.argv[2:]}
+names = {key: {n: parameters(getattr(o, n)) for n in dir(o) if not n.startswith("__")} for key, o in owners.items()}
+print(json.dumps({"names": names, "outcomes": outcomes(json.loads(sys.argv[1]))}))
+"""
+CLASSES = ("Intracomm", "Cartcomm", "Request", "Prequest", "Status", "Op", "Datatype")
+
+
+@pytest.fixture(scope="module")
+def real():
+    """MPI is started in a process of its own."""
+    words = [sys.executable, "-c", OUTCOMES + DESCRIBE, json.dumps(CALLS), *CLASSES]
+    return json.loads(subprocess.run(words, capture_output=True, check=True, timeout=120).stdout)
+
+
+def parameters(function):
+    return [[one.name, one.default is one.empty] for one in inspect.signature(function).parameters.values()]
+
+
+@needs("mpi4py")
+@pytest.mark.posix
+@pytest.mark.parametrize("owner", ["MPI", *CLASSES])
+def test_each_name_of_mpi4py_has_its_signature_or_is_not_checked(real, owner):
+    module = mpi_api.modules()["mpi4py.MPI"]
+    ours = module if owner == "MPI" else getattr(module, owner)
+    assert {name for name in dir(ours) if name[0] != "_"} <= real["names"][owner].keys()
+    for name, expected in real["names"][owner].items():
+        if hasattr(ours, name):
+            assert not inspect.isfunction(getattr(ours, name)) or parameters(getattr(ours, name)) == expected, name
+            continue
+        with pytest.raises(AttributeError) as raised:
+            getattr(ours, name)
+        is_the_task = owner.endswith("comm") and REDUCTION.fullmatch(name)
+        assert raised.type is (AttributeError if is_the_task else UnsupportedCall), name
+    with pytest.raises(AttributeError) as raised:
+        ours.COMM_WORD  # noqa: B018
+    assert raised.type is AttributeError
+
+
+@needs("mpi4py")
+@pytest.mark.posix
+def test_a_call_ends_as_it_does_on_real_mpi(real, tmp_path):
+    result = tmp_path / "outcomes.json"
+    report = f"open({str(result)!r}, 'w').write(json.dumps(outcomes({CALLS!r})))"
+    source = f"import json\n{OUTCOMES}\ndef ring(data, comm):\n    {report}\n    return data"
+    rl.run(adapted(tmp_path, source, "mpi4py"), ranks=1, wire="virtual")
+    assert json.loads(Path(result).read_text()) == real["outcomes"]
+
+
+@needs("torch")
+def test_each_call_of_pytorch_has_its_signature_or_is_not_checked():
+    import torch.distributed as dist
+
+    for name in torch_api.SUPPORTED.keys() - {"init_process_group"}:
+        assert parameters(torch_api.SUPPORTED[name]) == parameters(getattr(dist, name)), name
+    for name in set(dir(dist.ProcessGroup)) - set(dir(torch_api.ProcessGroup)):
+        if not name.startswith("_") and not REDUCTION.fullmatch(name):
+            with pytest.raises(UnsupportedCall):
+                getattr(torch_api.WORLD, name)
+
+
+@pytest.mark.parametrize(
+    ("exchange", "verdict"),
+    [
+        ("ring = comm.Create_cart([size], [True]); a, b = ring.Shift(0, 1); ring.Sendrecv(out, b, 0, got, a)", None),
+        ("s = comm.Dup().Isend(out, right); comm.Recv(got, left); s.Wait()", "DEADLOCK"),
+        ("s = comm.Isend(out, right); comm.Probe(left); comm.Recv(got, left); s.Wait()", None),
+        ("n = comm.sendrecv(len(out), right, source=left); comm.Sendrecv(out, right, 0, got[:n], left)", None),
+        ("comm.Sendrecv(np.append(out, k), right, 0, m := np.empty(got.size + 1), left); got = m[:-1]", None),
+        ("comm.Sendrecv(np.tile(out, 2), right, 0, m := np.tile(got, 2), left); got = m[: got.size]", "OVER_BOUND"),
+    ],
+)
+def test_rings_with_other_calls_and_small_extras_get_their_verdict(tmp_path, exchange, verdict):
+    source = HEADS["mpi4py"] + START + ALGORITHMS["chunked"].replace("EXCHANGE", exchange)
+    found = rl.check(
+        adapted(tmp_path, source, "mpi4py"), ranks=3, at_most="ring", wire="virtual", confirm=False, seed=0
+    )
+    assert found.verdict == verdict, found
