@@ -72,13 +72,19 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     "Error feedback delays a small element": lambda x, y: (
         y["sent with feedback"][-1] > 0.9 * y["computed"][-1] and not y["sent without feedback"].any()
     ),
-    "Compression shortens a step only on slow links": lambda x, y: all(
+    "On many ranks, only the all-to-all keeps": lambda x, y: (
+        y["int8, all-to-all"].max() < 0.3
+        and y["top 10%, sparse ring"][-1] > 0.9
+        and y["top 10%, all-gather"] == pytest.approx(0.2 * x["uncompressed"] / 2, rel=0.02)
+        and y["int8, all-gather"] == pytest.approx(0.25 * x["uncompressed"] / 2, rel=0.02)
+    ),
+    "Compression shortens training only on slow links": lambda x, y: all(
         np.sign(y[name] - y["uncompressed"]).tolist() == [-1, 1]
         and y[name] == pytest.approx(y[f"{name}, line"][[0, -1]], rel=0.01)
         for name in ("int8", "one-bit + feedback", "top 1% + feedback")
     ),
-    "Of the three places, 'shared'": lambda x, y: rises(
-        np.array([y[name].min() for name in ("uncompressed", "shared", "local", "after")])
+    "With one-bit messages, 'after' is the worst": lambda x, y: rises(
+        np.array([y[name].min() for name in ("uncompressed", "no momentum", "shared", "after")])
     ),
     "Two momenta in a row are unstable": lambda x, y: rises(
         [*(abs(y[name][-25:]).max() for name in ("uncompressed", "shared")), 1, abs(y["after"][-25:]).max()]
@@ -95,10 +101,14 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     "Gossip removes a short wave": lambda x, y: (
         amplitude(y["after round 4"], 8) < 0.02 and amplitude(y["after round 4"], 1) > 0.9
     ),
-    "The ranks agree fastest on the exponential": lambda x, y: (
-        y["ring"][-1] > 100 * y["grid"][-1] > 1e4 * y["exponential"][-1]
+    "Long links reach agreement with far fewer messages": lambda x, y: (
+        x["ring"][-1] == x["grid"][-1] == x["exponential"][-1]
+        and y["ring"][-1] > 100 * max(y["grid"][-1], y["exponential"][-1])
     ),
-    "Random pairs agree fast, even on many ranks": lambda x, y: y["ring"][-1] > 100 * y["random pairs"][20::21].max(),
+    "Random pairs need far fewer messages": lambda x, y: all(
+        y[name][-1] > 50 * y["random pairs"][x["random pairs"] == x[name][-1]].max()
+        for name in ("ring", "grid", "exponential")
+    ),
     "Training loss by split and number of local steps": lambda x, y: (
         y["IID, K = 20"][-1] < 1.1 * y["IID, K = 1"][-1] and y["non-IID, K = 20"][-1] // y["non-IID, K = 1"][-1] == 4
     ),

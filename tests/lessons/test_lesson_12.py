@@ -224,19 +224,20 @@ def summed(add, compressor, inputs):
     return rl.launch(lambda comm: add(comm, inputs[comm.rank], compressor), len(inputs), "virtual")
 
 
-def losses_without_messages(lesson, compressor, lr, seed, limit=100):
+def losses_without_messages(lesson, compressor, lr, seed, limit=100, mu=0, target=0.1):
     """The lesson's training run in one process, which is much quicker."""
     model, compressors = lesson.model, [deepcopy(compressor) for _ in range(4)]
     initial = model.start((64, 32, 10), seed)
-    w, losses = model.flatten(initial), []
+    w, velocity, losses = model.flatten(initial), 0, []
     params = model.unflatten(w, initial)
     for batches in np.random.default_rng(seed).integers(len(lesson.labels), size=(limit, 4, 32)):
         grads = [lesson.gradient(params, batch) for batch in batches]
         if compressor:
             grads = map(decoded, compressors, grads)
-        w -= lr * sum(grads) / 4
+        velocity = mu * velocity + (1 - mu) * sum(grads)
+        w -= lr * velocity / 4
         losses.append(model.losses(model.scores(params, lesson.images), lesson.labels).mean())
-        if not 0.1 <= losses[-1] < 1e6:
+        if not target <= losses[-1] < 1e6:
             break
     return losses
 
@@ -267,6 +268,26 @@ def test_the_conclusions_on_steps_hold_for_each_seed(lesson, seed):
     assert steps["int8"] == pytest.approx(dense, rel=0.1)
     assert 0.8 * steps["one-bit"] < steps["one-bit + feedback"] <= steps["one-bit"] < dense
     assert dense < steps["top 1% + feedback"] < 2 * dense < 100 < steps["top 1%"]
+
+
+@pytest.mark.slow
+@pytest.mark.night
+def test_a_little_momentum_matches_one_bit_and_top_1_percent_catches_up_in_a_longer_run(lesson):
+    def steps(compressor, lr, **options):
+        runs = [losses_without_messages(lesson, compressor, lr, seed, 200, **options) for seed in range(6)]
+        return np.mean([len(losses) for losses in runs])
+
+    assert steps(None, 8, mu=0.5) == pytest.approx(steps(lesson.Feedback(lesson.OneBit()), 8), rel=0.1)
+    assert steps(lesson.Feedback(lesson.TopK(0.01)), 6, target=0.02) < 1.2 * steps(None, 6, target=0.02)
+
+
+def test_a_compressor_pays_off_where_its_drawn_time_to_the_target_is_shorter(lesson, capsys):
+    outcomes = {"uncompressed": (20, 15_000, [1, 1]), "int8": (50, 2000, [1, 1])}
+    drawing = definitions("12", outcomes=outcomes, finalists=lesson.finalists, T_COMPUTE=1e-3, T_CODEC=2e-4)
+    assign(drawing, "12", "links")
+    dense, int8 = (series for series in drawing.draw_times().data if len(series["x"]) > 2)
+    assert re.findall(r"(\d+) MB/s", capsys.readouterr().out) == ["5"]  # 200 kB less, for 40 ms more
+    assert np.array_equal(np.less(int8["y"], dense["y"]), np.less(dense["x"], 5))
 
 
 @pytest.mark.slow
@@ -377,7 +398,7 @@ def test_the_table_on_feedback_has_the_best_rates(lesson, by_digit):
     table = definitions("12", one_bits=lesson.one_bits)
     table.steps_by_seed = lambda *entry: entries.append(entry) or ""
     table.compare_feedback()
-    assert len(entries) == 10
+    assert len(entries) == 6
     for add, compressor, chosen, sorted_images in entries:
         if sorted_images == by_digit:
             by_rate = {lr: steps(add, compressor, lr) for lr in RATES}

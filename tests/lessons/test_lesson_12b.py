@@ -59,8 +59,6 @@ def test_one_bit_gains_from_shared_momentum_and_int8_needs_none(ranks, steps, by
     loss = partial(best_loss, lesson, by_digit=by_digit)
     shared = loss(lesson.one_bit, "shared", [1.5, 2.5, 4])
     assert shared < loss(lesson.one_bit, "after") / 2
-    if ranks == 4:  # on 16, the order depends on the seeds
-        assert shared < loss(lesson.one_bit, "local")
     assert loss(lesson.int8, "after", [2.5]) == pytest.approx(loss(lesson.uncompressed, "after", [2.5]), rel=0.15)
     if by_digit:
         assert all(shared < loss(lesson.one_bit, place, feedback=False) / 2 for place in ("after", "shared"))
@@ -69,7 +67,7 @@ def test_one_bit_gains_from_shared_momentum_and_int8_needs_none(ranks, steps, by
 
 @pytest.mark.slow
 @pytest.mark.night
-@pytest.mark.parametrize("place", ["after", "local", "shared"])
+@pytest.mark.parametrize("place", ["after", "shared"])
 def test_no_rate_beyond_the_grid_does_better(lesson, place):
     loss = partial(best_loss, lesson, lesson.one_bit, place)
     assert loss() < loss([0.1, 20])
@@ -88,17 +86,9 @@ def with_edits(function, *edits):
 
 @pytest.mark.slow
 @pytest.mark.night
-@pytest.mark.parametrize("by_digit", [False, True])
-def test_nesterov_momentum_closes_only_part_of_the_gap_to_shared_momentum(lesson, by_digit):
-    loss = partial(best_loss, lesson, lesson.one_bit, by_digit=by_digit)
-    assert 1.3 * loss("shared") < loss("after", nesterov=True) < loss("after")
-
-
-@pytest.mark.slow
-@pytest.mark.night
-def test_nesterov_momentum_also_helps_uncompressed_training(lesson):
-    loss = partial(best_loss, lesson, lesson.uncompressed, "after")
-    assert loss(nesterov=True) < loss()
+def test_on_shuffled_images_dropping_momentum_is_at_least_as_good_as_sharing_it(lesson):
+    loss = partial(best_loss, lesson, lesson.one_bit)
+    assert loss("after", mu=0) < loss("shared")
 
 
 @pytest.mark.slow
@@ -155,7 +145,8 @@ def test_powersgd_with_32_columns_is_uncompressed_training_with_the_authors_step
         w = w - 0.15 * (update + momentum)
     expected = pytest.approx(lesson.loss_of(model.unflatten(w, initial)))
     assert lesson.powersgd(lesson.OneRank(), 32, 1.5, 5) == expected
-    assert lesson.train(lesson.uncompressed, "after", 1.5, 5, nesterov=True) == expected
+    ordinary = lesson.powersgd(lesson.OneRank(), 32, 1.5, 5, nesterov=False)
+    assert ordinary == pytest.approx(lesson.train(lesson.uncompressed, "after", 1.5, 5))
 
 
 @pytest.mark.parametrize(("delta", "mu", "rate"), [(1 / 3, 0.9, 0.8), (0.1, 0.5, 0.2), (0.8, 0.95, 3)])
@@ -179,13 +170,21 @@ def test_the_swings_grow_only_with_momentum_after_compression_above_a_rate_of_tw
         assert (distance[60:].max() > distance[10:50].max()) == (place == "after" and rate > 2 / 3)
 
 
+@pytest.mark.parametrize(("delta", "mu"), [(1 / 3, 0.9), (1 / 3, 0.5), (0.1, 0.95), (0.6, 0.8)])
+def test_at_the_stability_limit_two_eigenvalues_reach_the_unit_circle(delta, mu):
+    def magnitudes(rate):
+        message = np.array([1 - delta, 0, delta])  # in terms of the previous message, velocity and weight
+        velocity = message + [0, mu, 0]
+        weight = [0, 0, 1] - rate * (1 - mu) * velocity
+        return np.sort(np.abs(np.linalg.eigvals([message, velocity, weight])))
+
+    limit = 1 / (mu * (1 - delta)) - 1
+    assert magnitudes(limit) == pytest.approx([mu * (1 - delta), 1, 1])
+    assert magnitudes(0.9 * limit)[-1] < 1 < magnitudes(1.1 * limit)[-1]
+
+
 def a_third(x):
     return x / 3
-
-
-def test_with_a_linear_compressor_local_momentum_is_momentum_after_compression():
-    train = load(steps=10).train
-    assert train(a_third, "local", 1, 5) == pytest.approx(train(a_third, "after", 1, 5))
 
 
 @pytest.mark.slow
@@ -208,14 +207,12 @@ def test_momentum_after_compression_does_better_if_it_is_lower(lesson, by_digit)
 
 @pytest.mark.slow
 @pytest.mark.night
-def test_powersgd_is_worse_without_the_newest_update_in_its_step(lesson):
-    def best(lesson):
-        runs = [
-            [lesson.powersgd(lesson.OneRank(), 1, rate, seed) for rate in (0.35, 0.6, 1, 1.5, 2.5)] for seed in (6, 7)
-        ]
-        return np.mean(runs, axis=0).min()
+def test_powersgd_gains_more_from_nesterov_momentum_than_from_a_lower_one(lesson):
+    def best(**options):
+        run = partial(lesson.powersgd, lesson.OneRank(), 1, **options)
+        return min(np.mean([run(rate, seed) for seed in (6, 7)]) for rate in (0.35, 0.6, 1, 1.5, 2.5))
 
-    assert best(with_edits("powersgd", ("(velocity[i] + update)", "velocity[i]"))) > 1.4 * best(lesson)
+    assert min(best(nesterov=False), best(nesterov=False, mu=0.5)) > 1.4 * best()
 
 
 def test_a_rank_sees_three_or_four_digits_of_the_sorted_images(lesson):
