@@ -24,7 +24,7 @@ PLACES = {"alone": [], "beside one lesson": [RING], "beside the lessons": [RING,
 def grade(tmp_path, monkeypatch, capsys):
     """Runs the command on a folder with `handed_in`. Every answer is wrong, and none is executed."""
 
-    def in_this_process(paths, masters, seed, jobs, memory, assignment, tick):
+    def in_this_process(paths, masters, seed, jobs, memory, assignment, tick, neighbours):
         return {path: list(judge.judge(path, lessons(masters), seed, assignment)) for path in paths}
 
     def run(handed_in, *words):

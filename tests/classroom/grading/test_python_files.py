@@ -51,6 +51,11 @@ def test_what_a_program_needs_to_start_is_no_reason_for_a_review(graded, top, in
     assert graded(top, inside, me).verdict == "PASSED"
 
 
+@pytest.mark.parametrize(("inside", "verdict"), [("1 / 0", "EXCEPTION"), ("np.random.rand() + 1 / 0", "LOOK")])
+def test_a_missing_module_excuses_a_failure_only_if_it_may_have_set_a_seed(graded, inside, verdict):
+    assert graded("import absent_package", inside).verdict == verdict
+
+
 def test_the_teachers_environment_is_out_of_sight(graded, monkeypatch):
     monkeypatch.setenv("TEACHERS_TOKEN", "secret")
     assert graded("import os", "assert all('RANK' in name or 'SIZE' in name for name in os.environ)").share == 1
