@@ -1,5 +1,7 @@
 """The grader loads a `.py` file as `ringlab check` does, and gives it no more access than before."""
 
+from types import SimpleNamespace
+
 import pytest
 from bank.handed_in import SETUP, rows, save
 
@@ -54,6 +56,15 @@ def test_what_a_program_needs_to_start_is_no_reason_for_a_review(graded, top, in
 @pytest.mark.parametrize(("inside", "verdict"), [("1 / 0", "EXCEPTION"), ("np.random.rand() + 1 / 0", "LOOK")])
 def test_a_missing_module_excuses_a_failure_only_if_it_may_have_set_a_seed(graded, inside, verdict):
     assert graded("import absent_package", inside).verdict == verdict
+
+
+def test_ranks_are_replaced_between_students_only_if_they_have_served(monkeypatch):
+    replaced = []
+    worlds = [SimpleNamespace(_group=group, replace=lambda group=group: replaced.append(group)) for group in (None, 1)]
+    monkeypatch.setattr(judge, "shared_world", lambda ranks: worlds[0])
+    monkeypatch.setattr(judge, "single_world", lambda: worlds[1])
+    judge.replace_used_ranks()
+    assert replaced == [1]
 
 
 def test_the_teachers_environment_is_out_of_sight(graded, monkeypatch):
