@@ -282,6 +282,7 @@ class _Starter(threading.Thread):
             self.error = error
             self.group.end()
         finally:
+            self._work = None  # it refers to the starter before this one, and so to all earlier groups
             self._ended.set()
 
     @property

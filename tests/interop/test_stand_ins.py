@@ -163,3 +163,16 @@ def test_rings_with_other_calls_and_small_extras_get_their_verdict(tmp_path, exc
         adapted(tmp_path, source, "mpi4py"), ranks=3, at_most="ring", wire="virtual", confirm=False, seed=0
     )
     assert found.verdict == verdict, found
+
+
+def test_an_error_of_pytorch_does_not_crash_a_simulated_rank():
+    needs("torch")
+
+    def program(comm):
+        import torch
+
+        comm.barrier()
+        return torch.ones(3) + torch.ones(4)
+
+    with pytest.raises(rl.RankException, match="RuntimeError"):
+        rl.launch(program, 4, "virtual")

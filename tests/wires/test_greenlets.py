@@ -53,12 +53,12 @@ def test_the_padding_is_in_no_traceback():
     assert padded_greenlet(rank).switch() == ["rank"]
 
 
-def test_the_padding_is_as_deep_as_the_ten_native_frames_that_numpy_inspects():
+def test_the_padding_is_as_deep_as_the_64_native_frames_that_pytorch_inspects():
     pause = getcurrent().switch  # a Python function's use of the native stack can change from call to call
 
     def stack_bytes(task):
         task.switch()
         return task._stack_saved
 
-    nested = [stack_bytes(greenlet(functools.partial(*[operator.call] * depth, pause))) for depth in (9, 10)]
+    nested = [stack_bytes(greenlet(functools.partial(*[operator.call] * depth, pause))) for depth in (63, 64)]
     assert nested[0] < nested[1] <= stack_bytes(padded_greenlet(pause))
