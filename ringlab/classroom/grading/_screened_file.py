@@ -21,7 +21,12 @@ FOR_PROGRAMS = frozenset(
 # Private by name, but in every tutorial.
 CUSTOMARY = {
     "mpi4py": ("mpi4py.MPI._typedict",),
-    "torch": ("torch._utils._flatten_dense_tensors", "torch._utils._unflatten_dense_tensors"),
+    "torch": (
+        "torch._utils._flatten_dense_tensors",
+        "torch._utils._unflatten_dense_tensors",
+        *(f"torch._foreach_{name}{end}" for name in ("add", "mul", "div") for end in ("", "_")),
+        "torch._foreach_copy_",
+    ),
 }
 
 
