@@ -32,18 +32,19 @@ is the reference, and docs/architecture.md explains the source. Each name is imp
 PYTEST_DONT_REWRITE (this marker lets a program import ringlab before it starts pytest)
 """
 
-from .verdicts import exports  # first, because it reports a learner's file that hides a standard module
+from .utils import lazy_exports  # first, because it reports a learner's file that hides a standard module
 
 # isort: split
 from . import algorithms, verdicts
 from .algorithms import bugs as bugs
-from .verdicts import _short_imports, tracebacks
+from .utils import import_aliases
+from .verdicts import tracebacks
 
 __version__ = "0.20.0"
 
-__getattr__, __dir__, __all__ = exports.attach(__name__, __file__)  # the names are in __init__.pyi
-__dir__ = exports.hidden_from_help(__dir__)
-exports.complete_public_names(algorithms)
-exports.complete_public_names(verdicts)
-_short_imports.install()
+__getattr__, __dir__, __all__ = lazy_exports.attach(__name__, __file__)  # the names are in __init__.pyi
+__dir__ = lazy_exports.hidden_from_help(__dir__)
+lazy_exports.complete_public_names(algorithms)
+lazy_exports.complete_public_names(verdicts)
+import_aliases.install()
 tracebacks.install()

@@ -15,7 +15,8 @@ from pathlib import Path
 
 from . import __version__
 from .commands._parser import Parser
-from .verdicts import Interrupted, NoResource, RinglabError, StartupFailed, given
+from .utils import validate
+from .verdicts import Interrupted, NoResource, RinglabError, StartupFailed
 
 GROUPS = {
     "learners": {
@@ -55,7 +56,7 @@ def main(arguments=None):
         sys.modules.setdefault("rfc3987_syntax", None)
     try:
         options = parsed(sys.argv[1:] if arguments is None else list(arguments))
-        given.places_to_write(**_files(options))
+        validate.places_to_write(**_files(options))
         code = _play(options) or 0
         sys.stdout.flush()  # here, where it is told when it cannot be written
         return code

@@ -6,9 +6,9 @@ import tempfile
 from dataclasses import dataclass
 from pathlib import Path
 
+from ..utils.atomic_write import save_file
+from ..utils.stored_files import decode
 from ..verdicts import BadInput
-from ..verdicts.atomic_write import save_file
-from ..verdicts.stored_files import decode
 from . import progress
 from ._cells import statements_in
 from .grading import asked

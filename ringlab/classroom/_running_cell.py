@@ -9,8 +9,8 @@ import symtable
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from ..utils.stored_files import MAX_NOTEBOOK_BYTES, read_json
 from ..verdicts import RinglabError
-from ..verdicts.stored_files import MAX_NOTEBOOK_BYTES, read_json
 from ..views.widgets.frontend import _shell, notebook_path
 from ._cells import plain, statements_in
 

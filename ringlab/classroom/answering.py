@@ -7,8 +7,9 @@ from itertools import permutations
 
 import numpy as np
 
-from ..verdicts import BadInput, given
-from ..verdicts.units import short
+from ..utils import validate
+from ..utils.format_units import short
+from ..verdicts import BadInput
 
 LONGEST = 40  # characters of a number that is typed
 NEAR = 0.1  # a guessed number is right when it is at most so far off, as a share
@@ -16,17 +17,17 @@ NEAR = 0.1  # a guessed number is right when it is at most so far off, as a shar
 
 def one_line(question):
     if not isinstance(question, str) or not question.strip():
-        raise BadInput(f"a question is a text that is not empty, not {given.shown(question)}")
+        raise BadInput(f"a question is a text that is not empty, not {validate.shown(question)}")
     return " ".join(question.split())
 
 
 def several_choices(choices):
     """The choices as a tuple of plain values."""
     if isinstance(choices, (str, bytes, dict, set, frozenset)) or not hasattr(choices, "__iter__"):
-        raise BadInput(f"choices are a list of values, not {type(choices).__name__} {given.shown(choices)}")
-    found = tuple(plain(choice) for choice in given.several("choices", choices, "values", 0))
+        raise BadInput(f"choices are a list of values, not {type(choices).__name__} {validate.shown(choices)}")
+    found = tuple(plain(choice) for choice in validate.several("choices", choices, "values", 0))
     if len(found) < 2:
-        raise BadInput(f"a prediction needs at least 2 choices, got {len(found)}: {given.shown(list(found))}")
+        raise BadInput(f"a prediction needs at least 2 choices, got {len(found)}: {validate.shown(list(found))}")
     for i, choice in enumerate(found):
         if any(same(choice, earlier) or str(choice) == str(earlier) for earlier in found[:i]):
             raise BadInput(f"two choices are the same: {choice}")
@@ -66,7 +67,7 @@ def number_in(value):
             value = float(text) if len(text) <= LONGEST else math.nan
         except ValueError:
             return None
-    found = given.as_number(plain(value))
+    found = validate.as_number(plain(value))
     if found is None:
         return None
     return int(found) if found == int(found) else float(found)

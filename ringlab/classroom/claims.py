@@ -8,10 +8,11 @@ import html
 from pathlib import Path
 from typing import NamedTuple
 
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..utils.json_files import change_json, read_json
+from ..verdicts import BadInput
 from ..views.widgets import stills
 from ..views.widgets.frontend import Output, in_jupyter, library_call
-from .jsonfiles import change_json, read_json
 
 FILE = ".ringlab-claims.json"
 ANSWERS = ("true", "false", "depends")
@@ -85,7 +86,7 @@ def claims(when):
         return Comparison(_file())
     if isinstance(when, str) and when in WHEN:
         return Survey(when, _file())
-    raise BadInput(f'claims are asked "before" or "after", or shown by "compare", not {given.shown(when)}')
+    raise BadInput(f'claims are asked "before" or "after", or shown by "compare", not {validate.shown(when)}')
 
 
 class Survey:
@@ -197,9 +198,9 @@ class Comparison:
 
 
 def _number(number):
-    found = given.as_count(number)
+    found = validate.as_count(number)
     if found is None or not 1 <= found <= len(CLAIMS):
-        raise BadInput(f"claims have numbers 1 to {len(CLAIMS)}, not {given.shown(number)}")
+        raise BadInput(f"claims have numbers 1 to {len(CLAIMS)}, not {validate.shown(number)}")
     return found
 
 

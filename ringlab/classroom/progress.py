@@ -13,9 +13,10 @@ from html import escape
 from pathlib import Path
 from typing import NamedTuple
 
-from ..verdicts import BadInput, given
-from ..verdicts.atomic_write import save_file
-from ..verdicts.stored_files import save_rows
+from ..utils import validate
+from ..utils.atomic_write import save_file
+from ..utils.stored_files import save_rows
+from ..verdicts import BadInput
 from ..views.widgets.frontend import in_jupyter
 from . import ledger
 from ._cells import nodes_in
@@ -144,7 +145,7 @@ def progress(*, electives=True):
     """
     path = ledger.file()
     note = copies.update_notice(path.parent) if path else ""
-    return Progress(lessons(), ledger.read(path), note, electives=given.truth("electives", electives))
+    return Progress(lessons(), ledger.read(path), note, electives=validate.truth("electives", electives))
 
 
 def lessons(retired=False):
@@ -216,9 +217,9 @@ class Progress:
 
     def save(self, path):
         """Write all entries into a file: a table (.csv) or JSON (.json). BadInput when that cannot be."""
-        kind = Path(given.place(path)).suffix.lower()
+        kind = Path(validate.place(path)).suffix.lower()
         if kind not in (".csv", ".json"):
-            raise BadInput(f"path={given.shown(path)} is not a .csv or .json file", 'use a name such as "mine.csv"')
+            raise BadInput(f"path={validate.shown(path)} is not a .csv or .json file", 'use a name such as "mine.csv"')
         if kind == ".csv":
             text = io.StringIO()
             csv.writer(text).writerows([ENTRY, *self.entries()])

@@ -9,8 +9,9 @@ from ..runs._error import typical_error
 from ..trace._array_text import MAX_WHOLE, array_texts
 from ..trace._assessment import percent
 from ..trace._numbers import Array, Sample
-from ..verdicts import BadInput, given
-from ..verdicts.wording import plural
+from ..utils import validate
+from ..utils.wording import plural
+from ..verdicts import BadInput
 from ..wires.dtypes import SHORT_NAMES, dtype_of, format_of
 
 MAX_RANKS = 8  # ranks that are listed
@@ -25,8 +26,8 @@ def rounding_inputs(name: str, ranks: int, size: int) -> list[Array]:
     dtype = dtype_of(name, "--dtype")
     if dtype.name not in SHORT_NAMES.values() or not dtype.isnative:
         raise BadInput(f"--dtype {name} is not a supported floating-point format", f"use {', '.join(SHORT_NAMES)}")
-    size = given.whole("size", size, 0)
-    given.room(16 * ranks * size, f"{ranks} inputs of {size} numbers")
+    size = validate.whole("size", size, 0)
+    validate.room(16 * ranks * size, f"{ranks} inputs of {size} numbers")
     form = format_of(dtype)
     end = 2**form.digits
     whole = np.random.default_rng(0).integers(end // 2, end, (ranks, size))

@@ -22,7 +22,7 @@ from ..ranks.launching.portable import send_signal
 from ..training.course import Course
 from ..training.elastic import survived
 from ..training.handwritten import digits
-from ..verdicts import given
+from ..utils import validate
 from .faultstorm.figures import spread
 
 EPOCHS, IMAGES = 5, 500  # of one training; a fifth of them is held out
@@ -41,7 +41,7 @@ def add_arguments(parser):
 
 def command(options):
     """Play and report; exit code 1 when any training was not right."""
-    count, draw = given.whole("--count", options.count), random.Random(given.whole("--seed", options.seed, 0))
+    count, draw = validate.whole("--count", options.count), random.Random(validate.whole("--seed", options.seed, 0))
     done: list = []
     with tqdm(total=count, unit="fault", disable=not sys.stderr.isatty()) as bar:
         while sum(len(one["struck"]) for one in done) < count and not any(one["wrong"] == "hang" for one in done):

@@ -20,8 +20,9 @@ from ..classroom import _cells, ledger
 from ..classroom.grading import asked, cells, editions, statements, submission
 from ..classroom.grading.statements import Statement
 from ..classroom.lab import copies
-from ..verdicts import BadInput, stored_files
-from ..verdicts.wording import plural
+from ..utils import stored_files
+from ..utils.wording import plural
+from ..verdicts import BadInput
 
 FILE = "ringlab-report.json"
 # A line's code and its comment, for cells that cannot be tokenized.

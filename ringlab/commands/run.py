@@ -18,8 +18,8 @@ from ..trace._array_text import MAX_WHOLE
 from ..trace._assessment import Outputs
 from ..trace._tables import terms_key
 from ..trace.trace import Trace
+from ..utils.wording import plural
 from ..verdicts import BadInput, RinglabError
-from ..verdicts.wording import plural
 from ..views.player.player import show
 from ..views.saving_formats import checked_format
 from ..wires import WIRES

@@ -2,7 +2,7 @@
 
 import math
 
-from ..verdicts import given
+from ..utils import validate
 
 
 def density(d, ranks):
@@ -14,7 +14,7 @@ def density(d, ranks):
     >>> round(density(0.01, 256), 3)
     0.924
     """
-    return 1 - (1 - given.number("d", d, most=1)) ** given.whole("ranks", ranks, 1, given.MOST_RANKS)
+    return 1 - (1 - validate.number("d", d, most=1)) ** validate.whole("ranks", ranks, 1, validate.MOST_RANKS)
 
 
 def saving(d, ranks):
@@ -26,7 +26,7 @@ def saving(d, ranks):
     >>> round(saving(0.001, 4)), round(saving(0.01, 256), 2)
     (250, 0.39)
     """
-    return 1 / (given.number("d", d, above=0, most=1) * given.whole("ranks", ranks, 1, given.MOST_RANKS))
+    return 1 / (validate.number("d", d, above=0, most=1) * validate.whole("ranks", ranks, 1, validate.MOST_RANKS))
 
 
 def sum_bits(steps, ranks):
@@ -37,7 +37,7 @@ def sum_bits(steps, ranks):
     >>> [sum_bits(254, p) for p in (2, 8, 64, 256)], [sum_bits(1, p) for p in (2, 8, 64, 256)]
     ([9, 11, 14, 16], [2, 4, 7, 9])
     """
-    return (given.whole("steps", steps) * given.whole("ranks", ranks, 1, given.MOST_RANKS)).bit_length()
+    return (validate.whole("steps", steps) * validate.whole("ranks", ranks, 1, validate.MOST_RANKS)).bit_length()
 
 
 def hop_noise(ranks):
@@ -50,4 +50,4 @@ def hop_noise(ranks):
     >>> [round(hop_noise(p), 2) for p in (2, 8, 64)]
     [0.71, 1.87, 5.61]
     """
-    return math.sqrt((given.whole("ranks", ranks, 1, given.MOST_RANKS) - 1) / 2)
+    return math.sqrt((validate.whole("ranks", ranks, 1, validate.MOST_RANKS) - 1) / 2)

@@ -10,7 +10,8 @@ from dataclasses import dataclass
 
 import numpy as np
 
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..verdicts import BadInput
 from .compressor import Compressor
 
 
@@ -59,5 +60,5 @@ def hand_round(mine, rank, p, send, recv):
 def gathered(method):
     """Return an all-reduce for `rl.run` that compresses each gradient once with `method` and all-gathers them."""
     if not isinstance(method, Compressor):
-        raise BadInput(f"{given.shown(method)} is not a compressor", "give one, as in gathered(top_k(0.01))")
+        raise BadInput(f"{validate.shown(method)} is not a compressor", "give one, as in gathered(top_k(0.01))")
     return Gathered(method)

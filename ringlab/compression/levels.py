@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 import numpy as np
 
-from ..verdicts import given
+from ..utils import validate
 from .compressor import Compressor
 from .draws import uniform
 
@@ -117,7 +117,7 @@ def int8(stochastic=False, seed=0, adopt=True):
     With `stochastic`, elements are rounded stochastically, which is unbiased.
     """
     return Levels(
-        s=127, stochastic=given.truth("stochastic", stochastic), seed=given.whole("seed", seed, 0), adopt=adopt
+        s=127, stochastic=validate.truth("stochastic", stochastic), seed=validate.whole("seed", seed, 0), adopt=adopt
     )
 
 
@@ -127,8 +127,8 @@ def qsgd(s=7, norm="l2", seed=0, adopt=True):
     The sign is kept. With norm="l2" the variance is at most min(n / s^2, sqrt(n) / s) ||x||^2. With norm="max" the
     steps go up to the largest magnitude.
     """
-    s, norm = given.whole("s", s, 1, 127), given.choice("norm", norm, NORMS)
-    return Levels(s=s, norm=norm, stochastic=True, seed=given.whole("seed", seed, 0), adopt=adopt)
+    s, norm = validate.whole("s", s, 1, 127), validate.choice("norm", norm, NORMS)
+    return Levels(s=s, norm=norm, stochastic=True, seed=validate.whole("seed", seed, 0), adopt=adopt)
 
 
 def ternary(seed=0, adopt=True):

@@ -15,7 +15,7 @@ from dataclasses import dataclass
 
 import numpy as np
 
-from ..verdicts import given
+from ..utils import validate
 from .draws import uniform
 
 
@@ -111,4 +111,4 @@ def low_rank(rank=1, seed=0):
     seed
         The seed for the random initial factor.
     """
-    return LowRank(given.whole("rank", rank), given.whole("seed", seed, 0))
+    return LowRank(validate.whole("rank", rank), validate.whole("seed", seed, 0))

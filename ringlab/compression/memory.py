@@ -9,7 +9,8 @@ so that, step by step, the sum of all that was sent and what is still owed are t
 
 import numpy as np
 
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..verdicts import BadInput
 from ..wires.codec import base
 from .compressor import Compressor
 
@@ -42,7 +43,9 @@ class Memory:
             Integers, such as the rank and step, that select the random numbers of a stochastic method.
         """
         if not isinstance(method, Compressor):
-            raise BadInput(f"method={given.shown(method)} makes no messages", "give a way to send less, as top_k(0.01)")
+            raise BadInput(
+                f"method={validate.shown(method)} makes no messages", "give a way to send less, as top_k(0.01)"
+            )
         corrected = self.corrected(gradients)
         if not corrected:
             raise BadInput("there are no gradients to send", "give a dict of arrays by name")
@@ -59,7 +62,7 @@ class Memory:
             gradient, owed = base(np.asarray(gradient)), self.owed.get(name)
             if owed is not None and owed.shape != gradient.shape:
                 raise BadInput(
-                    f"{given.shown(name)} has shape {gradient.shape}, but its residual has shape {owed.shape}",
+                    f"{validate.shown(name)} has shape {gradient.shape}, but its residual has shape {owed.shape}",
                     "residuals are kept by name: give each parameter its own, and a new model a new Memory",
                 )
             found[name] = gradient if owed is None else gradient + owed
@@ -82,5 +85,5 @@ class Memory:
 
 def _named(name, arrays):
     if not isinstance(arrays, dict):
-        raise BadInput(f"{name}={given.shown(arrays)} is not a dict", 'give arrays by name, as {"weights": x}')
+        raise BadInput(f"{name}={validate.shown(arrays)} is not a dict", 'give arrays by name, as {"weights": x}')
     return arrays

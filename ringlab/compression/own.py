@@ -6,7 +6,8 @@ from typing import Any
 
 import numpy as np
 
-from ..verdicts import BadInput, WrongResult, given
+from ..utils import validate
+from ..verdicts import BadInput, WrongResult
 from ..wires.codec import copied, numbers_in
 from .compressor import Compressor
 
@@ -33,7 +34,7 @@ class Own(Compressor):
         made = self.expand(copied(parts[0]))
         found = np.asarray(made)
         if found.dtype.kind not in "iufb" or found.shape != (size,):
-            kind = f"shape {found.shape}" if found.dtype.kind in "iufb" else given.shown(made)
+            kind = f"shape {found.shape}" if found.dtype.kind in "iufb" else validate.shown(made)
             raise WrongResult(
                 f"an array of shape {(size,)} came back from decompress as {kind}",
                 "decompress(compress(x)) must be as long as x: does the message tell how long that is?",
@@ -50,7 +51,7 @@ def own(compress, decompress, adopt=True):
     for name, function in (("compress", compress), ("decompress", decompress)):
         if not callable(function):
             raise BadInput(
-                f"{name}={given.shown(function)} is not a function", "give compress(x) and decompress(message)"
+                f"{name}={validate.shown(function)} is not a function", "give compress(x) and decompress(message)"
             )
     return Own(squeeze=compress, expand=decompress, adopt=adopt)
 

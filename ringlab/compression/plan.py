@@ -3,8 +3,9 @@
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from ..verdicts import BadInput, given
-from ..verdicts.wording import plural
+from ..utils import validate
+from ..utils.wording import plural
+from ..verdicts import BadInput
 from .compressor import Compressor
 from .lowrank import LowRank
 from .sparse import top_k
@@ -79,15 +80,17 @@ def plan(how, feedback=None, correct=False, mask=False, clip=None):
         added to it.
     """
     if isinstance(how, (str, int, float)) or callable(how):
-        raise BadInput(f"{given.shown(how)} is not a compression method", "make one, as in rl.compression.top_k(0.01)")
-    rules = [(0, None, how)] if _is_method(how) else given.several("how", how, "rules (step, layers, method)")
-    feedback = None if feedback is None else given.truth("feedback", feedback)
-    correct, mask = given.truth("correct", correct), given.truth("mask", mask)
+        raise BadInput(
+            f"{validate.shown(how)} is not a compression method", "make one, as in rl.compression.top_k(0.01)"
+        )
+    rules = [(0, None, how)] if _is_method(how) else validate.several("how", how, "rules (step, layers, method)")
+    feedback = None if feedback is None else validate.truth("feedback", feedback)
+    correct, mask = validate.truth("correct", correct), validate.truth("mask", mask)
     if correct and feedback is False:
         raise BadInput("correct=True without feedback", "momentum that was not sent would be lost: leave feedback on")
     if mask and not correct:
         raise BadInput("mask=True without correct", "there is no momentum on the ranks to be masked: add correct=True")
-    clip = None if clip is None else float(given.number("clip", clip, above=0))
+    clip = None if clip is None else float(validate.number("clip", clip, above=0))
     return Plan(tuple(_rule(rule) for rule in rules), feedback, correct, mask, clip)
 
 
@@ -101,9 +104,10 @@ def warm_up(ratios=(0.25, 0.0625, 0.015625, 0.004, 0.001), steps=12):
 
     The defaults are the ratios of Deep Gradient Compression, and the steps of one epoch on 4 ranks.
     """
-    steps = given.whole("steps", steps)
+    steps = validate.whole("steps", steps)
     return [
-        (number * steps, None, top_k(ratio)) for number, ratio in enumerate(given.several("ratios", ratios, "shares"))
+        (number * steps, None, top_k(ratio))
+        for number, ratio in enumerate(validate.several("ratios", ratios, "shares"))
     ]
 
 
@@ -112,12 +116,12 @@ def _is_method(how):
 
 
 def _rule(rule):
-    parts = given.several("rule", rule, "parts")
+    parts = validate.several("rule", rule, "parts")
     if len(parts) != 3 or not _is_method(parts[2]):
         raise BadInput(
-            f"{given.shown(rule)} is not a rule", "give (step, layers, method), as in (0, None, top_k(0.01))"
+            f"{validate.shown(rule)} is not a rule", "give (step, layers, method), as in (0, None, top_k(0.01))"
         )
     step, layers, method = parts
     if layers is not None:
-        layers = tuple(given.whole("layers", number, 0) for number in given.several("layers", layers, "numbers"))
-    return Rule(given.whole("step", step, 0), layers, method)
+        layers = tuple(validate.whole("layers", number, 0) for number in validate.several("layers", layers, "numbers"))
+    return Rule(validate.whole("step", step, 0), layers, method)

@@ -5,7 +5,8 @@ from dataclasses import dataclass
 
 import numpy as np
 
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..verdicts import BadInput
 from .compressor import Compressor
 from .draws import scattered
 
@@ -134,9 +135,11 @@ def _counted(kind, ratio, k, **more):
     if (ratio is None) == (k is None):
         raise BadInput("how many elements are to be sent?", "give ratio=0.01 (a share of them), or k=10")
     if ratio is not None:
-        ratio = given.number("ratio", ratio, above=0, most=1, advice="use a share of the elements, above 0 and up to 1")
+        ratio = validate.number(
+            "ratio", ratio, above=0, most=1, advice="use a share of the elements, above 0 and up to 1"
+        )
     else:
-        k = given.whole("k", k)
+        k = validate.whole("k", k)
     return kind(ratio=ratio, k=k, **more)
 
 
@@ -163,13 +166,13 @@ def random_k(ratio=None, k=None, unbiased=False, seed=0, adopt=True):
 
     With `unbiased`, they are scaled by n / k, so that the expected result equals the input.
     """
-    seed = given.whole("seed", seed, 0)
-    return _counted(RandomK, ratio, k, unbiased=given.truth("unbiased", unbiased), seed=seed, adopt=adopt)
+    seed = validate.whole("seed", seed, 0)
+    return _counted(RandomK, ratio, k, unbiased=validate.truth("unbiased", unbiased), seed=seed, adopt=adopt)
 
 
 def threshold(least, adopt=True):
     """Send the elements whose magnitude is at least `least`. A message may be empty."""
-    return Threshold(least=float(given.number("least", least, above=0)), adopt=adopt)
+    return Threshold(least=float(validate.number("least", least, above=0)), adopt=adopt)
 
 
 def nonzero():

@@ -6,6 +6,6 @@
 How a failure is found and told is not in here: `ranks` watches, `verdicts` has the words.
 """
 
-from ..verdicts import exports
+from ..utils import lazy_exports
 
-__getattr__, __dir__, __all__ = exports.attach(__name__, __file__)  # the names are in __init__.pyi
+__getattr__, __dir__, __all__ = lazy_exports.attach(__name__, __file__)  # the names are in __init__.pyi

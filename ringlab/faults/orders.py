@@ -9,7 +9,7 @@ import os
 import time
 
 from ..ranks.launching.portable import send_signal
-from ..verdicts import given
+from ..utils import validate
 
 __all__ = [
     "Fault",
@@ -48,7 +48,7 @@ class Fault:
     lasts = False  # whether it strikes each time from then on
 
     def __init__(self, name, rank, round, strike, **arguments):
-        self.name, self.rank, self.round = name, given.whole("rank", rank, 0), given.whole("round", round, 0)
+        self.name, self.rank, self.round = name, validate.whole("rank", rank, 0), validate.whole("round", round, 0)
         self.strike, self._arguments = strike, arguments
 
     def __repr__(self):
@@ -66,7 +66,7 @@ class Fault:
             flight), "recv" (before it receives) or "any".
         """
         narrowed = copy.copy(self)
-        narrowed.place = given.choice("place", place, PLACES)
+        narrowed.place = validate.choice("place", place, PLACES)
         return narrowed
 
     def telling(self):
@@ -171,13 +171,13 @@ def delay(rank, round, seconds):
     seconds
         The length of the pause.
     """
-    seconds = given.number("seconds", seconds, "seconds", most=given.LONGEST)
+    seconds = validate.number("seconds", seconds, "seconds", most=validate.LONGEST)
     return Fault("delay", rank, round, _pause, seconds=seconds)
 
 
 def slow(rank, round, seconds):
     """Return a fault that models a slow link: from `round` on, every send of `rank` takes `seconds` longer."""
-    seconds = given.number("seconds", seconds, "seconds", most=given.LONGEST)
+    seconds = validate.number("seconds", seconds, "seconds", most=validate.LONGEST)
     return _Lasting("slow", rank, round, _pause, seconds=seconds).at("send")
 
 

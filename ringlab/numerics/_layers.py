@@ -14,7 +14,8 @@ from ..ranks.call_sites import warn
 from ..ranks.progress import Progress
 from ..ranks.reduction import numbers
 from ..runs.result import Run
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..verdicts import BadInput
 from ..wires.tensors import is_tensor
 from ._gradients import Layer
 
@@ -85,7 +86,7 @@ def _check_first_axes(named: Mapping[Any, Any]) -> None:
         any(len(shape) == 1 for shape in parameters),  # a bias without an axis for the ranks
         doubtful and any(is_tensor(x) for name, x in named.items() if name is not None),
     )
-    label = "data" if longest is None else f"data[{given.shown(longest)}]"
+    label = "data" if longest is None else f"data[{validate.shown(longest)}]"
     found = f"{label} has shape {shapes[longest]}"
     if any(signs_of_one_rank):
         raise BadInput(f"data looks like the gradients of a single rank: {found}", EXPECTED, IF_RANKS)
@@ -102,9 +103,9 @@ def _per_rank(rows: Any, most: int) -> list[Any]:
     found = None
     if not isinstance(rows, str | bytes | Mapping):
         with contextlib.suppress(TypeError):
-            found = list(itertools.islice(given.by_values(rows), most))
+            found = list(itertools.islice(validate.by_values(rows), most))
     if found is None:
-        raise BadInput(f"data holds {given.shown(rows)}, which is not a list of ranks", EXPECTED)
+        raise BadInput(f"data holds {validate.shown(rows)}, which is not a list of ranks", EXPECTED)
     if not found:
         raise BadInput("data is empty", EXPECTED)
     if len(found) == 1:
@@ -123,7 +124,7 @@ def _by_layer(ranks: list[Any]) -> dict[Any, list[Any]]:
             raise BadInput(f"some ranks have a dict of layers, but rank {rank} does not", EXPECTED)
         if odd := layers.keys() ^ ranks[0].keys():
             raise BadInput(
-                f"only one of ranks 0 and {rank} has {given.shown(min(odd, key=str))}",
+                f"only one of ranks 0 and {rank} has {validate.shown(min(odd, key=str))}",
                 "give every rank the same layers, with None for a missing gradient",
             )
     return {name: [layers[name] for layers in ranks] for name in ranks[0]}
@@ -140,7 +141,7 @@ def _holds_layers(parts: list[Any]) -> bool:
 
 def _layer(name: Any, rows: list[Any], most_inputs: float) -> Layer | None:
     """The layer, or None if no rank has a gradient. As in DDP, a rank that did not use the layer contributes zeros."""
-    label = "data" if name is None else given.shown(name)
+    label = "data" if name is None else validate.shown(name)
     arrays = {}
     for rank, row in enumerate(rows):
         if row is not None:

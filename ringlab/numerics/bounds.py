@@ -6,7 +6,7 @@ N. Higham, "Accuracy and Stability of Numerical Algorithms", 2nd ed., chapter 4.
 
 import math
 
-from ..verdicts import given
+from ..utils import validate
 from ..wires.dtypes import format_of
 
 
@@ -18,7 +18,7 @@ def worst_bound(terms, dtype):
     >>> worst_bound(257, "bfloat16")
     1.0
     """
-    return (given.whole("terms", terms) - 1) * format_of(dtype).u
+    return (validate.whole("terms", terms) - 1) * format_of(dtype).u
 
 
 def typical_bound(terms, dtype):
@@ -27,15 +27,15 @@ def typical_bound(terms, dtype):
     That assumption fails once most terms are below half an ulp of the sum: each is then lost, always in the same
     direction. For 1,024 numbers from [0, 1) in bfloat16, the error is four times this estimate.
     """
-    return math.sqrt(given.whole("terms", terms)) * format_of(dtype).u
+    return math.sqrt(validate.whole("terms", terms)) * format_of(dtype).u
 
 
 def tree_bound(terms, dtype):
     """The error bound ceil(log2 n) u of pairwise summation of n = `terms` numbers, as done by a tree."""
-    return (given.whole("terms", terms) - 1).bit_length() * format_of(dtype).u
+    return (validate.whole("terms", terms) - 1).bit_length() * format_of(dtype).u
 
 
 def kahan_bound(terms, dtype):
     """The error bound 2 u + n u**2 of compensated summation, which hardly depends on the number n of `terms`."""
-    u, terms = format_of(dtype).u, given.whole("terms", terms)
+    u, terms = format_of(dtype).u, validate.whole("terms", terms)
     return 2 * u + terms * u * u

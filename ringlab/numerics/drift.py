@@ -17,9 +17,10 @@ from ..algorithms import ALGORITHMS
 from ..algorithms.chunks import bounds
 from ..ranks.progress import Progress
 from ..runs.arguments import algorithm_name, builtin_name
-from ..verdicts import BadInput, given
-from ..verdicts._abbreviation import LONGEST
-from ..verdicts.door import door
+from ..utils import validate
+from ..utils.entry_point import door
+from ..utils.short_repr import LONGEST
+from ..verdicts import BadInput
 from ..wires.dtypes import dtype_of, format_of
 from ..wires.virtual.wire import VirtualWire
 from ._errors import RangeCounts
@@ -83,7 +84,7 @@ class Drift(NamedTuple):
     def curve(self, algorithm, dtype):
         """Return the rows of one algorithm and dtype, by number of ranks. Raises `BadInput` if there are none."""
         algorithm = builtin_name(algorithm) or algorithm
-        name, algorithm = dtype_of(dtype).name, algorithm if isinstance(algorithm, str) else given.shown(algorithm)
+        name, algorithm = dtype_of(dtype).name, algorithm if isinstance(algorithm, str) else validate.shown(algorithm)
         found = [row for row in self.rows if (row.algorithm, row.dtype) == (algorithm, name)]
         if not found:
             raise BadInput(f"{algorithm} in {name} was not measured", f"measured: {', '.join(self.names())}")
@@ -97,8 +98,11 @@ class Drift(NamedTuple):
         """Return the subset for these algorithms, dtypes and numbers of ranks, in the order given."""
         algorithms = list(dict.fromkeys(row.algorithm for row in self.rows)) if algorithms is None else algorithms
         dtypes = list(dict.fromkeys(row.dtype for row in self.rows)) if dtypes is None else dtypes
-        algorithms, dtypes = given.several("algorithms", algorithms, "names"), given.several("dtypes", dtypes, "dtypes")
-        ranks = None if ranks is None else given.several("ranks", ranks, "numbers of ranks")
+        algorithms, dtypes = (
+            validate.several("algorithms", algorithms, "names"),
+            validate.several("dtypes", dtypes, "dtypes"),
+        )
+        ranks = None if ranks is None else validate.several("ranks", ranks, "numbers of ranks")
         rows = [row for dtype in dtypes for algorithm in algorithms for row in self.curve(algorithm, dtype)]
         return _with_notes(self._replace(rows=tuple(row for row in rows if ranks is None or row.p in ranks)))
 
@@ -188,18 +192,18 @@ def measure_drift(
     seed
         The seed for the data or the sample.
     """
-    algorithms = given.several("algorithms", algorithms, "names")
+    algorithms = validate.several("algorithms", algorithms, "names")
     if not all(isinstance(name, str) or callable(name) for name in algorithms):
         raise BadInput("algorithms must hold names or functions", "pass your gradients as data=")
     algorithms = [algorithm_name(name) for name in algorithms]
-    dtypes = [dtype_of(format_of(dtype).name) for dtype in given.several("dtypes", dtypes, "dtypes")]
-    n, seed = given.whole("n", n), given.whole("seed", seed, 0)
+    dtypes = [dtype_of(format_of(dtype).name) for dtype in validate.several("dtypes", dtypes, "dtypes")]
+    n, seed = validate.whole("n", n), validate.whole("seed", seed, 0)
     if not isinstance(data, str):
-        gradients = Gradients(list(read_layers(data, given.VIRTUAL_RANKS).values()))
+        gradients = Gradients(list(read_layers(data, validate.VIRTUAL_RANKS).values()))
         return _measure_own(gradients, algorithms, dtypes, ranks, n, seed)
-    given.choice("data", data, DATA)
+    validate.choice("data", data, DATA)
     rows = []
-    for p in _rank_counts(ranks, given.VIRTUAL_RANKS):
+    for p in _rank_counts(ranks, validate.VIRTUAL_RANKS):
         inputs = DATA[data](seed, (p, n))
         short = [inputs.astype(dtype) for dtype in dtypes]
         rows += _rows(algorithms, short, short)
@@ -234,7 +238,7 @@ def _counted(row: Row, counts: RangeCounts) -> Row:
 
 
 def _rank_counts(ranks, most, advice=None):
-    return [given.whole("ranks", p, 1, most, advice) for p in given.several("ranks", ranks, "numbers of ranks")]
+    return [validate.whole("ranks", p, 1, most, advice) for p in validate.several("ranks", ranks, "numbers of ranks")]
 
 
 def _rows(algorithms, short, references):

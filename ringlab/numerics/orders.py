@@ -14,7 +14,8 @@ import numpy as np
 from ..algorithms.chunks import bounds
 from ..ranks.reduction import Dtypes
 from ..trace.trace import run_of, trace_of
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..verdicts import BadInput
 from .sums import rounded
 
 DEEPEST = 300  # parentheses in each other; a ring of 64 ranks has 62
@@ -33,9 +34,9 @@ def orders(run, rank=None):
 def chunk_of(run, element):
     """Return the chunk that holds flat index `element` of a run's buffer. Raises `BadInput` if there is none."""
     trace, n = run_of(run).trace, run.outputs[0].size
-    found = given.as_count(element)
+    found = validate.as_count(element)
     if found is None or not 0 <= found < n:
-        raise BadInput(f"element {given.shown(element)} is not in this run", f"elements are 0 to {n - 1}")
+        raise BadInput(f"element {validate.shown(element)} is not in this run", f"elements are 0 to {n - 1}")
     return bisect.bisect(bounds(n, trace.ranks, trace.nchunks // trace.ranks), element) - 1
 
 
@@ -74,7 +75,7 @@ def parse(order):
 
 
 def _no_order(order):
-    return BadInput(f"{given.shown(order)} is not a summation order", "an order is written like '((2 + 3) + 0) + 1'")
+    return BadInput(f"{validate.shown(order)} is not a summation order", "an order is written like '((2 + 3) + 0) + 1'")
 
 
 def tree_of(order):
@@ -83,7 +84,7 @@ def tree_of(order):
 
 
 def _tree(part, order, deepest):
-    rank = given.as_whole(part)
+    rank = validate.as_whole(part)
     if rank is not None and rank >= 0:
         return rank
     if not isinstance(part, (tuple, list)) or len(part) != 2 or not deepest:

@@ -9,7 +9,7 @@ import math
 import numpy as np
 
 from ..compression.draws import mixed
-from ..verdicts import given
+from ..utils import validate
 
 STEP = np.uint64(0x9E3779B97F4A7C15)  # 2**64 / golden ratio, odd
 
@@ -20,7 +20,7 @@ def random_bits(seed, shape):
     >>> [hex(x) for x in random_bits(0, 2).tolist()]
     ['0xe220a8397b1dcdaf', '0x6e789e6aa1b965f4']
     """
-    shape, seed = _shape(shape), given.whole("seed", seed, 0)
+    shape, seed = _shape(shape), validate.whole("seed", seed, 0)
     state = np.arange(1, math.prod(shape) + 1, dtype=np.uint64) * STEP + np.array([seed % 2**64], np.uint64)
     return mixed(state).reshape(shape)
 
@@ -42,7 +42,7 @@ def normals(seed, shape):
 
 def _shape(shape):
     """A shape as a tuple; NoResource when nobody has memory for it."""
-    sizes = [shape] if given.as_count(shape) is not None else given.several("shape", shape, "sizes", 0)
-    sizes = tuple(given.whole("shape", size, 0) for size in sizes)
-    given.room(8 * math.prod(sizes), f"{math.prod(sizes)} random numbers")
+    sizes = [shape] if validate.as_count(shape) is not None else validate.several("shape", shape, "sizes", 0)
+    sizes = tuple(validate.whole("shape", size, 0) for size in sizes)
+    validate.room(8 * math.prod(sizes), f"{math.prod(sizes)} random numbers")
     return sizes

@@ -10,7 +10,8 @@ from fractions import Fraction
 import numpy as np
 
 from ..ranks.reduction import number_type, numbers
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..verdicts import BadInput
 from ..wires.dtypes import dtype_of, format_of
 from .seeded import uniforms
 
@@ -21,7 +22,7 @@ def rounded(terms, dtype, real=False):
     real: what comes next has no place for imaginary parts.
     """
     real = real or (dtype is not None and number_type(dtype).kind != "c")
-    arrays = [numbers(term, "terms", real) for term in given.several("terms", terms, "terms")]
+    arrays = [numbers(term, "terms", real) for term in validate.several("terms", terms, "terms")]
     if len({array.shape for array in arrays}) > 1:
         raise BadInput("terms have different shapes", "give numbers, or arrays of one shape")
     with np.errstate(all="ignore"):
@@ -76,7 +77,7 @@ def kahan(terms, dtype=None):
 def stochastic(terms, dtype, seed=0):
     """Sequential summation with stochastic rounding of every addition, which is unbiased at any precision."""
     first, *rest = rounded(terms, dtype)
-    total, seed = first.copy(), given.whole("seed", seed, 0)
+    total, seed = first.copy(), validate.whole("seed", seed, 0)
     for step, term in enumerate(rest):
         with np.errstate(all="ignore"):
             exact = total.astype(np.float64) + term.astype(np.float64)

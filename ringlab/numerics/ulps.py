@@ -5,7 +5,8 @@ import hashlib
 import numpy as np
 
 from ..ranks.reduction import numbers
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..verdicts import BadInput
 from ..wires.dtypes import format_of
 from .sums import native, neighbour
 
@@ -75,7 +76,7 @@ def count_replicas(outputs):
     >>> count_replicas([np.float32([0, 1]), np.float32([0, 1]), np.float32([-0.0, 1])])
     2
     """
-    outputs = given.several("outputs", outputs, "results", 0)
+    outputs = validate.several("outputs", outputs, "results", 0)
     return len({np.ascontiguousarray(native(numbers(output, "outputs"))).tobytes() for output in outputs})
 
 

@@ -4,11 +4,11 @@ import re
 from collections.abc import Iterable
 
 from ..ranks.supervision.reports import source_text
+from ..utils.source_locations import Line, describe
+from ..utils.wording import harmless
 from ..verdicts import Deadlock, Mismatch
-from ..verdicts.locations import Line, describe
-from ..verdicts.waits import SHOWN_PLACES
-from ..verdicts.wording import harmless
 from ..wires.call_log import CallLog
+from ..wires.wait_for_graph import SHOWN_PLACES
 
 LONGEST = 100  # characters of one quoted line
 

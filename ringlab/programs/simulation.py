@@ -14,15 +14,15 @@ from ..runs.sandbox import as_plain_data, run_in_worker
 from ..runs.simulate import _for_each, _watched, _wire
 from ..runs.warm import single_world
 from ..trace.source import record_sites
+from ..utils.source_locations import decode
 from ..verdicts import Deadlock, Mismatch
-from ..verdicts.locations import decode
-from ..verdicts.waits import Wait
 from ..wires.call_log import CallLog
 from ..wires.codec import encode
 from ..wires.mismatches import TagMismatch, explain_hang, explain_unread
 from ..wires.record import Block
 from ..wires.virtual.endpoint import Marks, VirtualEndpoint
 from ..wires.virtual.failure import RankFailed
+from ..wires.wait_for_graph import Wait
 from .communicator.comm import Comm, run_program
 from .quoting import quote_lines
 

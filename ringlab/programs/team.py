@@ -20,8 +20,9 @@ from ..ranks.launching.launcher import Launcher
 from ..ranks.launching.process import check_start
 from ..ranks.process_group import ProcessGroup
 from ..ranks.worker import serving
-from ..verdicts import BadInput, Closed, RankKilled, given
-from ..verdicts.interrupts import held_back
+from ..utils import validate
+from ..utils.interrupts import held_back
+from ..verdicts import BadInput, Closed, RankKilled
 
 WIRES = ("pipe",) if sys.platform == "win32" else ("pipe", "shm")
 JOIN_SECONDS = 1.0  # how long `form` waits for a member to take its links; a frozen one is found by the next call
@@ -30,7 +31,7 @@ JOIN_SECONDS = 1.0  # how long `form` waits for a member to take its links; a fr
 def check_recoverable(wire):
     """Return `wire`, or raise BadInput if the survivors of a failure could not continue on it."""
     if not backend_of(wire).recoverable:
-        raise BadInput(f"wire={given.shown(wire)} cannot lose a rank", "recovery works with 'pipe' and 'shm'")
+        raise BadInput(f"wire={validate.shown(wire)} cannot lose a rank", "recovery works with 'pipe' and 'shm'")
     return wire
 
 
@@ -69,9 +70,9 @@ class Team:
     def __init__(self, ranks=4, spares=0, wire="pipe", limit=10.0, start=None):
         if serving:
             raise pool.nested_ranks("make a team in the notebook")
-        ranks, spares = given.ranks(ranks), given.whole("spares", spares, 0)
+        ranks, spares = validate.ranks(ranks), validate.whole("spares", spares, 0)
         self.wire = check_recoverable(wire)
-        given.ranks(ranks + spares, "ranks and spares")
+        validate.ranks(ranks + spares, "ranks and spares")
         self.calls = self.rings = 0
         self.closed = self._broken = False
         self._limit, self._turn = limit, threading.RLock()
@@ -180,7 +181,7 @@ class Team:
         places
             The numbers of the workers. Rank r is `places[r]`.
         """
-        members = tuple(given.whole("place", place, 0) for place in given.several("places", places, "workers"))
+        members = tuple(validate.whole("place", place, 0) for place in validate.several("places", places, "workers"))
         if len(set(members)) < len(members) or not set(members) <= self.launcher.workers.keys():
             raise BadInput(f"workers {list(members)} cannot form a group", f"choose from {self._alive()}, each once")
         if self._broken and self._group.busy:  # the survivors may still be waiting in the failed call

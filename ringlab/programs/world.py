@@ -2,7 +2,7 @@
 
 from ..ranks.pool import Pool
 from ..runs.run import run
-from ..verdicts.door import door
+from ..utils.entry_point import door
 from .launch import launch
 
 

@@ -19,7 +19,8 @@ from typing import Any
 
 from numpy.typing import NDArray
 
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..verdicts import BadInput
 from ..wires import BACKENDS, WIRES, Wire
 from ..wires.choice import REAL
 from ..wires.segment import Segment
@@ -146,7 +147,7 @@ class Backend:
 def backend_of(wire: object) -> Backend:
     """Return the backend for a `wire=` argument: a built-in name, or "module:Class"."""
     if not isinstance(wire, str) or ":" not in wire:
-        wire = given.choice("wire", wire, WIRES)
+        wire = validate.choice("wire", wire, WIRES)
     return _load(wire)
 
 
@@ -155,13 +156,13 @@ def _load(name: str) -> Backend:
     module, _, attribute = BACKENDS.get(name, name).partition(":")
     advice = f'use one of {", ".join(WIRES)}, or "module:Class" for a Backend in a module that can be imported'
     if module == "__main__" or not all(map(str.isidentifier, (*module.split("."), attribute))):
-        raise BadInput(f"wire {given.shown(name)} is not known", advice)
+        raise BadInput(f"wire {validate.shown(name)} is not known", advice)
     try:
         kind = getattr(importlib.import_module(module), attribute, None)
     except ModuleNotFoundError as error:
-        raise BadInput(f"wire {given.shown(name)} cannot be loaded: {error}", advice) from None
+        raise BadInput(f"wire {validate.shown(name)} cannot be loaded: {error}", advice) from None
     if not (isinstance(kind, type) and issubclass(kind, Backend)):
-        raise BadInput(f"wire {given.shown(name)} is not known: {module} has no Backend named {attribute}", advice)
+        raise BadInput(f"wire {validate.shown(name)} is not known: {module} has no Backend named {attribute}", advice)
     backend = kind(name)
     backend.check()
     return backend

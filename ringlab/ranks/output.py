@@ -10,7 +10,7 @@ import sys
 import threading
 from typing import NamedTuple
 
-from ..verdicts.wording import plural
+from ..utils.wording import plural
 from ..wires.record import CURRENT, MAX_PRINT
 
 MOST_LINES = 200  # per rank and call, one half from the beginning and one from the end

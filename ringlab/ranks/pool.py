@@ -13,7 +13,8 @@ import time
 import traceback
 import weakref
 
-from ..verdicts import BadInput, Closed, NoResource, given
+from ..utils import validate
+from ..verdicts import BadInput, Closed, NoResource
 from ..verdicts._reasons import NESTED_RANKS, with_reason
 from .backend import backend_of
 from .launching.forked import close_server, forget_server
@@ -53,7 +54,7 @@ class Pool:
     def __init__(self, ranks=4, wire="pipe", start=None, hosts=None):
         if serving:
             raise nested_ranks("use comm.allreduce here, and rl.run in the notebook")
-        self.size, self._backend = given.ranks(ranks), backend_of(wire)
+        self.size, self._backend = validate.ranks(ranks), backend_of(wire)
         self.wire = self._backend.name
         self.next_size = self.size  # of the group that starts next
         self._how = check_start(start or START)
@@ -145,7 +146,7 @@ class Pool:
 
     def kill(self, rank):
         """Kill one rank and wait for it to exit. A call in progress raises `RankKilled`. Safe from any thread."""
-        rank = given.whole("rank", rank, 0, self.size - 1)
+        rank = validate.whole("rank", rank, 0, self.size - 1)
         group = self._group
         for one in group.ranks[rank : rank + 1] if group is not None else ():
             one.kill(CLOSE_SECONDS)

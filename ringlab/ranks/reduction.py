@@ -8,8 +8,9 @@ from typing import NamedTuple
 import numpy as np
 
 from ..algorithms.chunks import ADDERS, has_mask
-from ..verdicts import BadInput, given
-from ..verdicts._spellings import operation_advice
+from ..utils import validate
+from ..utils.name_suggestions import operation_advice
+from ..verdicts import BadInput
 from ..wires.dtypes import dtype_of, format_of, is_float, is_short, name_of, shows_overflow
 from ..wires.tensors import to_numpy
 
@@ -19,7 +20,7 @@ OPS = tuple(ADDERS)
 def check_op(op):
     """The operation's name, or BadInput."""
     if not isinstance(op, str) or op not in OPS:
-        raise BadInput(f"op={given.shown(op)} is not a reduction operation", operation_advice(op, OPS))
+        raise BadInput(f"op={validate.shown(op)} is not a reduction operation", operation_advice(op, OPS))
     return op
 
 
@@ -97,7 +98,9 @@ def numbers(x, name, real=False):
     except (ValueError, TypeError, RuntimeError):
         raise BadInput(f"{name} holds a list that is not rectangular", "give numbers, or arrays of one shape") from None
     if not is_number(array.dtype):
-        raise BadInput(f"{name} holds {given.shown(x)}, which is not a valid number", "give numbers, or arrays of them")
+        raise BadInput(
+            f"{name} holds {validate.shown(x)}, which is not a valid number", "give numbers, or arrays of them"
+        )
     if real and array.dtype.kind == "c":
         raise BadInput(f"{name} holds complex numbers, whose imaginary parts would be lost", "give x.real and x.imag")
     return array
@@ -107,7 +110,7 @@ def number_type(name, what="dtype"):
     """The dtype of that name, which must be one of numbers."""
     dtype = dtype_of(name, what)
     if not is_number(dtype):
-        raise BadInput(f"{what}={given.shown(name)} is not a numeric dtype", "use a dtype such as float32")
+        raise BadInput(f"{what}={validate.shown(name)} is not a numeric dtype", "use a dtype such as float32")
     return dtype
 
 

@@ -14,7 +14,7 @@ from ..trace._memory import RING_EVENT_BYTES, need_memory
 from ..trace._messages import Message, MessageIndex, Row, Totals
 from ..trace.events import Event
 from ..trace.trace import Trace
-from ..verdicts import locations
+from ..utils import source_locations
 from ..wires.record import RECV, SEND
 from ._rank_log import Logs
 from ._recorded import Recorded
@@ -79,7 +79,7 @@ class _Events:
     def _made(self, rank: int, place: int, entry: Entry) -> Event:
         kind, peer, line, nbytes, start, end = entry
         if line not in self._lines:
-            self._lines[line] = locations.decode(line)
+            self._lines[line] = source_locations.decode(line)
         event = Event(rank, KINDS[kind], peer, (), None, nbytes, place // 2, self._lines[line], start, end)
         if rank < self._with_values:
             event._recorded = self.recorded, place

@@ -10,8 +10,9 @@ from ..algorithms import ALGORITHMS
 from ..ranks.backend import backend_of
 from ..ranks.reduction import check_array, promoted
 from ..trace import source
-from ..verdicts import BadInput, Mismatch, given
-from ..verdicts.wording import listed, plural, with_article
+from ..utils import validate
+from ..utils.wording import listed, plural, with_article
+from ..verdicts import BadInput, Mismatch
 from ..wires.dtypes import dtype_of, is_float
 from ..wires.tensors import to_numpy
 
@@ -33,7 +34,7 @@ def resolve(algorithm, name="algorithm", plain=True):
         known = builtin_name(algorithm)
         if known is None:
             raise BadInput(
-                f"{name} {given.shown(algorithm)} is not known", f"use one of {', '.join(ALGORITHMS)}, or a function"
+                f"{name} {validate.shown(algorithm)} is not known", f"use one of {', '.join(ALGORITHMS)}, or a function"
             )
         return ALGORITHMS[known]
     return check_function(algorithm, name, 'give f(chunks, rank, send, recv) or a name, such as "ring"', plain)
@@ -63,7 +64,7 @@ def algorithm_name(algorithm: object, known: Collection[str] = ALGORITHMS.keys()
             f"algorithm {source.name_of(algorithm)} is not among the built-in algorithms that this call supports",
             f"{advice}; rl.run, rl.compare and rl.explore take your own function",
         )
-    raise BadInput(f"algorithm={given.shown(algorithm)} is not known", advice)
+    raise BadInput(f"algorithm={validate.shown(algorithm)} is not known", advice)
 
 
 def check_function(function, name, advice, plain=True):
@@ -122,10 +123,10 @@ def check_call(function, count, takes):
 def check_inputs(inputs, ranks, size, virtual=False, dtype=None):
     """The inputs as arrays of one shape and dtype; BadInput or Mismatch else. `dtype` is that of `rl.run`."""
     if inputs is None:
-        ranks, size = check_count(ranks, virtual), given.whole("size", size, 0)
-        given.room(8 * ranks * size, f"{ranks} inputs of {size} numbers")
+        ranks, size = check_count(ranks, virtual), validate.whole("size", size, 0)
+        validate.room(8 * ranks * size, f"{ranks} inputs of {size} numbers")
         inputs = example_inputs(ranks, size)
-    inputs = given.by_values(to_numpy(inputs))
+    inputs = validate.by_values(to_numpy(inputs))
     unordered = isinstance(inputs, (str, bytes, Mapping, set, frozenset))
     if unordered or not hasattr(inputs, "__len__") or (isinstance(inputs, np.ndarray) and not inputs.ndim):
         raise BadInput(f"inputs is {with_article(type(inputs).__name__)}", "give a list with one array per rank")
@@ -155,12 +156,12 @@ def check_size(arrays, ranks, size, world=None):
     """BadInput when what was asked for beside the inputs contradicts them; a world's own size is no wish."""
     if ranks is not None and ranks != len(arrays) and (world is None or ranks != world.size):
         raise BadInput(
-            f"inputs are {plural(len(arrays), 'array')}, and ranks={given.shown(ranks)}",
+            f"inputs are {plural(len(arrays), 'array')}, and ranks={validate.shown(ranks)}",
             "give one array per rank, or leave out ranks=",
         )
     if size is not None and size != arrays[0].size:
         raise BadInput(
-            f"inputs have {arrays[0].size} elements each, and size={given.shown(size)}",
+            f"inputs have {arrays[0].size} elements each, and size={validate.shown(size)}",
             "leave out size=: it is for runs without inputs",
         )
 
@@ -168,14 +169,16 @@ def check_size(arrays, ranks, size, world=None):
 def check_count(ranks, virtual, name="ranks"):
     """`ranks`, which came as the argument `name`, as an int the wire can take, or BadInput."""
     if not virtual:
-        return given.ranks(ranks, name)
-    return given.whole(name, ranks, 1, given.VIRTUAL_RANKS, f"the virtual wire takes 1 to {given.VIRTUAL_RANKS}")
+        return validate.ranks(ranks, name)
+    return validate.whole(
+        name, ranks, 1, validate.VIRTUAL_RANKS, f"the virtual wire takes 1 to {validate.VIRTUAL_RANKS}"
+    )
 
 
 def asked_or_of(world, ranks, wire):
     """(ranks, wire) as the caller asked; where it did not, those of its world, else 4 and "pipe"."""
     if world is not None and (isinstance(world, type) or not hasattr(world, "ready")):
-        raise BadInput(f"world={given.shown(world)} is not a World", "make one: rl.World(ranks=4)")
+        raise BadInput(f"world={validate.shown(world)} is not a World", "make one: rl.World(ranks=4)")
     size, kind = (4, "pipe") if world is None else (world.size, world.wire)
     wire = kind if wire is None else wire
     backend = backend_of(wire)
@@ -193,4 +196,4 @@ def check_world(world, ranks, virtual=False):
 def check_options(wire, timeout):
     """The timeout in seconds; BadInput when it is none, or for a wire that there is not."""
     backend_of(wire)
-    return given.timeout(timeout)
+    return validate.timeout(timeout)

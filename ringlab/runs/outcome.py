@@ -19,7 +19,7 @@ class RawEvent(NamedTuple):
 
     kind: int  # SEND or RECV
     peer: int
-    line: int  # of the source, encoded by `verdicts/locations.py`
+    line: int  # of the source, encoded by `utils/source_locations.py`
     nbytes: int
     start: float  # seconds since the run began
     end: float

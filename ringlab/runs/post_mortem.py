@@ -11,8 +11,8 @@ from ..trace._assessment import Assessment
 from ..trace.provenance import Provenance
 from ..trace.trace import Trace
 from ..trace.traits import traits_of
+from ..utils.validate import Limits
 from ..verdicts import RinglabError
-from ..verdicts.given import Limits
 from ..wires.network import Network
 from .outcome import Outcome, Programs
 from .probe import probe_in_worker, with_ports

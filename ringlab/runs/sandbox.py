@@ -27,8 +27,8 @@ from ..ranks.worker.failures import describe_failure
 from ..trace import source
 from ..trace._numbers import Array
 from ..trace.provenance import Provenance
+from ..utils.validate import Limits
 from ..verdicts import Deadlock, Interrupted
-from ..verdicts.given import Limits
 from ..wires import Wrap
 from ..wires.network import Network
 from ..wires.record import MOVED, Block

@@ -25,8 +25,8 @@ from ..ranks.worker.pristine import guarded
 from ..trace.provenance import Contents, Provenance
 from ..trace.source import calling_line, is_algorithm, is_builtin
 from ..trace.traits import traits_of
+from ..utils.source_locations import decode
 from ..verdicts import Deadlock
-from ..verdicts.locations import decode
 from ..wires._keywords import with_keywords
 from ..wires._payload import has_envelope, payload
 from ..wires.network import ROUNDS

@@ -5,7 +5,8 @@ import itertools
 from typing import Protocol, runtime_checkable
 
 from ..trace.traits import traits_of
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..verdicts import BadInput
 from ..wires import Wrap
 from ..wires.record import SEND
 from .outcome import kinds_and_peers
@@ -27,14 +28,16 @@ def check_wraps(wraps, ranks):
     One fault alone will do, and None is none.
     """
     _check_called(wraps)
-    wraps = () if wraps is None else (wraps,) if hasattr(wraps, "wrap") else given.several("wraps", wraps, "faults", 0)
+    wraps = (
+        () if wraps is None else (wraps,) if hasattr(wraps, "wrap") else validate.several("wraps", wraps, "faults", 0)
+    )
     for one in wraps:
         _check_called(one)
         if getattr(one, "training_only", False):
-            raise BadInput(f"{given.shown(one)} is for training runs", "pass it to rl.training.train as compress=")
+            raise BadInput(f"{validate.shown(one)} is for training runs", "pass it to rl.training.train as compress=")
         if not callable(getattr(one, "wrap", None)) or isinstance(one, type):
             raise BadInput(
-                f"wraps has {given.shown(one)}, which is not a fault or a compressor",
+                f"wraps has {validate.shown(one)}, which is not a fault or a compressor",
                 "use rl.faults, as in wraps=[rl.faults.crash(1, 2)], or rl.compression, as in [rl.compression.int8()]",
             )
         if isinstance(one, Placed) and one.rank >= ranks:

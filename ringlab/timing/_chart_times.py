@@ -1,7 +1,7 @@
 """The times in the charts of the cost model. A network that no closed form describes is refused."""
 
+from ..utils.wording import listed
 from ..verdicts import BadInput
-from ..verdicts.wording import listed
 from ..wires.network import Network
 from . import cost, hosts
 

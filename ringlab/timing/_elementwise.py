@@ -10,7 +10,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ..ranks.progress import Progress
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..verdicts import BadInput
 from ..wires.network import need
 from ._exact_float import ordinary_numbers
 
@@ -59,7 +60,7 @@ def _as_array(name: str, values: Any) -> NDArray[np.object_]:
     try:
         return np.asarray(values, dtype=object)
     except (TypeError, ValueError):
-        raise BadInput(f"{name}={given.shown(values)} is not an array of numbers") from None
+        raise BadInput(f"{name}={validate.shown(values)} is not an array of numbers") from None
 
 
 def _check_size(shape: tuple[int, ...]) -> None:
@@ -100,4 +101,4 @@ def _element(name: str, array: NDArray[np.object_], shape: tuple[int, ...], posi
     """The element that broadcasting to `shape` puts at a flat position, such as "ranks[2]=0"."""
     places = np.unravel_index(position, shape)[-array.ndim :]
     index = [int(place) % length for place, length in zip(places, array.shape)]
-    return f"{name}{index}={given.shown(array[tuple(index)])}"
+    return f"{name}{index}={validate.shown(array[tuple(index)])}"

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 import numpy as np
 
 from ..runs._network_notes import all_but, assumptions, warn_of_bandwidth
-from ..verdicts.units import in_bytes, in_unit
+from ..utils.format_units import in_bytes, in_unit
 from ..views._heading import titled
 from ..views.figures.plot import Plot, plot
 from ..wires.network import Network

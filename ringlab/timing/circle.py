@@ -3,7 +3,7 @@
 from collections import Counter
 
 from ..trace.trace import run_of
-from ..verdicts.door import door
+from ..utils.entry_point import door
 
 
 @door

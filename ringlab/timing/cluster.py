@@ -19,8 +19,9 @@ from typing import Any
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
-from ..verdicts import BadInput, given
-from ..verdicts._quantities import read_size
+from ..utils import validate
+from ..utils.parse_units import read_size
+from ..verdicts import BadInput
 
 Array = NDArray[np.float64]
 
@@ -89,7 +90,7 @@ class Cluster:
 
     def candidates(self, ranks: int, nbytes: ArrayLike) -> dict[str, Array]:
         """Seconds for each algorithm and protocol, under names such as "tree LL". A single host runs only rings."""
-        ranks, size = given.whole("ranks", ranks, 1, given.MOST_RANKS), _sizes(nbytes)
+        ranks, size = validate.whole("ranks", ranks, 1, validate.MOST_RANKS), _sizes(nbytes)
         hosts, local = -(-ranks // self.per_host), min(ranks, self.per_host)
         outer = self.network if hosts > 1 else self.inside
         times = {}
@@ -134,10 +135,10 @@ def _sizes(nbytes: ArrayLike) -> Array:
         if np.asarray(nbytes).dtype.kind in "UO":
             nbytes = np.frompyfunc(_size, 1, 1)(np.asarray(nbytes, dtype=object))
         size = np.asarray(nbytes, dtype=float)
-        if np.all((size >= 0) & (size <= given.LARGEST)):
+        if np.all((size >= 0) & (size <= validate.LARGEST)):
             return size
     except BadInput:
         raise
     except (TypeError, ValueError, OverflowError):
         pass
-    raise BadInput(f"nbytes={given.shown(nbytes)} is not a message size", "give bytes, as a number or an array")
+    raise BadInput(f"nbytes={validate.shown(nbytes)} is not a message size", "give bytes, as a number or an array")

@@ -9,10 +9,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import numpy as np
 from numpy.typing import ArrayLike
 
-from ..verdicts import BadInput, given
-from ..verdicts.atomic_write import StrPath
-from ..verdicts.units import BUFFERS, RATES, in_unit, time_text
-from ..verdicts.wording import plural
+from ..utils import validate
+from ..utils.atomic_write import StrPath
+from ..utils.format_units import BUFFERS, RATES, in_unit, time_text
+from ..utils.wording import plural
+from ..verdicts import BadInput
 from ..wires.network import PRESETS
 from .calibration import LARGE, Sweep, calibrate, late_switches, restricted
 from .cluster import NETWORK_LATENCY, NVLINK_LATENCY, PROTOCOLS, Array, Cluster, Link, _sizes, fastest
@@ -92,7 +93,7 @@ class ClusterFit:
 
     def candidates(self, ranks: int, nbytes: ArrayLike, per_host: int | None = None) -> dict[str, Array]:
         """Seconds for each algorithm and protocol; infinite where a measured run of this shape had not switched."""
-        per_host = self.cluster.per_host if per_host is None else given.whole("per_host", per_host)
+        per_host = self.cluster.per_host if per_host is None else validate.whole("per_host", per_host)
         times = replace(self.cluster, per_host=per_host).candidates(ranks, nbytes)
         return restricted(times, _sizes(nbytes), self.switches.get((ranks, min(ranks, per_host)), ()))
 
@@ -226,15 +227,15 @@ def fit_cluster(
     BadInput
         If a log is unreadable, has no all-reduce, or has only one rank.
     """
-    per_host = DEFAULT.per_host if per_host is None else given.whole("per_host", per_host, 1, given.MOST_RANKS)
-    nics = None if nics is None else given.whole("nics", nics, 1, given.MOST_RANKS)
+    per_host = DEFAULT.per_host if per_host is None else validate.whole("per_host", per_host, 1, validate.MOST_RANKS)
+    nics = None if nics is None else validate.whole("nics", nics, 1, validate.MOST_RANKS)
     return ClusterFit(load_logs(logs), replace(DEFAULT, per_host=per_host, nics=nics))
 
 
 def load_logs(logs: LogSource | Sequence[LogSource], ranks: int | None = None) -> list[Log]:
     """Every run in one or several logs."""
-    sources = [logs] if isinstance(logs, (Log, str, PathLike)) else given.several("logs", logs, "logs")
-    runs = ([one] if isinstance(one, Log) else read_runs(given.place(one, "logs"), ranks) for one in sources)
+    sources = [logs] if isinstance(logs, (Log, str, PathLike)) else validate.several("logs", logs, "logs")
+    runs = ([one] if isinstance(one, Log) else read_runs(validate.place(one, "logs"), ranks) for one in sources)
     return [log for logs_of_one in runs for log in logs_of_one]
 
 

@@ -10,8 +10,9 @@ from typing import NamedTuple
 
 import numpy as np
 
-from ..verdicts import BadInput, given
-from ..verdicts.wording import plural
+from ..utils import validate
+from ..utils.wording import plural
+from ..verdicts import BadInput
 from . import cost
 
 # Student's t: 95 % of it lies between plus and minus this, for 1, 2, ... 30 degrees of freedom
@@ -43,14 +44,14 @@ def least_squares(columns, seconds, relative=True):
     same everywhere; else plain seconds.  BadInput for fewer points than columns, and for what is no time.
     """
     measured = np.array(
-        [_time(f"seconds[{i}]", value) for i, value in enumerate(given.several("seconds", seconds, "times", 0))]
+        [_time(f"seconds[{i}]", value) for i, value in enumerate(validate.several("seconds", seconds, "times", 0))]
     )
     columns = [
-        given.several("columns", column, "numbers", 0) for column in given.several("columns", columns, "columns")
+        validate.several("columns", column, "numbers", 0) for column in validate.several("columns", columns, "columns")
     ]
     if len({len(column) for column in columns}) > 1:
         raise BadInput("columns are not all equally long", "give as many numbers in each as there are times")
-    matrix = np.array([[float(given.number("columns", x)) for x in column] for column in columns]).T
+    matrix = np.array([[float(validate.number("columns", x)) for x in column] for column in columns]).T
     count, wanted = len(measured), len(columns)
     if count == 0:
         raise BadInput("seconds is empty: there is nothing to fit", "measure at least two sizes")
@@ -66,7 +67,7 @@ def least_squares(columns, seconds, relative=True):
         )
     if count < wanted or np.linalg.matrix_rank(matrix / largest) < wanted:
         raise BadInput(f"{plural(count, 'point')} cannot tell {wanted} values apart", "measure more sizes, far apart")
-    weights = 1 / measured if given.truth("relative", relative) else np.ones(count)
+    weights = 1 / measured if validate.truth("relative", relative) else np.ones(count)
     values = _not_negative(matrix * weights[:, None], measured * weights)
     residuals = (matrix @ values - measured) / measured
     spreads = _spreads(matrix * weights[:, None], measured * weights, values)
@@ -133,9 +134,9 @@ def _spreads(matrix, target, values):
 
 
 def _time(name, value):
-    return float(given.number(name, value, "seconds", above=0, advice="a time is above 0 seconds"))
+    return float(validate.number(name, value, "seconds", above=0, advice="a time is above 0 seconds"))
 
 
 def _sizes(nbytes):
-    sizes = given.several("nbytes", nbytes, "sizes", 0)
-    return [float(given.number(f"nbytes[{i}]", value, "bytes")) for i, value in enumerate(sizes)]
+    sizes = validate.several("nbytes", nbytes, "sizes", 0)
+    return [float(validate.number(f"nbytes[{i}]", value, "bytes")) for i, value in enumerate(sizes)]

@@ -3,8 +3,8 @@
 from dataclasses import dataclass, fields
 from typing import Any, NamedTuple
 
+from ..utils.format_units import short
 from ..verdicts import BadInput
-from ..verdicts.units import short
 from ..wires.network import Network
 from . import cost
 

@@ -9,7 +9,7 @@ import operator
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ..verdicts.wording import harmless, listed, plural
+from ..utils.wording import harmless, listed, plural
 from ._values import kind_of, shown, snapshot
 
 Variables = Mapping[str, Any]

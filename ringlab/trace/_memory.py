@@ -1,6 +1,7 @@
 """Refuses work on every event of a trace before it begins, if it would not fit in memory."""
 
-from ..verdicts import NoResource, given, machine
+from ..utils import machine, validate
+from ..verdicts import NoResource
 
 # Peak bytes per event, as measured on 64-bit CPython and rounded down, so that nothing is refused which would fit.
 EVENT_BYTES = 360  # to build a trace
@@ -14,7 +15,7 @@ PERFETTO_BYTES = 1900
 def need_memory(events: int, bytes_per_event: int, task: str) -> None:
     """Raise `NoResource`, naming the tighter limit, unless `task` fits in the memory that is left."""
     needed = events * bytes_per_event
-    if needed <= given.SMALL:
+    if needed <= validate.SMALL:
         return
     limits = {"this machine has {} free": machine.free_memory()}
     limits |= {f"`ulimit {flag}` leaves {{}}": left for flag, left in machine.memory_under_ulimit().items()}

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from ..verdicts import given
+from ..utils import validate
 
 Array = NDArray[Any]
 UNKNOWN: Array = np.empty(0)
@@ -95,7 +95,7 @@ def _joined(samples: Sequence[Sample], default: np.dtype[Any]) -> Array:
         dtype = np.result_type(*(np.promote_types(one, np.float32) for one in (dtype, *dtypes)))
     size = sum(sample.size for sample in samples)
     if size > 2**20:
-        given.room(size * (dtype.itemsize + 1), f"{size:,} recorded elements")
+        validate.room(size * (dtype.itemsize + 1), f"{size:,} recorded elements")
     values, missing = np.zeros(size, dtype), np.ones(size, bool)
     begin = 0
     for head, length in samples:

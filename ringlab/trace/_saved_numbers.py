@@ -8,7 +8,7 @@ from typing import Any
 
 import numpy as np
 
-from ..verdicts import given
+from ..utils import validate
 from ._numbers import Array, Numbers, RankNumbers, Sample, Step
 from .saved import _below, _is_list, _list, _need, _refuse
 
@@ -73,7 +73,7 @@ def _array(text: Any, size: int) -> Array:
         name, encoded = text.split(":")
         array = np.frombuffer(base64.b64decode(encoded, validate=True), _dtype(name))
     except (AttributeError, TypeError, ValueError):
-        _refuse(f"{given.shown(text)} is not an array that this machine can read")
+        _refuse(f"{validate.shown(text)} is not an array that this machine can read")
     _need(len(array) <= size, "an array is longer than its stated size")
     return array
 

@@ -12,7 +12,7 @@ import sys
 from types import CodeType
 from typing import Any
 
-from ..verdicts.locations import file_name
+from ..utils.source_locations import file_name
 from ._autoreload import compiled, relocated
 
 PREAMBLE = re.compile(r"(?:[ \t]*(?:%%.*)?\n)*")

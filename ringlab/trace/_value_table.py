@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from ..verdicts.wording import plural
+from ..utils.wording import plural
 from ._array_text import array_texts
 from ._arrivals import Arrival, arrival_of, carried, change_in_transit
 from ._messages import Message, MessageIndex, Program

@@ -14,8 +14,8 @@ from typing import Any
 import numpy as np
 
 from ..algorithms.chunks import Chunks
-from ..verdicts._best_effort import log_error
-from ..verdicts.wording import harmless, plural, with_article
+from ..utils.best_effort import log_error
+from ..utils.wording import harmless, plural, with_article
 
 MAX_ITEMS = 16  # kept of a list, so that an index into it can be evaluated later
 MAX_SHOWN = 8  # items kept of a range

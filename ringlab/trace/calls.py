@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from ..verdicts.wording import plural
+from ..utils.wording import plural
 
 
 class Collective(NamedTuple):

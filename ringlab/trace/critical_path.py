@@ -10,8 +10,8 @@ faster does not make the run faster. It knows events and times and nothing else:
 from collections import defaultdict
 from typing import NamedTuple
 
+from ..utils.wording import plural
 from ..verdicts import BadInput
-from ..verdicts.wording import plural
 
 VIRTUAL = "virtual"
 

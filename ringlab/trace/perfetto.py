@@ -8,7 +8,8 @@ message, metadata ("M") for names and order, an instant ("i") where a run failed
 so sends that do get tracks of their own.
 """
 
-from ..verdicts import BadInput, locations
+from ..utils import source_locations
+from ..verdicts import BadInput
 from .calls import calls_by_rank
 from .critical_path import critical_path
 from .events import slots
@@ -126,7 +127,7 @@ def _about(trace, event, side):
 
 
 def _location(line):
-    known = {"file": locations.file_name(getattr(line, "file", "")), "function": getattr(line, "function", "")}
+    known = {"file": source_locations.file_name(getattr(line, "file", "")), "function": getattr(line, "function", "")}
     return {"line": line} | {key: name for key, name in known.items() if name}
 
 

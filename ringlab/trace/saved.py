@@ -5,19 +5,20 @@ import re
 from fractions import Fraction
 from numbers import Real
 
-from ..verdicts import BadInput, given
-from ..verdicts.atomic_write import save_file
-from ..verdicts.stored_files import MIB, check_version, read_json, refuse_newer
+from ..utils import validate
+from ..utils.atomic_write import save_file
+from ..utils.stored_files import MIB, check_version, read_json, refuse_newer
+from ..verdicts import BadInput
 from .events import Event
 
 VERSION = 1
 KINDS = ("send", "recv")
 MAX_BYTES = 512 * MIB
-MAX_RANKS = given.VIRTUAL_RANKS
+MAX_RANKS = validate.VIRTUAL_RANKS
 MAX_CHUNKS_PER_RANK = 256
 MAX_EMPTY_ROUNDS = 128  # beyond one round per event, as in the trace of a run that failed
 MAX_COUNT = 2**63  # of bytes, lines and missing events
-MAX_SECONDS = given.LARGEST
+MAX_SECONDS = validate.LARGEST
 EXACT_TIME = re.compile(r"-?[0-9]{1,1000}([/.][0-9]{1,1000})?")  # no exponent: Fraction("1e999999999") takes hours
 NON_FINITE = ("NaN", "Infinity", "-Infinity")  # saved as text, because JSON has no such numbers
 
@@ -52,7 +53,7 @@ def fields(data):
     rounds = _whole(data, "rounds", 0, most_rounds)
     _below(max((event.round for program in programs for event, _ in program), default=0), most_rounds, "round")
     _mark_unknown(programs, data.get("unknown") or [])
-    _need(data.get("clock") in (None, "real", "virtual"), f"its clock is {given.shown(data.get('clock'))}")
+    _need(data.get("clock") in (None, "real", "virtual"), f"its clock is {validate.shown(data.get('clock'))}")
     if data.get("failure") is None:  # else a rank may have ended before it could note its last message
         _need_senders(programs)
     return {
@@ -74,11 +75,11 @@ def fields(data):
 def _row(row, rank, ranks, nchunks):
     """(event, changes) of one entry of a program."""
     if not (_is_list(row, 2) and _is_list(row[0], len(Event._fields))):
-        _refuse(f"rank {rank} has {given.shown(row)} for an event")
+        _refuse(f"rank {rank} has {validate.shown(row)} for an event")
     event, changes = row
     who, kind, peer, chunks, terms, nbytes, round, line, start, end = event
     if not (who == rank and kind in KINDS and type(peer) is int and 0 <= peer < ranks):
-        _refuse(f"rank {rank} has the event {given.shown(event)}")
+        _refuse(f"rank {rank} has the event {validate.shown(event)}")
     chunks = tuple(_below(chunk, nchunks, "chunk") for chunk in _list(chunks))
     known = None if terms is None else tuple(_ranks(part, ranks) for part in _list(terms))
     _need(
@@ -89,7 +90,7 @@ def _row(row, rank, ranks, nchunks):
     event = Event(rank, kind, peer, chunks, known, nbytes, round, line, _time(start), _time(end))
     for change in _list(changes):
         if not _is_list(change, 2):
-            _refuse(f"{given.shown(change)} is not a change")
+            _refuse(f"{validate.shown(change)} is not a change")
     return event, tuple((_below(chunk, nchunks, "chunk"), _ranks(part, ranks)) for chunk, part in changes)
 
 
@@ -107,7 +108,7 @@ def unknown_changes(programs):
 def _mark_unknown(programs, unknown):
     chunks = {}
     for entry in _list(unknown):
-        _need(_is_list(entry, 3), f"{given.shown(entry)} is not a change")
+        _need(_is_list(entry, 3), f"{validate.shown(entry)} is not a change")
         rank = _below(entry[0], len(programs), "rank")
         place = _below(entry[1], len(programs[rank]), "event")
         chunks.setdefault((rank, place), set()).add(_below(entry[2], None, "chunk"))
@@ -137,9 +138,9 @@ def _ranks(part: object, ranks: int) -> tuple[int, ...]:
 
 def _time(value):
     """A time in seconds; one that was a Fraction is one again."""
-    seconds = _exact_time(value) if isinstance(value, str) else given.as_number(value)
+    seconds = _exact_time(value) if isinstance(value, str) else validate.as_number(value)
     if seconds is None or abs(seconds) > MAX_SECONDS:
-        _refuse(f"{given.shown(value)} is not a valid time")
+        _refuse(f"{validate.shown(value)} is not a valid time")
     return seconds
 
 
@@ -169,12 +170,14 @@ def _source(source):
 def _failure(failure, ranks):
     if failure is None:
         return None
-    _need(isinstance(failure, dict), f"its failure is {given.shown(failure)}")
-    _need(failure.get("rank") in (None, *range(ranks)), f"its failure names rank {given.shown(failure.get('rank'))}")
+    _need(isinstance(failure, dict), f"its failure is {validate.shown(failure)}")
+    _need(failure.get("rank") in (None, *range(ranks)), f"its failure names rank {validate.shown(failure.get('rank'))}")
     for wait in _list(failure.get("waiting") or []):
-        _need(isinstance(wait, (list, tuple)) and len(wait) >= 2, f"{given.shown(wait)} is not a wait")
+        _need(isinstance(wait, (list, tuple)) and len(wait) >= 2, f"{validate.shown(wait)} is not a wait")
         _below(wait[0], ranks, "rank")
-        _need(wait[1] is None or (type(wait[1]) is int and -1 <= wait[1] < ranks), f"{given.shown(wait)} has no peer")
+        _need(
+            wait[1] is None or (type(wait[1]) is int and -1 <= wait[1] < ranks), f"{validate.shown(wait)} has no peer"
+        )
         if len(wait) > 2 and wait[2] is not None:
             _below(wait[2], ranks * MAX_CHUNKS_PER_RANK, "chunk")
     for name in ("rank", "round"):
@@ -186,22 +189,22 @@ def _failure(failure, ranks):
 
 
 def _whole(data, name, least, most):
-    value = given.as_whole(data.get(name))
-    _need(value is not None and value >= least, f"its {name} are {given.shown(data.get(name))}")
-    _need(value <= most, f"its {name} are {given.shown(value)}, and the limit is {most:,}")
+    value = validate.as_whole(data.get(name))
+    _need(value is not None and value >= least, f"its {name} are {validate.shown(data.get(name))}")
+    _need(value <= most, f"its {name} are {validate.shown(value)}, and the limit is {most:,}")
     return value
 
 
 def _below(value, end, what):
-    number = given.as_whole(value)
+    number = validate.as_whole(value)
     if number is None or not 0 <= number < (MAX_COUNT if end is None else end):
-        _refuse(f"it has no {what} {given.shown(value)}")
+        _refuse(f"it has no {what} {validate.shown(value)}")
     return number
 
 
 def _list(value):
     if not isinstance(value, (list, tuple)):
-        _refuse(f"{given.shown(value)} is not a list")
+        _refuse(f"{validate.shown(value)} is not a list")
     return value
 
 

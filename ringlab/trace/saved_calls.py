@@ -5,7 +5,7 @@ The field is optional and leaves the others as they were, so traces with and wit
 
 from typing import Any
 
-from ..verdicts.locations import Line, file_name
+from ..utils.source_locations import Line, file_name
 from .calls import Collective, Region
 from .saved import _below, _is_list, _list, _need, _ranks, _time
 

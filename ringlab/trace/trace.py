@@ -5,10 +5,11 @@ import functools
 import operator
 from typing import Any
 
-from ..verdicts import BadInput, given
-from ..verdicts._spellings import TRACE_NAMES, suggests
-from ..verdicts.door import door
-from ..verdicts.wording import plural
+from ..utils import validate
+from ..utils.entry_point import door
+from ..utils.name_suggestions import TRACE_NAMES, suggests
+from ..utils.wording import plural
+from ..verdicts import BadInput
 from . import _tables, order
 from ._assessment import Assessment
 from ._memory import DICT_BYTES, PERFETTO_BYTES, SAVED_BYTES, TABLE_BYTES, need_memory
@@ -157,7 +158,7 @@ class Trace:
 
     def _find(self, which):
         """The index of a collective."""
-        count, index = len(self.collectives), given.as_count(which)
+        count, index = len(self.collectives), validate.as_count(which)
         if index is not None and -count <= index < count:
             return index % count
         for index in reversed(range(count)) if isinstance(which, (str, tuple)) else ():
@@ -165,7 +166,7 @@ class Trace:
                 return index
         names = ", ".join(map(repr, list(dict.fromkeys(one.name for one in self.collectives))[:8]))
         advice = f"use an index from 0 to {count - 1}, or a name such as {names}"
-        text = f"this trace has no collective {given.shown(which)}"
+        text = f"this trace has no collective {validate.shown(which)}"
         raise BadInput(text, advice if count else "only traces of programs that call collectives have any")
 
     def __repr__(self):
@@ -261,7 +262,7 @@ class Trace:
 
     def phase(self, round):
         """Return what the receivers do in a round: "adding", "copying", "mixed", or "moving" if no buffer changes."""
-        kinds, round = set(), given.whole("round", round, None)
+        kinds, round = set(), validate.whole("round", round, None)
         span = self._span_of(round)
         for event, changes in zip(self.events[span], self._effects[span], strict=True):
             if event.kind == "recv" and event.terms is not None:
@@ -470,9 +471,9 @@ class Trace:
 
     def _check(self, what, number, end, first=0):
         """A number of something in this run as an int, or BadInput that says which there are."""
-        found = given.as_count(number)
+        found = validate.as_count(number)
         if found is None or not first <= found < max(end, first + 1):
-            text = f"{what} {given.shown(number)} is not in this run"
+            text = f"{what} {validate.shown(number)} is not in this run"
             raise BadInput(text, f"{what}s are {first} to {end - 1}" if end > first else f"it has no {what}s")
         return found
 

@@ -9,11 +9,12 @@ import math
 from typing import NamedTuple
 
 from ..runs._network_notes import warn_of_rate
-from ..verdicts import BadInput, given
-from ..verdicts._abbreviation import abbreviated
-from ..verdicts._quantities import read_size
-from ..verdicts.units import MIB, in_mib, in_unit
-from ..verdicts.wording import plural
+from ..utils import validate
+from ..utils.format_units import MIB, in_mib, in_unit
+from ..utils.parse_units import read_size
+from ..utils.short_repr import abbreviated
+from ..utils.wording import plural
+from ..verdicts import BadInput
 from ..wires import rounds
 from ._ready_times import ready_fractions
 from .parameters import trainable_parameters
@@ -97,8 +98,8 @@ def plan(shapes, cap=None, first=None, itemsize=None, small="first"):
     cap, usual = (CAP, MIB) if cap is None else [_limit("cap", cap)] * 2
     first = usual if first is None else _limit("first", first)
     if itemsize is not None:
-        itemsize = given.whole("itemsize", itemsize, advice="give the bytes of one number, 4 for float32")
-    last = given.choice("small", small, ("first", "last")) == "last"
+        itemsize = validate.whole("itemsize", itemsize, advice="give the bytes of one number, 4 for float32")
+    last = validate.choice("small", small, ("first", "last")) == "last"
     buckets, limits = Plan(), {}
     filling: dict = {}  # by dtype, as are the limits
     parameters = trainable_parameters(shapes)
@@ -122,8 +123,8 @@ def plan(shapes, cap=None, first=None, itemsize=None, small="first"):
 
 def ring_seconds(nbytes, ranks, alpha, beta):
     """The time of a ring all-reduce: 2(P-1) messages of nbytes/P, at `alpha` seconds each and `beta` per byte."""
-    ranks, nbytes = given.whole("ranks", ranks), given.number("nbytes", read_size(nbytes), "bytes")
-    alpha, beta = given.number("alpha", alpha, "seconds"), given.number("beta", beta, "seconds")
+    ranks, nbytes = validate.whole("ranks", ranks), validate.number("nbytes", read_size(nbytes), "bytes")
+    alpha, beta = validate.number("alpha", alpha, "seconds"), validate.number("beta", beta, "seconds")
     warn_of_rate("beta", beta)
     return rounds.ring_seconds(ranks, nbytes, alpha, beta)
 
@@ -187,12 +188,12 @@ def timeline(buckets, backward, ranks, alpha, beta):
         As for `ring_seconds`.
     """
     fractions = getattr(buckets, "_ready", None)
-    buckets = given.several("buckets", buckets, "sizes", 0)
+    buckets = validate.several("buckets", buckets, "sizes", 0)
     sizes = [bucket.nbytes if isinstance(bucket, Bucket) else bucket for bucket in buckets]
-    sizes = [given.number(f"buckets[{i}]", size, "bytes") for i, size in enumerate(sizes)]
+    sizes = [validate.number(f"buckets[{i}]", size, "bytes") for i, size in enumerate(sizes)]
     if not sum(sizes):
         raise BadInput("a timeline needs buckets with bytes in them")
-    backward = given.number("backward", backward, "seconds")
+    backward = validate.number("backward", backward, "seconds")
     free, made, sent = 0, 0, []
     for bucket, nbytes in zip(buckets, sizes):
         made += nbytes
@@ -217,8 +218,8 @@ def exposed(count, nbytes, backward, ranks, alpha, beta):
     >>> round(1e3 * exposed(10, 1e9, 0.1, 8, 1e-6, 1 / 50e9), 3)     # milliseconds
     3.514
     """
-    count, nbytes = given.whole("count", count), given.number("nbytes", read_size(nbytes), "bytes")
-    backward = given.number("backward", backward, "seconds")
+    count, nbytes = validate.whole("count", count), validate.number("nbytes", read_size(nbytes), "bytes")
+    backward = validate.number("backward", backward, "seconds")
     return sticks_out(count, ring_seconds(nbytes / count, ranks, alpha, beta), backward)
 
 
@@ -238,7 +239,7 @@ def best_count(nbytes, backward, ranks, alpha, beta):
     >>> best_count(1e9, 0.1, 8, 50e-6, 1 / 12.5e9)
     12
     """
-    start, backward = ring_seconds(0, ranks, alpha, beta), given.number("backward", backward, "seconds")
+    start, backward = ring_seconds(0, ranks, alpha, beta), validate.number("backward", backward, "seconds")
     if start <= 0:
         raise BadInput("when a message costs nothing, more buckets are always better", "give alpha > 0 and 2 ranks")
     most = max(math.sqrt(backward / start), (backward - ring_seconds(nbytes, ranks, 0, beta)) / start, 1)
@@ -277,7 +278,7 @@ def drag(shapes, backward, ranks, alpha, beta, limits=LIMITS, first=None, *, tit
     """
     from ..views.figures.gantt import of_timelines
 
-    limits = [_named_limit(limit) for limit in given.several("limits", limits, "(name, bytes) pairs")]
+    limits = [_named_limit(limit) for limit in validate.several("limits", limits, "(name, bytes) pairs")]
     plans = [plan(shapes, None if cap == CAP else cap, first) for _, cap in limits]
     lines = [timeline(each, backward, ranks, alpha, beta) for each in plans]
     head = shapes if isinstance(shapes, str) else "the model"
@@ -287,9 +288,11 @@ def drag(shapes, backward, ranks, alpha, beta, limits=LIMITS, first=None, *, tit
 
 def _named_limit(pair):
     if not isinstance(pair, (tuple, list)) or len(pair) != 2:
-        raise BadInput(f"limits has {given.shown(pair)}", "give (name, bytes) pairs")
+        raise BadInput(f"limits has {validate.shown(pair)}", "give (name, bytes) pairs")
     return str(pair[0]), _limit("limits", pair[1])
 
 
 def _limit(name, value):
-    return value if isinstance(value, float) and value == math.inf else given.number(name, value, above=0, advice=LIMIT)
+    return (
+        value if isinstance(value, float) and value == math.inf else validate.number(name, value, above=0, advice=LIMIT)
+    )

@@ -11,8 +11,9 @@ from ..compression.plan import as_plan
 from ..ranks.reduction import numbers
 from ..runs.arguments import check_options, resolve
 from ..trace.source import name_of
-from ..verdicts import BadInput, given
-from ..verdicts.door import unknown_argument
+from ..utils import validate
+from ..utils.entry_point import unknown_argument
+from ..verdicts import BadInput
 from . import model as mlp
 from .handwritten import digits, permutation, share_out, split
 
@@ -72,29 +73,29 @@ def configure(*first: Any, **settings: Any) -> TrainConfig:
     raw = TrainConfig(*first, **settings)
     if isinstance(raw.accumulate, str):
         raise BadInput(
-            f"accumulate={given.shown(raw.accumulate)} is not an integer: here it counts the gradients per all-reduce",
+            f"accumulate={validate.shown(raw.accumulate)} is not an integer: here it counts the gradients per all-reduce",
             'to add in another format, use algorithm=rl.numerics.in_precision("fp16")',
         )
-    model, params, seed = raw.model, raw.params, given.whole("seed", raw.seed, 0)
+    model, params, seed = raw.model, raw.params, validate.whole("seed", raw.seed, 0)
     if (model is None) != (params is None):
         raise BadInput("a model of your own needs both", "model=(scores, gradients) and params=[arrays to start from]")
     if model is None:
         model, params = (mlp.scores, mlp.gradients), mlp.start(seed=seed)
     if not isinstance(model, (tuple, list)) or len(model) != 2 or not all(callable(part) for part in model):
         raise BadInput("model is a pair of functions: (scores, gradients)")
-    params = [_finite(p, "params") for p in given.several("params", params, "arrays")]
+    params = [_finite(p, "params") for p in validate.several("params", params, "arrays")]
     params = [np.array(p, dtype=p.dtype if p.dtype == np.float32 else float) for p in params]
-    given.choice("average", raw.average, AVERAGES)
+    validate.choice("average", raw.average, AVERAGES)
     resolve(algorithm := "ring" if raw.algorithm is None else raw.algorithm)
     data = None if raw.data is None else _images_and_labels(raw.data)
     if data and model[0] is mlp.scores:
         _check_fit(*data, params)
-    checked = {name: given.whole(name, getattr(raw, name)) for name in ("epochs", "batch", "accumulate")}
-    checked |= {name: given.number(name, getattr(raw, name)) for name in ("rate", "momentum")}
-    checked |= {name: given.truth(name, getattr(raw, name)) for name in ("join", "progress")}
-    checked |= {"ranks": given.ranks(raw.ranks), "timeout": check_options(raw.wire, raw.timeout)}
+    checked = {name: validate.whole(name, getattr(raw, name)) for name in ("epochs", "batch", "accumulate")}
+    checked |= {name: validate.number(name, getattr(raw, name)) for name in ("rate", "momentum")}
+    checked |= {name: validate.truth(name, getattr(raw, name)) for name in ("join", "progress")}
+    checked |= {"ranks": validate.ranks(raw.ranks), "timeout": check_options(raw.wire, raw.timeout)}
     if raw.shares is not None:
-        checked["shares"] = tuple(given.several("shares", raw.shares, "weights"))
+        checked["shares"] = tuple(validate.several("shares", raw.shares, "weights"))
         share_out(np.arange(0), checked["ranks"], checked["shares"])  # raises if they do not fit the ranks
     if raw.compress is not None:
         checked["compress"] = as_plan(raw.compress).check([p.size for p in params])
@@ -112,7 +113,7 @@ def _finite(x: Any, name: str) -> Array:
 
 def _images_and_labels(data: Any) -> tuple[Array, Array]:
     """`data` as two arrays that belong together: numbers, and one class from 0 up for each image."""
-    data = given.several("data", data, "arrays", 2)
+    data = validate.several("data", data, "arrays", 2)
     if len(data) != 2:
         raise BadInput(f"data has {len(data)} parts", "give a pair: (images, labels)")
     images, labels = _finite(data[0], "images"), _finite(data[1], "labels")

@@ -14,7 +14,8 @@ from ..ranks.backend import backend_of
 from ..runs.arguments import resolve
 from ..runs.probe import probe_of
 from ..runs.wraps import check_rounds, check_wraps
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..verdicts import BadInput
 from . import members
 from .config import configure
 from .kept import At, Kept
@@ -49,10 +50,10 @@ class Course:
         config = self.recipe = configure(ranks, wire, epochs, seed, algorithm, **settings)
         for name in settings.keys() & {"shares", "join", "network"}:
             raise BadInput(f"{name}= does not go together with on_failure=", "leave out one of them")
-        given.choice("on_failure", on_failure, POLICIES)
+        validate.choice("on_failure", on_failure, POLICIES)
         if not backend_of(wire).recoverable:
-            raise BadInput(f"wire={given.shown(wire)} cannot lose a rank", "on_failure= works with 'pipe' and 'shm'")
-        self.every, self.faults = given.whole("every", every), _orders(faults)
+            raise BadInput(f"wire={validate.shown(wire)} cannot lose a rank", "on_failure= works with 'pipe' and 'shm'")
+        self.every, self.faults = validate.whole("every", every), _orders(faults)
         if on_failure == "restart" and checkpoint is None:
             raise BadInput("on_failure='restart' begins from a checkpoint", "say where to save them: checkpoint=folder")
         self.kept = Kept(checkpoint, config)
@@ -221,11 +222,13 @@ def _orders(faults):
     if faults is None:
         return {}
     if not isinstance(faults, dict):
-        raise BadInput(f"faults={given.shown(faults)} is not a dict", "say at which step: {30: rl.faults.crash(2, 1)}")
+        raise BadInput(
+            f"faults={validate.shown(faults)} is not a dict", "say at which step: {30: rl.faults.crash(2, 1)}"
+        )
     found = {}
     for step, orders in faults.items():
-        orders = [orders] if hasattr(orders, "wrap") else given.several("faults", orders, "faults")
+        orders = [orders] if hasattr(orders, "wrap") else validate.several("faults", orders, "faults")
         if not all(callable(getattr(one, "wrap", None)) for one in orders):
-            raise BadInput(f"faults has {given.shown(orders)}", "use rl.faults, as in {30: rl.faults.crash(2, 1)}")
-        found[given.whole("a step of faults", step, 0)] = orders
+            raise BadInput(f"faults has {validate.shown(orders)}", "use rl.faults, as in {30: rl.faults.crash(2, 1)}")
+        found[validate.whole("a step of faults", step, 0)] = orders
     return found

@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 
 from ..faults.recovery.policy import POLICIES, Log
 from ..programs.launch import launch
+from ..utils.wording import plural
 from ..verdicts import BadInput, Interrupted
-from ..verdicts.wording import plural
 from . import loop, members
 from .course import Course
 

@@ -9,7 +9,8 @@ from pathlib import Path
 
 import numpy as np
 
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..verdicts import BadInput
 
 FILE = Path(__file__).with_name("data") / "digits.npz"
 HELD_OUT = 5  # one image in five is kept for testing
@@ -89,7 +90,7 @@ def share_out(order, ranks, shares=None):
         weights = np.zeros(0)
     if weights.shape != (ranks,) or not np.isfinite(weights).all() or (weights < 0).any() or not weights.any():
         raise BadInput(
-            f"shares={given.shown(shares)}: give {ranks} weights, one per rank", "not negative and not all zero"
+            f"shares={validate.shown(shares)}: give {ranks} weights, one per rank", "not negative and not all zero"
         )
     cuts = np.rint(np.cumsum(weights) / weights.sum() * len(order)).astype(int)
     return np.split(order, cuts[:-1])

@@ -6,8 +6,9 @@ from dataclasses import dataclass, field
 import numpy as np
 
 from ..faults.recovery import checkpoints
-from ..verdicts import BadCheckpoint, BadInput, given
-from ..verdicts.wording import plural
+from ..utils import validate
+from ..utils.wording import plural
+from ..verdicts import BadCheckpoint, BadInput
 from .fingerprint import fingerprint
 from .loop import Metrics
 
@@ -40,7 +41,7 @@ class Kept:
     def __init__(self, folder, recipe):
         self.folder = None
         if folder is not None:
-            self.folder = os.path.abspath(os.path.expanduser(given.place(folder, "checkpoint")))
+            self.folder = os.path.abspath(os.path.expanduser(validate.place(folder, "checkpoint")))
             checkpoints.check_folder(self.folder)
             self._training = _marks(recipe)
         self._plan = {"epochs": recipe.epochs, "rate": recipe.rate}

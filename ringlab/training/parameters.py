@@ -7,7 +7,8 @@ from numbers import Integral
 from typing import Any
 
 from ..compression.shapes import named_shapes
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..verdicts import BadInput
 from ..wires.tensors import is_tensor
 from .shapes import _TIED, SHAPES
 
@@ -28,7 +29,7 @@ def trainable_parameters(model: Any) -> list[Parameter]:
     """List the parameters in forward order, without frozen ones and with tied ones once. See `buckets.plan`."""
     if isinstance(model, str):
         if model not in SHAPES:
-            raise BadInput(f"no shapes for {given.shown(model)}", f"there are {', '.join(SHAPES)}")
+            raise BadInput(f"no shapes for {validate.shown(model)}", f"there are {', '.join(SHAPES)}")
         first, *others = trainable_parameters(SHAPES[model])
         return [replace(first, tied=model in _TIED), *others]
     if hasattr(model, "named_parameters") and not isinstance(model, type):
@@ -36,7 +37,7 @@ def trainable_parameters(model: Any) -> list[Parameter]:
             model = model.named_parameters(remove_duplicate=False)
         except TypeError:  # not PyTorch's own method
             model = model.named_parameters()
-    entries = list(model.items()) if isinstance(model, Mapping) else given.several("shapes", model, "arrays", 0)
+    entries = list(model.items()) if isinstance(model, Mapping) else validate.several("shapes", model, "arrays", 0)
     _require_initialized(entry[-1] if isinstance(entry, (tuple, list)) and entry else entry for entry in entries)
     shapes = named_shapes(entries)
     values = [entry[1] if isinstance(entry, (tuple, list)) and entry and entry[0] is name else entry

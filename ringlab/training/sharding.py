@@ -22,8 +22,9 @@ from ..algorithms.chunks import has_mask
 from ..programs.launch import launch
 from ..ranks.reduction import numbers
 from ..timing._exact_float import ordinary_numbers
-from ..verdicts import BadInput, given
-from ..verdicts.wording import plural
+from ..utils import validate
+from ..utils.wording import plural
+from ..verdicts import BadInput
 from . import model as network
 from .handwritten import digits, split
 
@@ -54,11 +55,11 @@ def parts(params, ranks, stage, weights=2, gradients=2, state=12):
     >>> parts(1000, 4, 2)
     (Fraction(2000, 1), Fraction(500, 1), Fraction(3000, 1))
     """
-    stage, ranks, params = _stage(stage), check_many(ranks), given.number("params", params)
+    stage, ranks, params = _stage(stage), check_many(ranks), validate.number("params", params)
     sizes = ("weights", weights, 3), ("gradients", gradients, 2), ("state", state, 1)
     kept = []
     for name, size, since in sizes:
-        each = Fraction(given.number(name, size, "bytes")) / (ranks if stage >= since else 1)
+        each = Fraction(validate.number(name, size, "bytes")) / (ranks if stage >= since else 1)
         kept.append(each * params if isinstance(params, int) else float(each) * params)
     return tuple(kept)
 
@@ -82,7 +83,7 @@ def volume(stage):
 
 def check_many(ranks):
     """Any number of devices from 1 up, or BadInput: nothing starts here."""
-    return given.whole("ranks", ranks)
+    return validate.whole("ranks", ranks)
 
 
 def adam(gradient, state=None, rate=RATE):
@@ -91,11 +92,13 @@ def adam(gradient, state=None, rate=RATE):
     `state` is (mean, variance, number of steps), or None at first. Each element's update needs only its own gradient
     and state, which is why they can be sharded.
     """
-    gradient, rate = numbers(gradient, "gradient", real=True), given.number("rate", rate)
+    gradient, rate = numbers(gradient, "gradient", real=True), validate.number("rate", rate)
     # in whole numbers every update would be 0, and SMALL is 0 in short floats
     gradient = gradient.astype(np.result_type(gradient.dtype, np.float32), copy=False)
     if state is not None and (not isinstance(state, (tuple, list)) or len(state) != 3 or has_mask(state)):
-        raise BadInput(f"state={given.shown(state)} is not an Adam state", "give what the last call returned, or None")
+        raise BadInput(
+            f"state={validate.shown(state)} is not an Adam state", "give what the last call returned, or None"
+        )
     mean, variance, steps = (np.zeros_like(gradient), np.zeros_like(gradient), 0) if state is None else state
     steps += 1
     one = gradient.dtype.type(1)  # a Python float would do too, but for old rules of promotion
@@ -156,9 +159,9 @@ def train(stage, ranks=4, steps=3, batch=32, layers=network.LAYERS, wire="pipe",
 
     All stages start and end with the same weights, bit for bit, since they add in the same order.
     """
-    stage, ranks = _stage(stage), given.ranks(ranks)
-    steps, batch = given.whole("steps", steps), given.whole("batch", batch)
-    layers = tuple(given.whole("layers", size) for size in given.several("layers", layers, "sizes", 2))
+    stage, ranks = _stage(stage), validate.ranks(ranks)
+    steps, batch = validate.whole("steps", steps), validate.whole("batch", batch)
+    layers = tuple(validate.whole("layers", size) for size in validate.several("layers", layers, "sizes", 2))
     if layers[0] != network.LAYERS[0] or layers[-1] < network.LAYERS[-1]:
         raise BadInput(
             f"layers={layers} do not fit the digits", f"begin with {network.LAYERS[0]}, end with {network.LAYERS[-1]}"
@@ -327,4 +330,4 @@ def _assemble(ranks_layers, layers, stage):
 
 
 def _stage(stage):
-    return given.whole("stage", stage, 0, 3, "0 is plain data parallelism, 1 to 3 cut up more and more")
+    return validate.whole("stage", stage, 0, 3, "0 is plain data parallelism, 1 to 3 cut up more and more")

@@ -7,8 +7,9 @@ import functools
 import threading
 import time
 
-from ..verdicts import BadInput, given
-from ..verdicts.wording import plural
+from ..utils import validate
+from ..utils.wording import plural
+from ..verdicts import BadInput
 from ..views._showing import Showable
 from ..views.figures.plot import plot
 from ..views.widgets import stills
@@ -107,7 +108,7 @@ class Live(Showable):
         members = self._course.elastic.team.members
         if self._over.is_set():
             raise BadInput("the training is over: nobody is left to kill", "start another one")
-        self._kill_process(members[given.whole("rank", rank, 0, len(members) - 1)])
+        self._kill_process(members[validate.whole("rank", rank, 0, len(members) - 1)])
 
     def _kill_process(self, place):
         self._course.elastic.team.kill(place)
@@ -209,9 +210,9 @@ def live(ranks=4, on_failure="reform", epochs=20, pause=PAUSE, *, autostart=True
         if name in settings:
             raise BadInput(f"{name}= is not for a live training", "leave it out: it shows itself how far it is")
     settings = {"rate": 0.01, **settings}
-    pause = float(given.number("pause", pause, "seconds", most=60))
+    pause = float(validate.number("pause", pause, "seconds", most=60))
     make = functools.partial(Course, ranks, on_failure=on_failure, epochs=epochs, look=5, progress=False, **settings)
-    training = Live(make, pause, given.ranks(ranks))
-    if given.truth("autostart", autostart):
+    training = Live(make, pause, validate.ranks(ranks))
+    if validate.truth("autostart", autostart):
         training.start()
     return training

@@ -17,7 +17,7 @@ When several things went wrong at once, the first in PRECEDENCE is reported.
 Who finds out what went wrong is in `ranks` and `runs`.
 """
 
-from . import shadows  # noqa: F401  (first: a learner's html.py would be met in the next lines)
+from ..utils import shadowed_modules  # noqa: F401  (first: a learner's html.py would be met in the next lines)
 
 # isort: split
 import functools

@@ -10,6 +10,6 @@ A view is a function of a trace or of numbers: nothing here runs an all-reduce. 
 in here and by the explorer only, when something is first shown.
 """
 
-from ..verdicts import exports
+from ..utils import lazy_exports
 
-__getattr__, __dir__, __all__ = exports.attach(__name__, __file__)  # the names are in __init__.pyi
+__getattr__, __dir__, __all__ = lazy_exports.attach(__name__, __file__)  # the names are in __init__.pyi

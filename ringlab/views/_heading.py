@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from html import escape
 
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..verdicts import BadInput
 from .palette import FONT, TITLE_SIZE, TITLE_WEIGHT
 
 
@@ -28,7 +29,7 @@ def titled(title: object, default: str) -> str:
     if title is None:
         return default
     if not isinstance(title, str):
-        raise BadInput(f"title={given.shown(title)} is not a text", 'give one such as title="Rank 0 sends most"')
+        raise BadInput(f"title={validate.shown(title)} is not a text", 'give one such as title="Rank 0 sends most"')
     if not title.strip():
         return default
     return title if "\n" in title else title + "\n" + default.rpartition("\n")[2]

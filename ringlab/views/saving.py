@@ -5,8 +5,8 @@ import tempfile
 from abc import abstractmethod
 from pathlib import Path
 
-from ..verdicts._spellings import FIGURE_NAMES, suggests
-from ..verdicts.door import door
+from ..utils.entry_point import door
+from ..utils.name_suggestions import FIGURE_NAMES, suggests
 from ._showing import Showable
 
 

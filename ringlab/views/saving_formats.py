@@ -9,8 +9,9 @@ from pathlib import Path
 from typing import Any
 
 from ..ranks.progress import Progress
-from ..verdicts import BadInput, NoResource, given, machine
-from ..verdicts.atomic_write import save_file
+from ..utils import machine, validate
+from ..utils.atomic_write import save_file
+from ..verdicts import BadInput, NoResource
 
 STILLS, MOVIES = (".svg", ".png"), (".gif", ".mp4")
 RASTER = (".png", *MOVIES)
@@ -34,10 +35,10 @@ PAGE = """<!DOCTYPE html>
 
 def checked_format(path: str | os.PathLike[str], frame: int | None, width: int | None) -> str:
     """The suffix of `path`, if it names a format that can be written here and the options apply to it."""
-    suffix = Path(given.place(path)).suffix.lower()
+    suffix = Path(validate.place(path)).suffix.lower()
     if suffix not in (*STILLS, *MOVIES, ".html"):
         advice = "end it in .svg or .png for one frame, .gif or .mp4 for the animation, or .html for a web page"
-        raise BadInput(f"the name {given.shown(os.fspath(path))} does not end in a known format", advice)
+        raise BadInput(f"the name {validate.shown(os.fspath(path))} does not end in a known format", advice)
     if frame is not None and suffix not in STILLS:
         raise BadInput(f"a {suffix} file holds the whole animation", "leave out the frame, or save as .svg or .png")
     if fields := set(_SERIES.findall(Path(path).name)):
@@ -48,7 +49,7 @@ def checked_format(path: str | os.PathLike[str], frame: int | None, width: int |
     if width is not None:
         if suffix not in RASTER:
             raise BadInput(f"a {suffix} file has no width in pixels", "leave out the width: it is sharp at any size")
-        given.whole("width", width, MIN_WIDTH, MAX_WIDTH)
+        validate.whole("width", width, MIN_WIDTH, MAX_WIDTH)
     if suffix in RASTER and (missing := _missing_media()):
         raise NoResource(
             f"saving as {suffix} needs the media extra; .svg and .html do not",
@@ -67,9 +68,9 @@ def save(
 ) -> list[Path] | None:
     """Do the work of `Saveable.save`. Everything that can be refused is refused before a frame is drawn."""
     suffix, name = checked_format(path, frame, width), Path(os.path.expanduser(path))
-    frame = None if frame is None else given.whole("frame", frame, least=None)
-    width = None if width is None else given.as_count(width)
-    animation = animation._for_slide() if given.truth("slide", slide) else animation
+    frame = None if frame is None else validate.whole("frame", frame, least=None)
+    width = None if width is None else validate.as_count(width)
+    animation = animation._for_slide() if validate.truth("slide", slide) else animation
     series = _SERIES.search(name.name)
     steps = {name: frame}
     if series:
@@ -82,7 +83,7 @@ def save(
     except OSError as error:
         raise BadInput(f"{path} cannot be written: {error.strerror}") from None
     for target in steps:
-        given.places_to_write(path=str(target))
+        validate.places_to_write(path=str(target))
     contents: Iterable[str | bytes] = map(animation._svg_at, times)
     if suffix == ".html":
         schemes = "light" if slide else "light dark"

@@ -7,7 +7,7 @@ only if there are some or its last argument is missing. A positional call thus n
 from collections.abc import Callable
 from typing import Any
 
-from ..verdicts._spellings import keyword_advice
+from ..utils.name_suggestions import keyword_advice
 
 SYNONYMS = {"data": "x", "message": "x", "to": "dst", "source": "src"}
 

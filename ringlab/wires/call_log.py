@@ -10,7 +10,7 @@ Each entry is three integers and a text, so that real ranks can keep it in share
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
-from ..verdicts import locations
+from ..utils import source_locations
 from .matching import context_of
 
 GROUP, REGION = -2, -4
@@ -39,7 +39,7 @@ class Doing(NamedTuple):
             return None
         tag, number, line, text = entry
         kind, way, detail, name, *_ = *text.decode("utf-8", "ignore").split("\n", 3), "", "", ""
-        return cls(tag, number, locations.decode(line), kind, way, detail, name)
+        return cls(tag, number, source_locations.decode(line), kind, way, detail, name)
 
     @property
     def what(self) -> str:

@@ -23,8 +23,8 @@ import numpy as np
 
 from ..algorithms._messages import DEEPEST, field_names, named_tuple
 from ..algorithms.chunks import Row, has_mask
+from ..utils.wording import with_article
 from ..verdicts import _reasons
-from ..verdicts.wording import with_article
 from .dtypes import dtype_of, name_of
 from .tensors import is_tensor, to_numpy, to_tensor
 

@@ -10,7 +10,8 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from ..verdicts import BadInput, given
+from ..utils import validate
+from ..verdicts import BadInput
 
 # What people call them: numpy's (and ml_dtypes') names
 SHORT_NAMES = {
@@ -63,7 +64,7 @@ def dtype_of(name, what="dtype"):
         return np.dtype(getattr(ml_dtypes, name))
     except (AttributeError, TypeError):
         raise BadInput(
-            f"{what}={given.shown(name)} is not a numeric dtype",
+            f"{what}={validate.shown(name)} is not a numeric dtype",
             f"use a numpy dtype, or one of {', '.join(SHORT_NAMES)}",
         ) from None
 

@@ -4,11 +4,11 @@ import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from ..verdicts import locations
-from ..verdicts.waits import Wait, hopeless
-from ..verdicts.wording import ordinal, plural
+from ..utils import source_locations
+from ..utils.wording import ordinal, plural
 from .call_log import CallLog, Doing
 from .matching import COLLECTIVE, NO_TAG, context_of, is_notice, user_tag
+from .wait_for_graph import Wait, hopeless
 
 SAME_CALLS = "every rank must call the same collectives in the same order"
 SAME_ARRAYS = f"{SAME_CALLS}, with arrays of the same shape and dtype"
@@ -157,5 +157,5 @@ def _named(doing: Doing | None, with_algorithm: bool = False, again: bool = Fals
 
 def places(lines: Mapping[int, int]) -> str:
     """Return the last line of a message, with the source line of each rank where it is known."""
-    known = [f"rank {rank} at {locations.describe(line)}" for rank, line in lines.items() if line]
+    known = [f"rank {rank} at {source_locations.describe(line)}" for rank, line in lines.items() if line]
     return f"\ncalled by {' and by '.join(known)}" if known else ""

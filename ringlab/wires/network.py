@@ -12,12 +12,13 @@ from collections.abc import Sequence
 from dataclasses import KW_ONLY, InitVar, dataclass, fields, replace
 from typing import TYPE_CHECKING, Any
 
-from ..verdicts import BadInput, given
-from ..verdicts._abbreviation import abbreviated
-from ..verdicts._quantities import read_size
-from ..verdicts._spellings import NETWORK_NAMES, keyword_advice, suggests
-from ..verdicts.door import door
-from ..verdicts.units import RATES, in_unit
+from ..utils import validate
+from ..utils.entry_point import door
+from ..utils.format_units import RATES, in_unit
+from ..utils.name_suggestions import NETWORK_NAMES, keyword_advice, suggests
+from ..utils.parse_units import read_size
+from ..utils.short_repr import abbreviated
+from ..verdicts import BadInput
 from .network_fields import (
     bad,
     check_cost,
@@ -175,7 +176,7 @@ class Network:
         for title, network in NAMED.items():
             if _key(title) == wanted:
                 return network
-        raise BadInput(f"network {given.shown(name)} is not known", f"presets: {', '.join(NAMED)}")
+        raise BadInput(f"network {validate.shown(name)} is not known", f"presets: {', '.join(NAMED)}")
 
     def but(self, **changes):
         """Return a copy with the given fields changed, as in `network.but(alpha=5e-6)`."""
@@ -202,7 +203,7 @@ class Network:
 
     def check(self, ranks):
         """Return the network if it is valid for this many ranks. Otherwise raise `BadInput`, naming the field."""
-        ranks = given.whole("ranks", ranks, 1, given.VIRTUAL_RANKS)
+        ranks = validate.whole("ranks", ranks, 1, validate.VIRTUAL_RANKS)
         for field in ("multiport", "nat", "slow"):
             for rank in getattr(self, field):
                 known(field, rank, rank, ranks)
@@ -328,7 +329,7 @@ def need(network):
         if rate := bytes_per_second(network):
             return Network(1e-6, 1 / rate, name="" if network.strip().endswith(("B/s", "Bps")) else network)
     raise BadInput(
-        f"network={given.shown(network)} is not a Network or the name of one",
+        f"network={validate.shown(network)} is not a Network or the name of one",
         'use rl.Network(latency=5e-6, bandwidth="100 Gb/s"), a speed such as "25 GB/s", or one of the presets: '
         + ", ".join(NAMED),
     )

@@ -5,8 +5,9 @@ import inspect
 from collections.abc import Callable
 from numbers import Real
 
-from ..verdicts import BadInput, given
-from ..verdicts._quantities import read_time
+from ..utils import validate
+from ..utils.parse_units import read_time
+from ..verdicts import BadInput
 from .presets import bytes_per_second
 
 
@@ -22,12 +23,12 @@ def with_latency_and_bandwidth(init: Callable[..., None]) -> Callable[..., None]
                 raise BadInput(f"{name}= and {field}= describe the same thing", "give only one of them")
         if latency is not None:
             advice = 'for 5 µs, use latency=5e-6 or latency="5 us"; the units are s, ms, us and ns'
-            fields["alpha"] = given.number("latency", read_time(latency), "seconds", advice=advice)
+            fields["alpha"] = validate.number("latency", read_time(latency), "seconds", advice=advice)
         if isinstance(bandwidth, str):
             bandwidth = bytes_per_second(bandwidth) or bandwidth
         if bandwidth is not None:
             advice = 'use one number, such as 12.5e9, or text such as "100 Gb/s" or "12.5 GB/s"; beta=0 means no limit'
-            fields["beta"] = 1 / given.number("bandwidth", bandwidth, "bytes per second", least=1, advice=advice)
+            fields["beta"] = 1 / validate.number("bandwidth", bandwidth, "bytes per second", least=1, advice=advice)
         init(*args, **fields)
 
     added = [inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY, default=None) for name in ("latency", "bandwidth")]
@@ -36,7 +37,7 @@ def with_latency_and_bandwidth(init: Callable[..., None]) -> Callable[..., None]
 
 
 def bad(field, value, advice):
-    return BadInput(f"network.{field} is {given.shown(value)}", advice)
+    return BadInput(f"network.{field} is {validate.shown(value)}", advice)
 
 
 def check_number(field, value):
@@ -48,15 +49,15 @@ def check_number(field, value):
             if field != "jitter"
             else "use a share, for example 0.1",
         )
-    number = given.as_number(value)
-    if number is None or number > given.LARGEST:
+    number = validate.as_number(value)
+    if number is None or number > validate.LARGEST:
         raise bad(field, value, "use a finite number")
     if number < 0:
         raise bad(field, value, "no message arrives before it was sent: use 0 or more")
 
 
 def check_whole(field, value, advice):
-    number = given.as_count(value)
+    number = validate.as_count(value)
     if number is None or number < 0:
         raise bad(field, value, advice)
     return number

@@ -12,8 +12,9 @@ from typing import NamedTuple
 import numpy as np
 
 from ..trace.source import record_sites
-from ..verdicts import NoResource, locations
-from ..verdicts.units import in_mib
+from ..utils import source_locations
+from ..utils.format_units import in_mib
+from ..verdicts import NoResource
 from .call_log import GAP, REGION
 from .matching import NO_TAG
 from .segment import Segment
@@ -249,13 +250,13 @@ class Block:
 
     def _learn_sites(self):
         for site in bytes(self._sites[: self.state[SITES]]).split(b"\0")[:-1]:
-            locations.learn(site)
+            source_locations.learn(site)
 
     def last_line(self):
         """The source line of the rank's latest call, or 0."""
         location = self.state[LINE]
         self._learn_sites()
-        return locations.decode(location)
+        return source_locations.decode(location)
 
     def add_remark(self, category, text):
         """Keep a remark for the kernel, if it is new and there is room."""

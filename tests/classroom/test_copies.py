@@ -11,9 +11,9 @@ import pytest
 from ipykernel.ipkernel import IPythonKernel
 
 from ringlab import __main__
-from ringlab.classroom import jsonfiles
 from ringlab.classroom.lab import copies, start
 from ringlab.classroom.lab.masters import _names
+from ringlab.utils import json_files
 
 
 def cell(source, count=None, outputs=()):
@@ -66,7 +66,7 @@ def test_every_lesson_and_picture_is_copied_and_no_hidden_file(masters, tmp_path
     assert {path for path in (tmp_path / "mine").rglob("*") if path.is_file()} == {
         *new,
         tmp_path / "mine" / copies.WRITTEN,
-        tmp_path / "mine" / jsonfiles.LOCK,
+        tmp_path / "mine" / json_files.LOCK,
     }
 
 
@@ -260,7 +260,7 @@ def test_copies_that_could_not_be_looked_up_once_follow_their_masters_all_the_sa
 
     with monkeypatch.context() as patched:
         patched.setattr(copies.Path, "open", gone)
-        patched.setattr(jsonfiles, "PAUSE", 0)
+        patched.setattr(json_files, "PAUSE", 0)
         assert copies.make(masters, tmp_path / "mine") == [tmp_path / "mine" / "04_bytes.ipynb"]
     renew(masters)
     assert copies.make(masters, tmp_path / "mine") == [tmp_path / "mine" / "00_start_here.ipynb"]

@@ -7,7 +7,7 @@ import pytest
 
 from ringlab.__main__ import main
 from ringlab.classroom.lab import doctor
-from ringlab.verdicts import machine
+from ringlab.utils import machine
 
 
 @pytest.mark.slow

@@ -10,9 +10,10 @@ import pytest
 
 import ringlab as rl
 from ringlab.__main__ import main
-from ringlab.classroom import jsonfiles, ledger, predicting, progress
+from ringlab.classroom import ledger, predicting, progress
 from ringlab.classroom.lab import copies
 from ringlab.classroom.poll import codes, command, gathering, sending, showing
+from ringlab.utils import json_files
 from ringlab.verdicts import BadInput
 
 WHO, SIZE = "Who owns c2?", "How many bytes?"
@@ -123,7 +124,7 @@ def test_who_comes_back_at_once_is_still_where_they_were_on_a_slow_drive(learner
 
     def slowly(path, value, mode=None):
         time.sleep(0.2 if path.parent == folder else 0)
-        return jsonfiles.write_json(path, value, mode)
+        return json_files.write_json(path, value, mode)
 
     monkeypatch.setattr(sending, "write_json", slowly)
     assert ledger.keep("predictions", WHO, {"said": "1", "right": None})
@@ -137,7 +138,7 @@ def test_a_slow_notebook_leaves_no_older_state_behind(learner, monkeypatch):
     folder = learner("ann")
     rl.join_class(folder, seat="7B")
     assert sending.settled(30)
-    write, quick = jsonfiles.write_json, []
+    write, quick = json_files.write_json, []
 
     def slowly(path, value, mode=None):
         """Another notebook of hers solves star, and the class has that before this one has written."""
@@ -145,7 +146,7 @@ def test_a_slow_notebook_leaves_no_older_state_behind(learner, monkeypatch):
             own = ledger.file().with_name(sending.MEMBERSHIP)
             quick.append(ledger.read(ledger.file()) | {"exercises": {"star": True}})
             write(ledger.file(), quick[0])
-            write(own, jsonfiles.read_json(own) | {"last": ["exercises", "star"]})
+            write(own, json_files.read_json(own) | {"last": ["exercises", "star"]})
             write(path, value | quick[0])
         return write(path, value, mode)
 

@@ -17,10 +17,10 @@ from ringlab.classroom import claims as survey
 from ringlab.classroom import ledger, predicting, progress
 from ringlab.classroom.answering import how_far, number_in
 from ringlab.classroom.claims import CLAIMS, claims
-from ringlab.classroom.jsonfiles import LOCK
 from ringlab.classroom.poll.joining import join_class
 from ringlab.classroom.poll.sending import settled
 from ringlab.classroom.predicting import predict
+from ringlab.utils.json_files import LOCK
 from ringlab.verdicts import BadInput
 from ringlab.views.figures.figures import Figure, layout
 from ringlab.views.widgets.frontend import WIDGET_MIME
@@ -673,7 +673,7 @@ def test_a_folder_that_cannot_be_written_to_is_no_error(folder, monkeypatch):
     def refuse(*args, **kwargs):
         raise PermissionError(13, "Permission denied")
 
-    monkeypatch.setattr("ringlab.classroom.jsonfiles.atomic_write", refuse)
+    monkeypatch.setattr("ringlab.utils.json_files.atomic_write", refuse)
     asked = claims("before")
     asked.answer(1, "false")
     assert asked.answers == {"traffic": "false"}

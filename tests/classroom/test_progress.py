@@ -12,11 +12,12 @@ import pytest
 from IPython.lib.pretty import pretty
 
 import ringlab as rl
-from ringlab.classroom import jsonfiles, ledger, progress
+from ringlab.classroom import ledger, progress
 from ringlab.classroom.grading.asked import lessons as graded_lessons
 from ringlab.classroom.judge import _credit
 from ringlab.classroom.lab.copies import ROOT
 from ringlab.classroom.question_ids import StoredGuess
+from ringlab.utils import json_files
 from ringlab.verdicts import BadInput
 
 
@@ -162,7 +163,7 @@ def test_where_it_cannot_be_saved_is_told(tmp_path, monkeypatch, name, said):
 
 def others_in(folder):
     """{name: text} of what lies beside the ledger."""
-    return {path.name: path.read_text() for path in folder.iterdir() if path.name not in (ledger.FILE, jsonfiles.LOCK)}
+    return {path.name: path.read_text() for path in folder.iterdir() if path.name not in (ledger.FILE, json_files.LOCK)}
 
 
 @pytest.mark.parametrize("content", ["", "[1]", '{"predictions": 3, "exercises": null}', "\x00", "[" * 100_000])
@@ -205,15 +206,15 @@ def test_a_ledger_that_an_editor_saved_in_other_signs_is_read(kept_here, encodin
 @pytest.fixture
 def failing(monkeypatch, kept_here):
     """A list of errors with which the next readings of the ledger fail."""
-    errors, real = [], jsonfiles.stored_files.read_bytes
+    errors, real = [], json_files.stored_files.read_bytes
 
     def unsteady(path, *args, **kwargs):
         if errors and path == kept_here:
             raise errors.pop()
         return real(path, *args, **kwargs)
 
-    monkeypatch.setattr(jsonfiles.stored_files, "read_bytes", unsteady)
-    monkeypatch.setattr(jsonfiles, "PAUSE", 0, raising=False)
+    monkeypatch.setattr(json_files.stored_files, "read_bytes", unsteady)
+    monkeypatch.setattr(json_files, "PAUSE", 0, raising=False)
     return errors
 
 
@@ -227,23 +228,23 @@ def test_a_reading_that_fails_once_loses_nothing(kept_here, failing):
 
 def test_a_ledger_that_cannot_be_read_is_left_as_it_is_and_that_is_said_once(kept_here, failing, capsys):
     assert ledger.keep("exercises", "star", True)
-    failing += [PermissionError(errno.EACCES, "Permission denied")] * 3 * jsonfiles.TRIES
+    failing += [PermissionError(errno.EACCES, "Permission denied")] * 3 * json_files.TRIES
     assert ledger.read(kept_here) == {"predictions": {}, "exercises": {}}
     assert ledger.keep("exercises", "bytes", True) is False
     ledger.forget(kept_here.parent, exercises=["star"])
     assert failing == []
-    assert jsonfiles.read_json(kept_here)["exercises"] == {"star": True}
+    assert json_files.read_json(kept_here)["exercises"] == {"star": True}
     assert capsys.readouterr().err == (
         f"Note: {kept_here} cannot be used now (Permission denied). What is in it stays, and nothing new is saved. "
         "Close other programs and notebooks that use it, then run this cell again.\n"
     )
     assert ledger.keep("exercises", "cost", True)
-    assert jsonfiles.read_json(kept_here)["exercises"] == {"bytes": True, "cost": True}
+    assert json_files.read_json(kept_here)["exercises"] == {"bytes": True, "cost": True}
 
 
 def test_two_notebooks_at_once_lose_nothing(kept_here, monkeypatch):
     """One reads, the other one wants to write, the first one writes."""
-    write, others = jsonfiles.write_json, []
+    write, others = json_files.write_json, []
 
     def write_slowly(path, value):
         if not others:
@@ -252,7 +253,7 @@ def test_two_notebooks_at_once_lose_nothing(kept_here, monkeypatch):
             others[0].join(0.1)  # it waits for us; without the lock it is done by then
         return write(path, value)
 
-    monkeypatch.setattr(jsonfiles, "write_json", write_slowly)
+    monkeypatch.setattr(json_files, "write_json", write_slowly)
     assert ledger.keep("exercises", "bytes", True)
     others[0].join()
     assert ledger.read(kept_here)["exercises"] == {"star": True, "bytes": True}
@@ -261,7 +262,7 @@ def test_two_notebooks_at_once_lose_nothing(kept_here, monkeypatch):
 
 HOLDER = """
 import sys
-from ringlab.classroom.jsonfiles import alone
+from ringlab.utils.json_files import alone
 with alone(sys.argv[1]):
     print("mine", flush=True)
     sys.stdin.read()
@@ -269,14 +270,14 @@ with alone(sys.argv[1]):
 
 
 def test_a_notebook_that_was_killed_while_it_wrote_lets_in_the_others_one_by_one(kept_here, monkeypatch, capsys):
-    monkeypatch.setattr(jsonfiles, "PATIENCE", 0, raising=False)
+    monkeypatch.setattr(json_files, "PATIENCE", 0, raising=False)
     command = [sys.executable, "-c", HOLDER, str(kept_here.parent)]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as holder:
         assert holder.stdout.readline() == "mine\n"
         assert ledger.keep("exercises", "star", True) is False
         assert "(another notebook does not let go of it)" in capsys.readouterr().err
         holder.kill()
-    with jsonfiles.alone(kept_here.parent), pytest.raises(TimeoutError), jsonfiles.alone(kept_here.parent):
+    with json_files.alone(kept_here.parent), pytest.raises(TimeoutError), json_files.alone(kept_here.parent):
         pass
     assert ledger.keep("exercises", "star", True)
     assert ledger.read(kept_here)["exercises"] == {"star": True}
@@ -286,7 +287,7 @@ def test_where_nothing_can_be_locked_nobody_waits(kept_here, monkeypatch):
     def refuse(*args):
         raise OSError(errno.ENOLCK, "No locks available")
 
-    system = jsonfiles.msvcrt if sys.platform == "win32" else jsonfiles.fcntl
+    system = json_files.msvcrt if sys.platform == "win32" else json_files.fcntl
     monkeypatch.setattr(system, "locking" if sys.platform == "win32" else "flock", refuse)
     assert ledger.keep("exercises", "star", True)
     assert ledger.read(kept_here)["exercises"] == {"star": True}
@@ -296,7 +297,7 @@ def test_a_folder_that_cannot_be_written_to_is_no_error(kept_here, monkeypatch, 
     def refuse(*args, **kwargs):
         raise PermissionError(13, "Permission denied")
 
-    monkeypatch.setattr(jsonfiles, "atomic_write", refuse)
+    monkeypatch.setattr(json_files, "atomic_write", refuse)
     for name, solved in [("star", True), ("star", False), ("cost", True)]:
         assert ledger.keep("exercises", name, solved) is False
     ledger.forget(kept_here.parent, exercises=["cost"])
@@ -311,7 +312,7 @@ def test_a_missing_folder_is_made_once_its_parent_exists(kept_here, monkeypatch,
     assert str(folder) in capsys.readouterr().err
     folder.parent.mkdir()
     assert ledger.keep("exercises", "cost", True)
-    assert jsonfiles.read_json(folder / ledger.FILE)["exercises"] == {"star": True, "cost": True}
+    assert json_files.read_json(folder / ledger.FILE)["exercises"] == {"star": True, "cost": True}
 
 
 def ring_called(name, extra_rounds=0):

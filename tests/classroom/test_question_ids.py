@@ -5,10 +5,11 @@ import json
 import pytest
 
 import ringlab as rl
-from ringlab.classroom import claims, jsonfiles, ledger, predicting, progress
+from ringlab.classroom import claims, ledger, predicting, progress
 from ringlab.classroom.lab import copies
 from ringlab.classroom.poll import codes, gathering
 from ringlab.classroom.question_ids import released
+from ringlab.utils import json_files
 
 
 @pytest.fixture
@@ -58,16 +59,16 @@ def test_a_copy_without_an_index_is_outdated_until_the_new_version_is_fetched(re
 def test_a_newer_record_is_neither_read_nor_overwritten(tmp_path, name, capsys):
     path, text = tmp_path / name, '{"version": 2, "seat": "a"}'
     path.write_text(text)
-    assert jsonfiles.read_json(path) == {}
-    assert not jsonfiles.change_json(path, lambda found: {"a": 1})
-    assert not jsonfiles.write_json(path, {"a": 1})
+    assert json_files.read_json(path) == {}
+    assert not json_files.change_json(path, lambda found: {"a": 1})
+    assert not json_files.write_json(path, {"a": 1})
     assert gathering.gather(tmp_path, []).seats == []
     assert path.read_text() == text
     assert capsys.readouterr().err.count("newer ringlab") == 1
 
 
 def test_an_oversized_record_is_refused_and_kept(record, capsys):
-    record.write_bytes(b" " * (jsonfiles.MAX_BYTES + 1))
+    record.write_bytes(b" " * (json_files.MAX_BYTES + 1))
     assert not ledger.keep("exercises", "star", True)
     assert "too large" in capsys.readouterr().err
-    assert record.stat().st_size == jsonfiles.MAX_BYTES + 1
+    assert record.stat().st_size == json_files.MAX_BYTES + 1

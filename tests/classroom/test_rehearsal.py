@@ -9,9 +9,9 @@ import sys
 import pytest
 
 from ringlab.__main__ import main
-from ringlab.commands.faultstorm import leftovers
 from ringlab.commands.rehearsal import command, memory, students
 from ringlab.commands.rehearsal.students import Ran, odd, rehearse
+from ringlab.utils import leftovers
 
 
 def cell(source, *outputs, tags=()):

@@ -26,8 +26,8 @@ from ringlab.classroom.poll import sending
 from ringlab.faults.recovery import checkpoints
 from ringlab.timing.bench import former
 from ringlab.training.planning import hf_config
+from ringlab.utils.stored_files import read_json
 from ringlab.verdicts import BadInput, RinglabError
-from ringlab.verdicts.stored_files import read_json
 
 RELEASE = Path(__file__).with_name("releases") / "d6fdc88"
 VALUES = [None, True, -1, 0, 1, 2, 1.0, 0.5, 10**6, 2**62, 10**99, 1e308, 5e-324, math.nan, math.inf]

@@ -6,7 +6,7 @@ import tempfile
 
 import pytest
 
-from ringlab.verdicts._best_effort import ERROR_LOG
+from ringlab.utils.best_effort import ERROR_LOG
 
 LOG = pytest.StashKey()
 

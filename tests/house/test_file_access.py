@@ -11,7 +11,7 @@ import ringlab
 ROOT = Path(ringlab.__file__).parent
 # These write only to descriptors, pipes, or scratch files of their own.
 DIRECT_WRITERS = (
-    "verdicts/atomic_write.py",
+    "utils/atomic_write.py",
     "ranks/",
     "backends/",
     "timing/bench/peer",

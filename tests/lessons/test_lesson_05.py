@@ -12,8 +12,8 @@ import ringlab as rl
 from ringlab import verdicts
 from ringlab.classroom.exercises import deadlock as exercise
 from ringlab.classroom.exercises._feedback import collecting
-from ringlab.verdicts import waits
-from ringlab.verdicts.waits import Wait
+from ringlab.wires import wait_for_graph
+from ringlab.wires.wait_for_graph import Wait
 
 
 def send_first(x, rank, p, send, recv):
@@ -243,7 +243,7 @@ def classes(svg):
 
 
 def test_the_cycle_is_drawn_apart_from_what_hangs_on_to_it():
-    stuck = waits.deadlock({0: Wait(0, 1), 1: Wait(1, 0), 2: Wait(2, 1, True), 3: Wait(3, 2)}, ())
+    stuck = wait_for_graph.deadlock({0: Wait(0, 1), 1: Wait(1, 0), 2: Wait(2, 1, True), 3: Wait(3, 2)}, ())
     graph = rl.wait_graph(stuck)
     drawn = classes(picture(graph))
     assert (drawn.count("c"), drawn.count("w"), drawn.count("r"), drawn.count("f")) == (2, 2, 4, 0)
@@ -257,7 +257,7 @@ def test_the_cycle_is_drawn_apart_from_what_hangs_on_to_it():
 
 
 def test_who_has_finished_is_drawn_as_finished():
-    graph = rl.wait_graph(waits.deadlock({0: Wait(0, 3), 3: Wait(3, 2), 2: Wait(2, 1)}, {1}))
+    graph = rl.wait_graph(wait_for_graph.deadlock({0: Wait(0, 3), 3: Wait(3, 2), 2: Wait(2, 1)}, {1}))
     drawn = classes(picture(graph))
     assert (drawn.count("c"), drawn.count("w"), drawn.count("r"), drawn.count("f")) == (1, 2, 3, 1)
     assert graph.summary() == "rank 2 waits for 1, which has finished"
@@ -268,7 +268,7 @@ def test_who_has_finished_is_drawn_as_finished():
 
 @pytest.mark.parametrize("ranks", [1, 2, 3, 4, 9, 16, 17, 64])
 def test_the_picture_is_well_formed_the_same_each_time_and_nothing_leaves_it(ranks):
-    stuck = waits.deadlock({rank: Wait(rank, (rank + 1) % ranks) for rank in range(ranks)}, ())
+    stuck = wait_for_graph.deadlock({rank: Wait(rank, (rank + 1) % ranks) for rank in range(ranks)}, ())
     graph = rl.wait_graph(stuck)
     assert graph._repr_html_() == rl.wait_graph(stuck)._repr_html_()
     svg = picture(graph)
@@ -291,4 +291,4 @@ def test_only_a_deadlock_has_a_wait_for_graph():
     with pytest.raises(verdicts.BadInput, match="needs a deadlock, not Run"):
         rl.wait_graph(rl.run("ring", wire="virtual"))
     with pytest.raises(verdicts.BadInput, match="100 ranks are too many"):
-        rl.wait_graph(waits.deadlock({rank: Wait(rank, (rank + 1) % 100) for rank in range(100)}, ()))
+        rl.wait_graph(wait_for_graph.deadlock({rank: Wait(rank, (rank + 1) % 100) for rank in range(100)}, ()))

@@ -17,7 +17,8 @@ from ringlab.__main__ import main
 from ringlab.backends.mpi import mpi_group, mpiexec
 from ringlab.backends.mpi.hostfile import Host, hosts_of, spread
 from ringlab.timing.bench import rows
-from ringlab.verdicts import Closed, NoResource, StartupFailed, given, machine
+from ringlab.utils import machine, validate
+from ringlab.verdicts import Closed, NoResource, StartupFailed
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="the stand-ins are written for Linux")
 QUEUED = "srun: job 7 queued and waiting for resources"
@@ -117,7 +118,7 @@ def test_a_bench_on_other_hosts_takes_neither_cores_nor_memory_from_this_one(rea
     assert str(mixed).splitlines()[0] == f"{head}; but pipe on this machine's 1 cores: oversubscribed"
     facts = {(row.who, row.oversubscribed, row.limit_share is not None) for row in mixed}
     assert facts == {("mpi", False, False), ("pipe", True, True)}
-    monkeypatch.setattr(given, "room", lambda *_: pytest.fail("this machine's memory was asked about"))
+    monkeypatch.setattr(validate, "room", lambda *_: pytest.fail("this machine's memory was asked about"))
     alone = rows.compare(wires=["mpi"], **options)
     assert str(alone).splitlines()[0] == head
     assert alone.notes == []

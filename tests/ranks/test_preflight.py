@@ -6,7 +6,8 @@ import sys
 import pytest
 
 from ringlab.ranks.launching import preflight
-from ringlab.verdicts import NoResource, machine
+from ringlab.utils import machine
+from ringlab.verdicts import NoResource
 from ringlab.wires.record import block_size
 
 

@@ -9,7 +9,7 @@ import numpy as np
 import pytest
 
 import ringlab as rl
-from ringlab.verdicts import machine
+from ringlab.utils import machine
 
 FILES = {
     "shop/__init__.py": "from .models import Config\nVERSION = 3\n",

@@ -11,7 +11,8 @@ import pytest
 import ringlab as rl
 from ringlab.classroom.judge.learnerfile import LearnerFunction
 from ringlab.classroom.lab import doctor
-from ringlab.verdicts import BadInput, NoResource, RankException, RankKilled, given, machine, shadows
+from ringlab.utils import machine, shadowed_modules, validate
+from ringlab.verdicts import BadInput, NoResource, RankException, RankKilled
 
 
 async def _waits(chunks, rank, send, recv):
@@ -268,7 +269,7 @@ def test_a_file_that_is_no_python_says_why_in_a_sentence(tmp_path, data, says):
 
 
 def test_a_file_named_like_a_module_of_pythons_own_is_told(tmp_path):
-    assert shadows.sentence([str(tmp_path)]) == ()
+    assert shadowed_modules.sentence([str(tmp_path)]) == ()
     (tmp_path / "random.py").write_text("", encoding="utf-8")
     (tmp_path / "my_ring.py").write_text("", encoding="utf-8")
     found = doctor.names([str(tmp_path)])
@@ -281,9 +282,9 @@ def test_a_value_is_shown_in_one_short_line():
         def __repr__(self):
             raise ValueError("no")
 
-    assert given.shown(np.zeros((3, 3))) == "array([[0., 0., 0.], [0., 0., 0.], [0., 0., 0.]])"
-    assert len(given.shown("x" * 1000)) == 80
-    assert given.shown(Broken()) == "<Broken>"
+    assert validate.shown(np.zeros((3, 3))) == "array([[0., 0., 0.], [0., 0., 0.], [0., 0., 0.]])"
+    assert len(validate.shown("x" * 1000)) == 80
+    assert validate.shown(Broken()) == "<Broken>"
 
 
 @pytest.mark.parametrize("answer", [None, 5, "x", int, len, lambda: 1, lambda *a: object(), lambda *a: 1 / 0])

@@ -7,15 +7,16 @@ import numpy as np
 import pytest
 
 import ringlab as rl
-from ringlab.verdicts import BadInput, given
+from ringlab.utils import validate
+from ringlab.verdicts import BadInput
 
 
 def test_only_numbers_without_a_fractional_part_are_whole():
     for value in (25e6, np.float32(25e6), Fraction(25_000_000)):
-        assert repr(given.whole("size", value)) == "25000000"
+        assert repr(validate.whole("size", value)) == "25000000"
     for value in (2.5, True, np.inf, np.nan, "4"):
         with pytest.raises(BadInput, match="is not an integer"):
-            given.whole("size", value)
+            validate.whole("size", value)
 
 
 @pytest.mark.parametrize("network", ["100G", "12.5 GB/s", "EDR", rl.Network(1e-6, 8e-11)])

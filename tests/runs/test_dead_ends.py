@@ -9,7 +9,7 @@ import numpy as np
 import pytest
 
 import ringlab as rl
-from ringlab.verdicts import _spellings
+from ringlab.utils import name_suggestions
 
 run = functools.partial(rl.run, "ring", wire="virtual")
 X = np.ones(4)
@@ -105,7 +105,7 @@ def test_a_users_function_with_the_name_of_a_method_keeps_its_error():
 
 
 def test_all_advice_names_what_exists():
-    text = str([value for name, value in vars(_spellings).items() if name.isupper()])
+    text = str([value for name, value in vars(name_suggestions).items() if name.isupper()])
     owners = {"rl": rl, "comm": rl.Comm, "run": run(), "trace": run().trace}
     mentioned = set(re.findall(r'(?<![".\w])(rl|comm|run|trace)\.(\w[\w.]*)', text))
     assert len(mentioned) > 30

@@ -5,7 +5,7 @@ import os
 
 import pytest
 
-from ringlab.verdicts import machine
+from ringlab.utils import machine
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ import pytest
 
 import ringlab as rl
 from ringlab.runs import in_step
-from ringlab.verdicts import given, machine
+from ringlab.utils import machine, validate
 
 
 @pytest.mark.parametrize(("algorithm", "options"), [("tree", {}), ("ring", {}), ("ring", {"wire_dtype": "fp32"})])
@@ -26,7 +26,7 @@ def test_a_simulation_is_not_refused_the_memory_that_it_was_seen_to_use(algorith
         _, peak = tracemalloc.get_traced_memory()
     finally:
         tracemalloc.stop()
-    monkeypatch.setattr(given, "SMALL", 0)
+    monkeypatch.setattr(validate, "SMALL", 0)
     monkeypatch.setattr(machine, "free_memory", lambda: peak)
     assert rl.run(algorithm, ranks=128, wire="virtual").verdict is None
 
@@ -42,7 +42,7 @@ def test_the_default_deadline_stops_only_an_endless_ring(monkeypatch):
 
     with pytest.raises(rl.Stall):
         rl.run(ring, ranks=128, wire="virtual", deadline=1e-3)
-    monkeypatch.setattr(given, "limits", lambda timeout, deadline: given.Limits(timeout, 1e-3))
+    monkeypatch.setattr(validate, "limits", lambda timeout, deadline: validate.Limits(timeout, 1e-3))
     assert rl.run(ring, np.ones((128, 1)), wire="virtual").outputs[0] == 128
     with pytest.raises(rl.Stall):
         rl.run(endless, ranks=65, wire="virtual")

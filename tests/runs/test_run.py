@@ -10,8 +10,8 @@ import pytest
 import ringlab as rl
 from ringlab.ranks.remarks import LowPrecision, NotFinite, Overflow
 from ringlab.runs import sandbox
+from ringlab.utils.entry_point import door
 from ringlab.verdicts import BadInput, Mismatch, NoResource, RankException, WrongResult
-from ringlab.verdicts.door import door
 
 
 def distinct(ranks, shape, dtype=float):

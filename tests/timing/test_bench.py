@@ -16,7 +16,7 @@ from ringlab import verdicts
 from ringlab.__main__ import main
 from ringlab.timing.bench import former, interaction, ours, peers, rows, stopwatch
 from ringlab.timing.bench import table as tables
-from ringlab.verdicts import machine, units
+from ringlab.utils import format_units, machine
 from ringlab.wires.transfer import COPY, allowed_by
 
 pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="the shm wire is not for Windows")
@@ -418,10 +418,10 @@ def test_a_container_with_64_megabytes_measures_what_fits():
 
 
 def test_words_for_numbers():
-    assert units.size_text(3 * 2**20) == "3 MiB"
-    assert units.time_text(0.00042) == "420 us"
-    assert [units.in_unit(value, units.BYTES, 3) for value in (999_960, 1.5e12)] == ["1 MB", "1,500 GB"]
-    assert units.rate_text(12.3e9) == "12.3 GB/s"
+    assert format_units.size_text(3 * 2**20) == "3 MiB"
+    assert format_units.time_text(0.00042) == "420 us"
+    assert [format_units.in_unit(value, format_units.BYTES, 3) for value in (999_960, 1.5e12)] == ["1 MB", "1,500 GB"]
+    assert format_units.rate_text(12.3e9) == "12.3 GB/s"
 
 
 # ---- interaction -----------------------------------------------------------------------------------------------

@@ -7,8 +7,8 @@ import pytest
 
 import ringlab as rl
 from ringlab.timing import cost
+from ringlab.utils.format_units import in_bytes, in_unit
 from ringlab.verdicts import BadInput
-from ringlab.verdicts.units import in_bytes, in_unit
 from ringlab.views.figures import figures
 
 NETWORK = rl.Network(Fraction(1, 10**6), Fraction(1, 5 * 10**10))

@@ -13,7 +13,8 @@ import ringlab as rl
 from ringlab.ranks import progress
 from ringlab.runs import _ring_trace, recording
 from ringlab.trace.perfetto import trace_events
-from ringlab.verdicts import NoResource, machine
+from ringlab.utils import machine
+from ringlab.verdicts import NoResource
 
 RUNS = {
     "ring": ("ring", {"size": 70}),

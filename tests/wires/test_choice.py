@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 
 import ringlab as rl
-from ringlab.verdicts.units import in_unit
+from ringlab.utils.format_units import in_unit
 from ringlab.wires import choice, rounds
 from ringlab.wires.choice import REAL, choose
 

@@ -6,8 +6,9 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from ...verdicts import BadInput, given
-from ...verdicts.stored_files import read_text
+from ...utils import validate
+from ...utils.stored_files import read_text
+from ...verdicts import BadInput
 
 MAX_HOSTFILE_BYTES = 4 * 2**20
 MAX_HOSTS = 100_000
@@ -38,7 +39,7 @@ def hosts_of(given_hosts: Any, ranks: int) -> tuple[Host, ...]:
         lines = read_text(given_hosts, "hosts file", max_bytes=MAX_HOSTFILE_BYTES).split("\n")
         where = f"the hosts file {os.fspath(given_hosts)}"
     else:
-        lines, where = given.several("hosts", given_hosts, "names of hosts"), "hosts"
+        lines, where = validate.several("hosts", given_hosts, "names of hosts"), "hosts"
     hosts: list[Host] = []
     for number, line in enumerate(lines, 1):
         try:
@@ -50,7 +51,7 @@ def hosts_of(given_hosts: Any, ranks: int) -> tuple[Host, ...]:
             raise
         except ValueError as error:
             raise BadInput(
-                f"{where} has {given.shown(line)} in line {number}: {error}", "write: node1 slots=4"
+                f"{where} has {validate.shown(line)} in line {number}: {error}", "write: node1 slots=4"
             ) from None
     if not hosts:
         raise BadInput(f"{where} names no host", "write one per line, as in: node1 slots=4")
@@ -82,7 +83,7 @@ def _parse_line(line: object) -> Iterator[Host]:
             key, _, value = word.partition("=")
             option = OPTIONS.get(key.lower().replace("-", "_"))
             if option is None or option in counts:
-                raise ValueError(f"unsupported or repeated option {given.shown(key)}")
+                raise ValueError(f"unsupported or repeated option {validate.shown(key)}")
             counts[option] = _number(value, 1)
         slots = counts.get("slots", counts.get("max"))
         if slots and slots > counts.get("max", slots):
@@ -108,5 +109,5 @@ def _expand(pattern: str) -> Iterator[str]:
 
 def _number(text: str, least: int) -> int:
     if not (text.isdecimal() and len(text) <= 9 and int(text) >= least):
-        raise ValueError(f"{given.shown(text)} is not an integer from {least} to 999,999,999")
+        raise ValueError(f"{validate.shown(text)} is not an integer from {least} to 999,999,999")
     return int(text)

@@ -19,9 +19,9 @@ from ...ranks.interfaces import Group
 from ...ranks.launching.launcher import reporting_os_errors
 from ...ranks.launching.process import RANK_ENVIRONMENT, folder
 from ...ranks.supervision import reports
+from ...utils.interrupts import held_back
+from ...utils.wording import plural
 from ...verdicts import RankKilled, StartupFailed
-from ...verdicts.interrupts import held_back
-from ...verdicts.wording import plural
 from ...wires.record import Record
 from . import leftovers, mpiexec
 from .far import PAUSE, FarRank

@@ -10,7 +10,7 @@ from collections import Counter, deque
 
 import numpy as np
 
-from ...verdicts import locations
+from ...utils import source_locations
 from ...wires import codec
 from ...wires.exchange import BUFFERED
 from ...wires.matching import COLLECTIVE
@@ -160,14 +160,14 @@ class MpiWire(PipeWire):
         left = self._record.blocks[self.rank].doing(tag)
         if left is not None:
             _, number, line, text = left
-            text = line.to_bytes(8, "little") + locations.site_in(line) + b"\0" + text
+            text = line.to_bytes(8, "little") + source_locations.site_in(line) + b"\0" + text
             self._outboxes[dst].write([PREFIX.pack(MARK, ASIDE, number, tag, len(text), 0) + text])
 
     def _drop(self, src, call, number, tag, header):
         """Note what another rank says of its collective."""
         if call == ASIDE:
             site, _, text = header[8:].partition(b"\0")
-            locations.learn(site)
+            source_locations.learn(site)
             self._record.blocks[src].enter(tag, number, text, int.from_bytes(header[:8], "little"))
 
     def _read(self, src, size):

@@ -16,8 +16,9 @@ from collections import deque
 
 import numpy as np
 
-from ...verdicts import NoResource, machine
-from ...verdicts.units import in_mib
+from ...utils import machine
+from ...utils.format_units import in_mib
+from ...verdicts import NoResource
 from ...wires import codec
 from ...wires.segment import Segment
 from ...wires.socket_errors import best_effort, from_signal_handler

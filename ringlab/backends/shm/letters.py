@@ -9,7 +9,7 @@ from typing import Any
 import numpy as np
 
 from ...algorithms.chunks import Row, bounds
-from ...verdicts import machine
+from ...utils import machine
 from ...wires import codec
 from . import rows
 from .arena import Arena

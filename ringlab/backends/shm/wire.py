@@ -26,7 +26,7 @@ from threading import get_ident
 import numpy as np
 
 from ...algorithms.chunks import Row, RowChunks
-from ...verdicts import machine
+from ...utils import machine
 from ...wires import Wire, codec
 from ...wires.transfer import BORROW, COPY, LEND
 from . import rows

@@ -7,7 +7,7 @@ from typing import Any
 
 import numpy as np
 
-from ...verdicts.wording import harmless, plural
+from ...utils.wording import harmless, plural
 
 MAX_ITEMS = 12  # shown of each list
 MAX_DEPTH = 4

@@ -8,7 +8,7 @@ from typing import Any
 from ...trace._expressions import UNKNOWN, code_of, evaluate, is_number, resolved, substituted
 from ...trace._values import kind_of, shown
 from ...trace.source import of_file
-from ...verdicts.wording import listed, times
+from ...utils.wording import listed, times
 from .execution import Loop, Step, contains, names_in, statements_of
 
 MAX_FACTS = 3  # sentences on where a line's values came from

@@ -18,8 +18,9 @@ from ...ranks.supervision.reports import Story
 from ...ranks.supervision.supervisor import supervise
 from ...ranks.worker.alone import alone, noting
 from ...runs.warm import single_world
-from ...verdicts import Deadlock, RankException, RinglabError, given
-from ...verdicts._best_effort import log_and_continue, log_error
+from ...utils import validate
+from ...utils.best_effort import log_and_continue, log_error
+from ...verdicts import Deadlock, RankException, RinglabError
 from ...wires.record import CURRENT, Block
 from ...wires.virtual.failure import RankFailed
 from .execution import Execution
@@ -49,7 +50,7 @@ def capturing_prints() -> Iterator[io.StringIO]:
 
 
 def run_job(
-    job: Job, args: Sequence[Any], ranks: int, limits: given.Limits, record: Collection[int] = (), **how: Any
+    job: Job, args: Sequence[Any], ranks: int, limits: validate.Limits, record: Collection[int] = (), **how: Any
 ) -> Any:
     """Return the reply of a worker that has run the job. Raises `RinglabError` if it dies or times out."""
     shipped = ship((job, tuple(args)), ("the function", "argument"), ranks)
@@ -73,7 +74,7 @@ def repeat(
 ) -> Repeat:
     """Run a job again and record it. `endless` says that it has timed out, and `about` which ranks matter most."""
     recorded = range(ranks) if ranks <= MAX_RANKS else {rank % ranks for one in about for rank in (one - 1, one)}
-    limits = given.Limits(min(timeout, PATIENCE) if endless else timeout, timeout, strict=True)
+    limits = validate.Limits(min(timeout, PATIENCE) if endless else timeout, timeout, strict=True)
     with capturing_prints() as printed, warnings.catch_warnings(action="ignore"):
         try:
             reply = run_job(job, args, ranks, limits, recorded, endless=endless, only_call=call)

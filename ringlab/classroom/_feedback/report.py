@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from html import escape
 from typing import Self
 
-from ...verdicts.wording import harmless
+from ...utils.wording import harmless
 from ...views import palette
 from .account import Account
 from .example import Example

@@ -16,9 +16,10 @@ from typing import NamedTuple
 from ...algorithms import ALGORITHMS
 from ...ranks._deadline import Deadline, process_tree
 from ...runs.run import run
-from ...verdicts import BadInput, RinglabError, given
-from ...verdicts.door import door
-from ...verdicts.wording import plural
+from ...utils import validate
+from ...utils.entry_point import door
+from ...utils.wording import plural
+from ...verdicts import BadInput, RinglabError
 from ...views.widgets.frontend import in_jupyter
 from ...views.widgets.stills import paragraphs
 from .entries import find
@@ -144,7 +145,11 @@ def audit(claim, algorithm="ring", tries=100, seed=0):
     """
     if isinstance(claim, str) and (entry := find(claim)):
         return Filed(entry)
-    formula, tries, seed = Formula(claim, NAMES), given.whole("tries", tries, 0, 10_000), given.whole("seed", seed, 0)
+    formula, tries, seed = (
+        Formula(claim, NAMES),
+        validate.whole("tries", tries, 0, 10_000),
+        validate.whole("seed", seed, 0),
+    )
     algorithms = [*ALGORITHMS] if isinstance(algorithm, str) and algorithm == "any" else [algorithm]
     tried, wrong, own = [], None, not isinstance(algorithms[0], str)
     deadline = Deadline(PATIENCE, lambda: process_tree(os.getpid()))

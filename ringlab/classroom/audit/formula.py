@@ -10,7 +10,8 @@ import warnings
 from contextlib import suppress
 from fractions import Fraction
 
-from ...verdicts import BadInput, given
+from ...utils import validate
+from ...verdicts import BadInput
 from . import reckoning
 from .notation import in_python
 
@@ -44,7 +45,7 @@ class Formula:
     def __init__(self, text, known):
         """known: what may be in it, name -> how a message tells of it."""
         if not isinstance(text, str) or not text.strip():
-            raise BadInput(f"claim={given.shown(text)} claims nothing", f"give text, {EXAMPLE}")
+            raise BadInput(f"claim={validate.shown(text)} claims nothing", f"give text, {EXAMPLE}")
         self.text = " ".join(text.split())
         if len(self.text) > LONGEST:
             raise BadInput(f"the claim has {len(self.text)} characters", f"say it in {LONGEST}, or in several claims")

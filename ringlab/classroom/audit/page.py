@@ -3,7 +3,7 @@
 from pathlib import Path
 from urllib.parse import quote
 
-from ...verdicts.atomic_write import atomic_write
+from ...utils.atomic_write import atomic_write
 from ..lab import copies
 from .entries import Entry, entries
 

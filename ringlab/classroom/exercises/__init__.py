@@ -6,6 +6,6 @@ A check gives an Outcome: true when it passed, and a text that says what to look
 a stub is "not written yet", so that a lesson runs from top to bottom. (All-reduces are judged by `rl.check`.)
 """
 
-from ...verdicts import exports
+from ...utils import lazy_exports
 
-__getattr__, __dir__, __all__ = exports.attach(__name__, __file__)  # the names are in __init__.pyi
+__getattr__, __dir__, __all__ = lazy_exports.attach(__name__, __file__)  # the names are in __init__.pyi

@@ -14,8 +14,8 @@ from ...ranks.worker.failures import describe_exception
 from ...ranks.worker.pristine import guarded
 from ...ranks.worker.traces_left import is_learners
 from ...trace.source import home_of
+from ...utils.source_locations import Line, describe
 from ...verdicts import RinglabError
-from ...verdicts.locations import Line, describe
 from .._feedback.recorder import Stopped
 from ._failure import Diagnosis
 from ._feedback import Attempt, point_to, register

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from itertools import pairwise
 from typing import Any
 
-from ...verdicts.wording import plural
+from ...utils.wording import plural
 from .._feedback.example import Example, literal
 from . import reference, stages
 from ._feedback import choose, point_to

@@ -7,7 +7,8 @@ import numpy as np
 
 from ...training.gossip import graph_of, run
 from ...training.gossip.graphs import mixing, rounds_to
-from ...verdicts import BadInput, given
+from ...utils import validate
+from ...verdicts import BadInput
 from .._feedback.example import NO_RESULT, Example, Words, call_of, literal
 from ._failure import Diagnosis
 from ._feedback import point_to
@@ -30,7 +31,7 @@ def check(links, questions=RANKS):
 
     More ranks are allowed the rounds of a ring with chords of length sqrt(ranks), if those are more.
     """
-    ranks = given.whole("questions", questions, 3, 256, "it is the number of ranks, from 3 to 256")
+    ranks = validate.whole("questions", questions, 3, 256, "it is the number of ranks, from 3 to 256")
     ring = [(rank, (rank + 1) % ranks) for rank in range(ranks)]
     chords = [(rank, (rank + round(ranks**0.5)) % ranks) for rank in range(ranks)] * (ranks > RANKS)
     most = max(MOST, rounds_to(graph_of(ring + chords))) if chords else MOST

@@ -10,9 +10,9 @@ from typing import Any, cast
 
 from ...interop.homework.unsupported import cannot_run
 from ...runs.warm import single_world
-from ...verdicts._autograders import is_grading
-from ...verdicts.door import Function
-from ...verdicts.wording import harmless
+from ...utils.entry_point import Function
+from ...utils.grading_mode import is_grading
+from ...utils.wording import harmless
 from ...views.widgets.stills import paragraphs
 from .. import ledger
 from .._feedback.repeat import capturing_prints

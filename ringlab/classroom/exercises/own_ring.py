@@ -6,7 +6,7 @@ import numpy as np
 
 from ...runs.arguments import resolve
 from ...runs.warm import single_world
-from ...verdicts.door import door
+from ...utils.entry_point import door
 from .. import ledger
 from ..judge.checking import Check
 from ..judge.hinting import remembered

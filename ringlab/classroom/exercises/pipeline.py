@@ -10,7 +10,7 @@ from typing import Any
 
 import numpy as np
 
-from ...verdicts import given
+from ...utils import validate
 from .._feedback.example import NO_RESULT, Example, Words, call_of
 from ._cases import split
 from ._failure import Diagnosis
@@ -95,9 +95,9 @@ def _stage_problem(order: Any, m: int, limit: int) -> str | None:
         f'A schedule is a list of `("F", i)` and `("B", i)` for i < {m}.',
     )
     if not isinstance(order, list):
-        return f"returns {given.shown(order)}\n{form}"
+        return f"returns {validate.shown(order)}\n{form}"
     if unknown := [entry for entry in order if entry not in passes]:
-        return f"has the entry {given.shown(unknown[0])}\n{form}"
+        return f"has the entry {validate.shown(unknown[0])}\n{form}"
     for entry in passes:
         if order.count(entry) != 1:
             return f"runs {entry[0]}{entry[1]} {order.count(entry)} times\nEvery pass must run exactly once."

@@ -14,10 +14,10 @@ import numpy as np
 
 from ...ranks.worker.failures import describe_exception
 from ...trace._values import shown, snapshot
+from ...utils.source_locations import Line
+from ...utils.validate import Limits
+from ...utils.wording import listed, plural
 from ...verdicts import RinglabError
-from ...verdicts.given import Limits
-from ...verdicts.locations import Line
-from ...verdicts.wording import listed, plural
 from .._feedback import recorder, waits
 from .._feedback.example import NO_RESULT, Example, Words, literal
 from .._feedback.phrases import in_a_list

@@ -7,7 +7,7 @@ sent. Judged on small lists, where every rule shows, and on real networks.
 import math
 
 from ...training.buckets import SHAPES
-from ...verdicts.units import MIB
+from ...utils.format_units import MIB
 from ._cases import seeded, split
 from ._failure import Diagnosis
 from .arrays import listed

@@ -14,7 +14,7 @@ from typing import Any
 
 import numpy as np
 
-from ...verdicts.wording import plural
+from ...utils.wording import plural
 from .._feedback import recorder
 from .._feedback.example import Example, Words, literal
 from . import overlap, stages

@@ -9,7 +9,7 @@ from typing import Any
 
 import numpy as np
 
-from ...verdicts.wording import plural
+from ...utils.wording import plural
 from .._feedback import phrases
 from .._feedback.example import Example, Words, call_of, literal
 from .._feedback.recorder import note

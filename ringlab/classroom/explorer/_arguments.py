@@ -11,8 +11,9 @@ import numpy as np
 
 from ...runs._network_notes import warn_of_bandwidth
 from ...runs.run import run
-from ...verdicts import BadInput, given
-from ...verdicts._quantities import read_size
+from ...utils import validate
+from ...utils.parse_units import read_size
+from ...verdicts import BadInput
 from ...wires.dtypes import dtype_of, short_name
 from ...wires.network import of
 from ._controls import FORMATS
@@ -68,15 +69,15 @@ def setting_of(
         raise BadInput("ranks= takes a number, not data", OWN_DATA)
     if callable(ranks) or isinstance(ranks, str):
         raise BadInput(
-            f"ranks={given.shown(ranks)} is not a number", "for an algorithm, write rl.explore(algorithm=...)"
+            f"ranks={validate.shown(ranks)} is not a number", "for an algorithm, write rl.explore(algorithm=...)"
         )
-    ranks = given.whole("ranks", ranks, 1, MAX_RANKS)
-    dtype = given.choice("dtype", short_name(dtype), (*FORMATS, "e5m2", "fp64", "int32"))
+    ranks = validate.whole("ranks", ranks, 1, MAX_RANKS)
+    dtype = validate.choice("dtype", short_name(dtype), (*FORMATS, "e5m2", "fp64", "int32"))
     if nbytes is not None:
         if size is not None:
             raise BadInput("size= and nbytes= both give the size of the buffer", "use only one of them")
-        size = given.whole("nbytes", read_size(nbytes), 0, MAX_SIZE) // dtype_of(dtype).itemsize
-    size = given.whole("size", GPT2 if size is None else size, 0, MAX_SIZE)
+        size = validate.whole("nbytes", read_size(nbytes), 0, MAX_SIZE) // dtype_of(dtype).itemsize
+    size = validate.whole("size", GPT2 if size is None else size, 0, MAX_SIZE)
     if slow is not None and network is None:
         raise BadInput("a slow link needs a network", "choose one, for example network='400G'")
     first = Algorithm.of(algorithm, "algorithm")

@@ -13,9 +13,9 @@ from typing import Any
 import ipywidgets
 import traitlets
 
-from ...verdicts import given
-from ...verdicts.door import door
-from ...verdicts.wording import plural
+from ...utils import validate
+from ...utils.entry_point import door
+from ...utils.wording import plural
 from ...views._showing import Showable
 from ...views.built import script
 from ...views.player.player import _still_image
@@ -84,7 +84,7 @@ def explore(
         The algorithm to compare with. By default the tree for the ring, and the ring for any other.
     """
     setting = setting_of(ranks, nbytes, algorithm, network, dtype, slow, fault, size, beside)
-    return Explorer(setting, given.choice("wire", wire, WIRES))
+    return Explorer(setting, validate.choice("wire", wire, WIRES))
 
 
 class _Code(Widget):

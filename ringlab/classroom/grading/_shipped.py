@@ -9,7 +9,7 @@ import hashlib
 import json
 from pathlib import Path
 
-from ...verdicts.atomic_write import atomic_write
+from ...utils.atomic_write import atomic_write
 from . import statements, submission
 
 RECORD = Path(__file__).with_name("shipped.json")

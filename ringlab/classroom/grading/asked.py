@@ -10,7 +10,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
-from ...verdicts import BadInput, stored_files
+from ...utils import stored_files
+from ...verdicts import BadInput
 from ..lab._tour import exercise_id
 from . import _shipped, statements, submission
 from .statements import Aliases, Statement

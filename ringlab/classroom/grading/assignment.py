@@ -4,7 +4,8 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from ...verdicts import BadInput, given
+from ...utils import validate
+from ...verdicts import BadInput
 from ..lab import copies
 from ..lab._tour import TOUR
 from . import _shipped
@@ -95,5 +96,5 @@ def choose_exercises(
             points = float(weight.replace(",", ".")) if weighted else 1.0
         except ValueError:
             raise BadInput(f"--exercise {word}: {weight!r} is not a number", f"write --exercise {name}=2") from None
-        chosen |= dict.fromkeys(found, given.number(f"--exercise {name}", points, "points", above=0, most=10**6))
+        chosen |= dict.fromkeys(found, validate.number(f"--exercise {name}", points, "points", above=0, most=10**6))
     return chosen

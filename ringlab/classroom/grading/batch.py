@@ -11,8 +11,9 @@ import tempfile
 import threading
 
 from ...ranks._deadline import Deadline, process_tree
-from ...verdicts import StartupFailed, machine
-from ...verdicts._autograders import GRADING
+from ...utils import machine
+from ...utils.grading_mode import GRADING
+from ...verdicts import StartupFailed
 from .assignment import Assignment
 from .marks import Mark, short
 

@@ -10,8 +10,8 @@ import functools
 import json
 from collections.abc import Collection, Sequence
 
+from ...utils.atomic_write import atomic_write
 from ...verdicts import BadInput
-from ...verdicts.atomic_write import atomic_write
 from ..lab import copies
 from . import _recognition, asked
 from ._evidence import Evidence

@@ -16,7 +16,7 @@ import subprocess
 import sys
 
 from ...trace.source import PACKAGE
-from ...verdicts._best_effort import open_error_log
+from ...utils.best_effort import open_error_log
 
 # Name and number on x86_64 and on aarch64; - where there is no such call.
 REFUSED = """

@@ -5,7 +5,8 @@ import sys
 from collections import defaultdict
 from collections.abc import Mapping
 
-from ...verdicts import BadInput, stored_files
+from ...utils import stored_files
+from ...verdicts import BadInput
 from .files import File
 from .identity import Owner
 from .submission import MAX_FILE_BYTES

@@ -9,7 +9,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ...verdicts import BadInput, stored_files
+from ...utils import stored_files
+from ...verdicts import BadInput
 from . import _colab_script, statements
 
 MAX_FILE_BYTES = 100_000_000  # a lesson with all its outputs has 300 kB

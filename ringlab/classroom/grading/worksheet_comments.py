@@ -10,7 +10,8 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import NamedTuple
 
-from ...verdicts import BadInput, stored_files
+from ...utils import stored_files
+from ...verdicts import BadInput
 
 FILE_NAME = ".ringlab-feedback.json"
 WHAT = "record of feedback"

@@ -7,7 +7,7 @@ from typing import Any
 
 import numpy as np
 
-from ...verdicts._best_effort import log_and_continue
+from ...utils.best_effort import log_and_continue
 
 Vector = Any
 RoundTrip = Callable[[Vector], Vector]

@@ -3,7 +3,7 @@
 import ast
 
 from ...trace._expressions import evaluate, is_number, resolved
-from ...verdicts.wording import plural
+from ...utils.wording import plural
 from .._feedback import phrases
 from .._feedback.account import Account, Focus
 from .._feedback.execution import Execution, Rank, Step

@@ -6,7 +6,7 @@ from collections import Counter
 
 from ...trace._expressions import evaluate, is_number
 from ...trace._values import kind_of
-from ...verdicts.wording import plural
+from ...utils.wording import plural
 from .._feedback import phrases
 from .._feedback.account import Account, Focus
 from .._feedback.execution import Loop, Rank, Step, names_in

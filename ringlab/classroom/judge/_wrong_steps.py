@@ -7,7 +7,7 @@ from typing import Any
 
 from ...trace._expressions import code_of, evaluate, is_number
 from ...trace._values import kind_of, shown
-from ...verdicts.wording import plural
+from ...utils.wording import plural
 from .._feedback import phrases
 from .._feedback.account import Account, Focus
 from .._feedback.causes import lost_value

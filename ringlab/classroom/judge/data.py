@@ -18,8 +18,9 @@ from ...runs.run import report, run_on_wire
 from ...runs.spec import RunSpec
 from ...runs.warm import shared_world, single_world
 from ...trace.traits import traits_of
-from ...verdicts import NoResource, RinglabError, StartupFailed, WrongResult, given
-from ...verdicts.wording import listed, plural, ranks_of
+from ...utils import validate
+from ...utils.wording import listed, plural, ranks_of
+from ...verdicts import NoResource, RinglabError, StartupFailed, WrongResult
 from ..exercises._failure import exception_of, line_of
 from . import faults
 from .endings import line_in_own_file, mend, not_checked, own_frames
@@ -108,7 +109,7 @@ def _judge(function, seen, what, shift, wire, timeout, seed, op):
     made = cases(seen.ranks, seed, traits.input_dtype, traits.divisible, traits.scalar_chunks)
     for case in extreme_cases(made, op, seed) if op in EXTREMES else made:
         dtypes = Dtypes.of(case.buffers[0].dtype)
-        spec = RunSpec(function, case.buffers, case.buffers, dtypes, wire, given.limits(timeout, None), case.op)
+        spec = RunSpec(function, case.buffers, case.buffers, dtypes, wire, validate.limits(timeout, None), case.op)
         try:
             done = run_on_wire(spec, seen.data)
         except (NoResource, StartupFailed):
@@ -134,7 +135,7 @@ def _judge(function, seen, what, shift, wire, timeout, seed, op):
 def traffic(function, seen, wire, timeout):
     """Per rank (chunks sent, chunks received, messages sent) in a run with long chunks; None if that run fails."""
     buffers = [np.ones(seen.ranks * LONG_CHUNK, traits_of(function).input_dtype) for _ in range(seen.ranks)]
-    spec = RunSpec(function, buffers, buffers, Dtypes.of(buffers[0].dtype), wire, given.limits(timeout, None), "sum")
+    spec = RunSpec(function, buffers, buffers, Dtypes.of(buffers[0].dtype), wire, validate.limits(timeout, None), "sum")
     try:
         with warnings.catch_warnings(action="ignore"):
             programs = run_on_wire(spec, seen.data).programs

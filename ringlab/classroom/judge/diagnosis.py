@@ -2,7 +2,7 @@
 
 from fractions import Fraction
 
-from ...verdicts.wording import listed, times
+from ...utils.wording import listed, times
 from . import endings, faults, ringlike
 from ._result_only import without_blame
 from .finding import Finding

@@ -14,7 +14,7 @@ from dataclasses import replace
 from typing import Any
 
 from ...runs.arguments import check_function
-from ...verdicts._autograders import is_grading
+from ...utils.grading_mode import is_grading
 from ...verdicts._reasons import NESTED_RANKS
 from .._feedback.example import NO_RESULT, Example, Words
 from ..exercises._failure import Failure

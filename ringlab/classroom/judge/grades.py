@@ -8,8 +8,9 @@ from fractions import Fraction
 from typing import NamedTuple
 
 from ...algorithms import ALGORITHMS
-from ...verdicts import BadInput, given
-from ...verdicts.wording import listed, plural
+from ...utils import validate
+from ...utils.wording import listed, plural
+from ...verdicts import BadInput
 from .finding import Finding
 
 HALVES = {"allreduce": 2, "mean": 2, "reduce_scatter": 1, "all_gather": 1}
@@ -135,10 +136,10 @@ def check_at_most(at_most):
         return
     if isinstance(at_most, dict) and at_most and set(at_most) <= set(LIMITS):
         for name, limit in at_most.items():
-            given.number(f"at_most[{name!r}]", limit)
+            validate.number(f"at_most[{name!r}]", limit)
         return
     raise BadInput(
-        f"at_most={given.shown(at_most)} is not a valid limit",
+        f"at_most={validate.shown(at_most)} is not a valid limit",
         f"use the name of an algorithm ({', '.join(ALGORITHMS)}), or a dict with some of {', '.join(LIMITS)}",
     )
 

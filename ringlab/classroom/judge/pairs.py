@@ -15,8 +15,9 @@ from ...compression.gathering import hand_round
 from ...compression.memory import Memory
 from ...compression.own import own
 from ...programs.launch import launch
-from ...verdicts import BadInput, RinglabError, given
-from ...verdicts._autograders import is_grading
+from ...utils import validate
+from ...utils.grading_mode import is_grading
+from ...verdicts import BadInput, RinglabError
 from ...wires.codec import copied, numbers_in
 from .._feedback.example import Example, Words, literal
 from .._feedback.repeat import capturing_prints
@@ -79,8 +80,8 @@ def check_pair(pair, at_most, timeout, seed=None):
         raise BadInput(f"{len(pair)} functions", "give a pair: (compress, decompress)")
     method = own(*pair)
     if at_most is not None and (not isinstance(at_most, dict) or set(at_most) != {"bytes"}):
-        raise BadInput(f"at_most={given.shown(at_most)} does not go with a pair", 'give a share, as {"bytes": 0.25}')
-    most = given.number("at_most", at_most["bytes"], above=0) if at_most else 1
+        raise BadInput(f"at_most={validate.shown(at_most)} does not go with a pair", 'give a share, as {"bytes": 0.25}')
+    most = validate.number("at_most", at_most["bytes"], above=0) if at_most else 1
     name = " and ".join(getattr(function, "__name__", "a function") for function in pair)
     try:
         with capturing_prints() as printed:

@@ -24,7 +24,7 @@ from jupyter_server.services.contents.largefilemanager import AsyncLargeFileMana
 from tornado.web import HTTPError
 from traitlets import default
 
-from ...verdicts.atomic_write import atomic_write
+from ...utils.atomic_write import atomic_write
 from .._reset_calls import disarm_notebook
 from ..notebook_history import History, Json, Snapshot, lines_of, normalized
 

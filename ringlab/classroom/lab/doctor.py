@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ringlab.classroom.lab.copies import ROOT
-from ringlab.verdicts import machine, shadows
+from ringlab.utils import machine, shadowed_modules
 
 SECONDS = 60  # for the self-test: four Pythons must start, perhaps on a crowded classroom server
 MEMORY = 300 * 10**6  # bytes: a kernel and four ranks
@@ -138,7 +138,7 @@ def pytorch():
 
 def names(folders=None):
     """Whether a file here takes the place of one of Python's own modules; ranks look here first."""
-    if said := shadows.sentence(folders):
+    if said := shadowed_modules.sentence(folders):
         return Finding("bad", "names of files", *said)
     return Finding("ok", "names of files", "none here hides a module of Python's own")
 

@@ -16,7 +16,7 @@ from ringlab.classroom._encoded_answers import readable
 from ringlab.classroom.audit import page
 from ringlab.classroom.lab import copies
 from ringlab.classroom.lab._tour import TOUR
-from ringlab.verdicts.atomic_write import atomic_write
+from ringlab.utils.atomic_write import atomic_write
 from ringlab.views.widgets.frontend import HIDE_DEAD_VIEW, NO_VIEW, WIDGET_MIME
 
 SECONDS = 60  # for one cell; our subject deadlocks

@@ -12,7 +12,7 @@ import sys
 
 import pytest
 
-from ...commands.faultstorm import leftovers
+from ...utils import leftovers
 from ._nbval import apply_rules
 
 MARK = "RINGLAB_NBVAL"  # kernels inherit it, and so does all that they start

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
-from ...verdicts.wording import listed
+from ...utils.wording import listed
 from ..progress import Asked
 from ..question_ids import Question, StoredGuess, released
 

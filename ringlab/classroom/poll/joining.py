@@ -7,7 +7,8 @@ import time
 from functools import partial
 from pathlib import Path
 
-from ...verdicts import BadInput, given, machine
+from ...utils import machine, validate
+from ...verdicts import BadInput
 from .. import ledger
 from . import sending
 
@@ -76,7 +77,7 @@ def _place(folder, own):
         place = Path(folder).expanduser().absolute()
         there = place.is_dir()
     except (TypeError, ValueError, RuntimeError, OSError):
-        place, there = given.shown(folder), False
+        place, there = validate.shown(folder), False
     if not there:
         raise BadInput(f"there is no folder {place}", ASK)
     if place.resolve() == Path(own).resolve():
@@ -87,7 +88,7 @@ def _place(folder, own):
 def _this_seat(place, seat):
     """The seat that was asked for, taken."""
     if not isinstance(seat, str) or not SEAT.fullmatch(seat):
-        raise BadInput(f"a seat has 1 to 24 letters and digits, not {given.shown(seat)}", 'such as seat="7B"')
+        raise BadInput(f"a seat has 1 to 24 letters and digits, not {validate.shown(seat)}", 'such as seat="7B"')
     if not _take(place, seat):
         raise BadInput(f"{seat} is taken in this class", "choose another, or leave seat= out")
     return seat

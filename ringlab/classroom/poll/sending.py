@@ -14,7 +14,7 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from ..jsonfiles import change_json, parsed, read_json, write_json
+from ...utils.json_files import change_json, parsed, read_json, write_json
 
 MEMBERSHIP = ".ringlab-class.json"  # beside the learner's notebooks, as `remember` writes it
 PREFIX = "seat-"  # also keeps Windows from taking a seat called "con" for a device

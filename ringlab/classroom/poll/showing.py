@@ -9,7 +9,7 @@ import time
 from html import escape
 from typing import NamedTuple
 
-from ...verdicts.wording import plural
+from ...utils.wording import plural
 from ..lab._tour import TOUR
 from .codes import LETTERS
 from .gathering import counted

@@ -6,7 +6,8 @@ from urllib.parse import SplitResult, parse_qs, quote, unquote, urlsplit
 
 from packaging.utils import InvalidWheelFilename, parse_wheel_filename
 
-from ...verdicts import BadInput, given
+from ...utils import validate
+from ...verdicts import BadInput
 
 MAX_LENGTH = 2000
 FORMS = "give https://github.com/OWNER/REPOSITORY, or the https address of a ringlab wheel"
@@ -77,7 +78,7 @@ def source(address: str, branch: str = "") -> Source:
         return Source(_git(f"https://github.com/{project.repository}.git", project.branch, project.path), project)
     path, _, named = url.path.partition("@")
     if not (path.rstrip("/").endswith(".git") or address.strip().startswith("git+")):
-        raise BadInput(f"{given.shown(address)} is neither a Git repository nor a wheel", FORMS)
+        raise BadInput(f"{validate.shown(address)} is neither a Git repository nor a wheel", FORMS)
     clone = f"{url.scheme}://{url.netloc}{_quoted(path)}"
     return Source(_git(clone, _branch(unquote(named), branch), _folder(_subdirectory(url))))
 
@@ -91,7 +92,7 @@ def github_folder(address: str, branch: str = "") -> GitHubFolder:
     found = re.fullmatch(r"/([A-Za-z0-9-]+/[\w.-]+?)(?:\.git)?(?:@(.+?)|/tree/(.+?))?/*", url.path, re.ASCII)
     if url.hostname not in GITHUB or not found:
         raise BadInput(
-            f"{given.shown(address)} is not a repository or folder on GitHub",
+            f"{validate.shown(address)} is not a repository or folder on GitHub",
             "give https://github.com/OWNER/REPOSITORY, optionally followed by /tree/BRANCH/FOLDER",
         )
     repository, named, tree = found.groups("")
@@ -124,7 +125,7 @@ def _split(address: str) -> SplitResult:
         )
     on_the_web = url.scheme in ("http", "https") and re.fullmatch(r"[\w.:-]+", url.hostname or "")
     if not (on_the_web or (url.scheme == "file" and url.path.startswith("/"))):
-        raise BadInput(f"{given.shown(address)} is not an address that Colab can download from", FORMS)
+        raise BadInput(f"{validate.shown(address)} is not an address that Colab can download from", FORMS)
     return url
 
 
@@ -136,7 +137,7 @@ def _wheel(url: SplitResult) -> str:
         project = None
     if project != "ringlab":
         raise BadInput(
-            f"{given.shown(name)} is not the file name of a ringlab wheel",
+            f"{validate.shown(name)} is not the file name of a ringlab wheel",
             "keep the name that it was built with: ringlab-VERSION-py3-none-any.whl",
         )
     path = url.path
@@ -162,11 +163,13 @@ def _branch(named: str, option: str) -> str:
         raise BadInput(f"the address names branch {named!r}, but --branch names {option!r}", "give one of them")
     branch = named or option
     if BAD_BRANCH.search(branch) or not branch.isprintable():
-        raise BadInput(f"pip cannot install from a branch called {given.shown(branch)}", "use another branch or a tag")
+        raise BadInput(
+            f"pip cannot install from a branch called {validate.shown(branch)}", "use another branch or a tag"
+        )
     return branch
 
 
 def _folder(path: str) -> str:
     if BAD_FOLDER.search(path) or not path.isprintable():
-        raise BadInput(f"a folder called {given.shown(path)} cannot be part of the address", "rename the folder")
+        raise BadInput(f"a folder called {validate.shown(path)} cannot be part of the address", "rename the folder")
     return path.strip("/")

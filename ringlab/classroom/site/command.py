@@ -3,9 +3,9 @@
 import filecmp
 from pathlib import Path
 
+from ...utils.format_units import in_bytes
+from ...utils.wording import plural
 from ...verdicts import BadInput
-from ...verdicts.units import in_bytes
-from ...verdicts.wording import plural
 from ..lab import copies
 from . import writing
 

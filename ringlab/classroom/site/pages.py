@@ -20,8 +20,8 @@ from bs4 import BeautifulSoup
 from markupsafe import Markup
 
 from ...runs.run import run
+from ...utils.stored_files import MAX_NOTEBOOK_BYTES, read_text
 from ...verdicts import BadInput
-from ...verdicts.stored_files import MAX_NOTEBOOK_BYTES, read_text
 from ...views.built import _colours, script
 from ...views.player.player import show
 from ..lab import copies

@@ -12,7 +12,7 @@ from typing import Any
 from markupsafe import Markup
 from nbformat import NotebookNode, v4
 
-from ...verdicts.atomic_write import atomic_write
+from ...utils.atomic_write import atomic_write
 
 FILE = Path(__file__).with_name("data") / "kill_panel.json"
 PANEL = re.compile(r"^[^#\n]*\brl\.training\.live\(", re.MULTILINE)

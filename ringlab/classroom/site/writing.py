@@ -8,8 +8,8 @@ import re
 from collections.abc import Mapping
 from pathlib import Path
 
+from ...utils.atomic_write import atomic_write
 from ...verdicts import BadInput
-from ...verdicts.atomic_write import atomic_write
 
 BLANK = "ringlab-export:" + "0" * 32  # a notebook has this in its metadata; other files get it as a comment
 CHECKSUM = re.compile(rb"ringlab-export:[0-9a-f]{32}")

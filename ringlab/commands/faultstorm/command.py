@@ -5,9 +5,9 @@ import sys
 
 from ...ranks.launching.process import STARTS
 from ...ranks.pool import START
-from ...verdicts import given
-from ...verdicts.atomic_write import save_file
-from ...verdicts.stored_files import refuse_newer
+from ...utils import validate
+from ...utils.atomic_write import save_file
+from ...utils.stored_files import refuse_newer
 from .figures import figures, sentences
 from .history import violations
 from .plan import plan
@@ -29,8 +29,8 @@ def add_arguments(parser):
 
 def command(options):
     """Play, report, and give exit code 1 when any rule was broken, 130 when the storm was interrupted."""
-    count, jobs = given.whole("--count", options.count), given.whole("--jobs", options.jobs)
-    wires = tuple(given.choice("--wires", wire.strip(), WIRES) for wire in options.wires.split(","))
+    count, jobs = validate.whole("--count", options.count), validate.whole("--jobs", options.jobs)
+    wires = tuple(validate.choice("--wires", wire.strip(), WIRES) for wire in options.wires.split(","))
     if options.json:
         refuse_newer(options.json, "fault history", VERSION)
     history = storm(plan(count, options.seed, wires), options.start, progress=sys.stderr.isatty(), jobs=jobs)

@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor, wait
 
 from tqdm.auto import tqdm
 
-from . import leftovers
+from ...utils import leftovers
 
 MARKER = "RINGLAB_STORM"
 WORKER = ("-m", "ringlab.commands.faultstorm.worker")

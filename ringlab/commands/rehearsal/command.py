@@ -9,7 +9,8 @@ import tempfile
 import time
 
 from ...classroom.lab import copies
-from ...verdicts import BadInput, given, machine
+from ...utils import machine, validate
+from ...verdicts import BadInput
 from .memory import EVERY, Peak
 from .students import MARK, rehearse
 
@@ -25,7 +26,7 @@ def add_arguments(parser):
 
 def command(options):
     """Run the lesson with the whole class and say how it went. The exit code is 1 when anybody got odd results."""
-    students = given.whole("--students", options.students, 1, 500)
+    students = validate.whole("--students", options.students, 1, 500)
     master = named(options.lesson)
     cells = [cell for cell in json.loads(master.read_text(encoding="utf-8"))["cells"] if cell["cell_type"] == "code"]
     cores, started = machine.cores(), time.monotonic()

@@ -4,7 +4,7 @@ import contextlib
 import re
 import threading
 
-from ..faultstorm import leftovers
+from ...utils import leftovers
 
 EVERY = 3.0  # seconds between two looks: each walks through the pages of some hundred processes
 

@@ -20,8 +20,9 @@ from pathlib import Path
 
 import numpy as np
 
-from ...verdicts import BadCheckpoint, BadInput, given
-from ...verdicts.atomic_write import TEMPORARY_NAME, atomic_write
+from ...utils import validate
+from ...utils.atomic_write import TEMPORARY_NAME, atomic_write
+from ...verdicts import BadCheckpoint, BadInput
 from ...wires import codec
 
 MAGIC = b"ringlab checkpoint\n"
@@ -37,9 +38,9 @@ def save(folder, state):
     Save everything that must stay consistent in one call: the weights, the optimizer state, the residuals of
     compression and the position in the data.
     """
-    folder = Path(given.place(folder, "folder"))
+    folder = Path(validate.place(folder, "folder"))
     if not isinstance(state, dict):
-        raise BadInput(f"a state is a dict, not {given.shown(state)}", "name its parts: {'weights': w, 'step': 7}")
+        raise BadInput(f"a state is a dict, not {validate.shown(state)}", "name its parts: {'weights': w, 'step': 7}")
     try:
         header, buffers = codec.encode(state)
     except codec.NotPlain as error:
@@ -90,9 +91,9 @@ def load(folder, like=None, before=False):
     BadCheckpoint
         If there is no usable checkpoint. The message says why.
     """
-    path = Path(given.place(folder, "folder")) / (BEFORE if given.truth("before", before) else NAME)
+    path = Path(validate.place(folder, "folder")) / (BEFORE if validate.truth("before", before) else NAME)
     if like is not None and not isinstance(like, dict):
-        raise BadInput(f"like={given.shown(like)} is not a state", "give a dict with the parts that must be there")
+        raise BadInput(f"like={validate.shown(like)} is not a state", "give a dict with the parts that must be there")
     try:
         with _open(path) as file:
             state = _read(file, path)
@@ -107,7 +108,7 @@ def load(folder, like=None, before=False):
 
 def exists(folder):
     """Whether there is a checkpoint, good or bad."""
-    path = Path(given.place(folder, "folder")) / NAME
+    path = Path(validate.place(folder, "folder")) / NAME
     try:
         os.stat(path)
     except (FileNotFoundError, NotADirectoryError):
@@ -156,7 +157,7 @@ def _read(file, path):
     if length != whole:
         what = "cut short" if length < whole else "too long"
         raise BadCheckpoint(f"{path} is {what}: {length} bytes of {whole}", other)
-    given.room(whole, f"the contents of {path}")
+    validate.room(whole, f"the contents of {path}")
     header, data = file.read(header_size), bytearray(size)
     file.readinto(data)
     if _digest(header, data) != digest:
@@ -166,7 +167,7 @@ def _read(file, path):
     except ImportError as error:  # tensors, without PyTorch
         raise BadCheckpoint(f"{path} needs the package {error.name}", "install it to load this checkpoint") from None
     except Exception as error:  # the codec trusts its input, and another program may have written this header
-        raise BadCheckpoint(f"{path} has an invalid header: {given.shown(error)}", other) from None
+        raise BadCheckpoint(f"{path} has an invalid header: {validate.shown(error)}", other) from None
     if not isinstance(state, dict):
         raise BadCheckpoint(f"{path} has an invalid header: it does not describe a dict", other)
     return state

@@ -18,8 +18,9 @@ from ...programs.launch import launch
 from ...programs.team import Team
 from ...ranks.reduction import check_array, promoted
 from ...runs.wraps import check_wraps
-from ...verdicts import BadInput, NoResource, RankExited, RankKilled, Stall, given
-from ...verdicts.door import door
+from ...utils import validate
+from ...utils.entry_point import door
+from ...verdicts import BadInput, NoResource, RankExited, RankKilled, Stall
 from ..orders import Fault
 
 GROUP, LEADERS, BROADCAST = "group sum", "leaders' sum", "broadcast"
@@ -139,12 +140,12 @@ def resilient_allreduce(
     NoResource
         If no rank survives.
     """
-    inputs = given.several("inputs", inputs, "arrays")
+    inputs = validate.several("inputs", inputs, "arrays")
     arrays = promoted(inputs, [check_array(x, rank) for rank, x in enumerate(inputs)])
-    ranks, timeout = given.ranks(len(arrays)), given.timeout(timeout)
+    ranks, timeout = validate.ranks(len(arrays)), validate.timeout(timeout)
     if len({(x.shape, x.dtype) for x in arrays}) > 1:
         raise BadInput("the inputs differ in shape or dtype", "give every rank an array of the same shape and dtype")
-    size = ranks if group_size is None else given.whole("group_size", group_size, 1, ranks)
+    size = ranks if group_size is None else validate.whole("group_size", group_size, 1, ranks)
     if ranks % size:
         divisors = ", ".join(str(n) for n in range(1, ranks + 1) if ranks % n == 0)
         raise BadInput(f"group_size={size} does not divide {ranks} ranks", f"use one of {divisors}")

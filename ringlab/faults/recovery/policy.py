@@ -14,8 +14,9 @@ from typing import NamedTuple
 
 from ...programs.launch import launch
 from ...programs.team import Team
-from ...verdicts import BadFrame, BadInput, NoResource, RankExited, RankKilled, Stall, given
-from ...verdicts.wording import plural, ranks_of
+from ...utils import validate
+from ...utils.wording import plural, ranks_of
+from ...verdicts import BadFrame, BadInput, NoResource, RankExited, RankKilled, Stall
 
 POLICIES = ("reform", "spare", "restart")
 FAULTS = (RankKilled, RankExited, Stall, BadFrame)
@@ -78,12 +79,12 @@ class Elastic:
     def __init__(
         self, ranks=4, on_failure="reform", min_ranks=None, spares=None, grow=False, timeout=60.0, wire="pipe"
     ):
-        self.wanted, self.on_failure = given.ranks(ranks), given.choice("on_failure", on_failure, POLICIES)
-        self.min_ranks = 1 if min_ranks is None else given.whole("min_ranks", min_ranks, 1, self.wanted)
-        spares = int(on_failure == "spare") if spares is None else given.whole("spares", spares, 0)
+        self.wanted, self.on_failure = validate.ranks(ranks), validate.choice("on_failure", on_failure, POLICIES)
+        self.min_ranks = 1 if min_ranks is None else validate.whole("min_ranks", min_ranks, 1, self.wanted)
+        spares = int(on_failure == "spare") if spares is None else validate.whole("spares", spares, 0)
         if spares and on_failure != "spare":
             raise BadInput(f"spares={spares} would never be used", "spares step in with on_failure='spare'")
-        self.grow, self.timeout = grow is not None and given.truth("grow", grow), given.timeout(timeout)
+        self.grow, self.timeout = grow is not None and validate.truth("grow", grow), validate.timeout(timeout)
         self.at, self.log, self.repairs, self._failed = "", [], [], Counter()
         self.doing = ""  # the program that is running, or "repair"
         self.begin = time.monotonic()

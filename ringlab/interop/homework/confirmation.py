@@ -15,8 +15,8 @@ import psutil
 
 from ...ranks._deadline import Deadline, process_tree
 from ...ranks.serialization.shipping import ship
+from ...utils.wording import listed, plural
 from ...verdicts import NoResource, RinglabError
-from ...verdicts.wording import listed, plural
 from ..pytorch import launcher
 from ..pytorch.config import TorchConfig
 from . import real_rank

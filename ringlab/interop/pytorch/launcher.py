@@ -18,9 +18,10 @@ from ...ranks.backend import backend_of
 from ...ranks.launching.forked import preload
 from ...runs.arguments import check_call, check_function
 from ...trace.source import name_of
-from ...verdicts import BadInput, NoResource, given, machine
-from ...verdicts.door import door
-from ...verdicts.wording import plural
+from ...utils import machine, validate
+from ...utils.entry_point import door
+from ...utils.wording import plural
+from ...verdicts import BadInput, NoResource
 from ...wires.choice import AUTO
 from .config import TorchConfig
 
@@ -87,10 +88,10 @@ def launch_torch(
         If PyTorch is not installed, or is older than 2.11.
     """
     check_function(function, "function", "give f(rank, world_size)")
-    args = given.several("args", args, "arguments", 0)
+    args = validate.several("args", args, "arguments", 0)
     takes = f"rank, world_size and {plural(len(args), 'argument')}" if args else "rank and world_size"
     check_call(function, 2 + len(args), takes)
-    config = TorchConfig(backend, wire, given.truth("regions", regions), initialize=True)
+    config = TorchConfig(backend, wire, validate.truth("regions", regions), initialize=True)
     options = {"network": network, "timeout": timeout, "deadline": deadline, "progress": progress}
     return start(function, ranks, config, algorithm, args, **options)
 
@@ -105,16 +106,16 @@ def start(
     **options: Any,
 ) -> Returned:
     """Check the settings and run `function` in a world of its own. `options` are those of `rl.launch`."""
-    ranks = given.ranks(ranks)
-    given.choice("backend", config.backend, BACKENDS)
+    ranks = validate.ranks(ranks)
+    validate.choice("backend", config.backend, BACKENDS)
     advice = f"PyTorch needs one process per rank: use {', '.join(WIRES)}; network= emulates a slower link"
     if ":" not in str(config.wire):  # else a backend of the user's
-        given.choice("wire", config.wire, WIRES, advice)
-    given.limits(options["timeout"], options["deadline"])
+        validate.choice("wire", config.wire, WIRES, advice)
+    validate.limits(options["timeout"], options["deadline"])
     if callable(algorithm):
         check_call(algorithm, 4, "chunks, rank, send, recv")
     else:
-        given.choice("algorithm", algorithm, (AUTO, *ALGORITHMS))
+        validate.choice("algorithm", algorithm, (AUTO, *ALGORITHMS))
     if config.backend == "gloo" and (algorithm != "ring" or options.get("network") is not None):
         raise BadInput("Gloo uses its own algorithms and links", 'leave out algorithm= and network=, or backend="gloo"')
     require_torch()

@@ -13,7 +13,7 @@ from ...programs.communicator.comm import Comm
 from ...programs.communicator.point_to_point import PointToPoint
 from ...programs.communicator.stream import Request
 from ...trace.source import calling_line
-from ...verdicts.locations import decode, file_name
+from ...utils.source_locations import decode, file_name
 from ...wires.matching import READY, wire_tag
 from ...wires.tensors import to_numpy
 from ._checks import writable

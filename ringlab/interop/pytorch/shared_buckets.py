@@ -12,7 +12,8 @@ import numpy as np
 import torch
 
 from ...programs.communicator.comm import Comm
-from ...verdicts import NoResource, machine
+from ...utils import machine
+from ...verdicts import NoResource
 from . import private
 
 MIN_BYTES = 2**18

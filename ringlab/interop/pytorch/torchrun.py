@@ -20,8 +20,9 @@ from ...algorithms import ALGORITHMS
 from ...ranks.launching import forked
 from ...ranks.supervision.reports import UNCHANGED
 from ...trace.trace import Trace
-from ...verdicts import BadInput, RinglabError, given
-from ...verdicts.wording import plural
+from ...utils import validate
+from ...utils.wording import plural
+from ...verdicts import BadInput, RinglabError
 from ...wires.choice import AUTO
 from .config import OWN_RANKS, TorchConfig
 from .launcher import WIRES, start
@@ -73,7 +74,7 @@ def command(options: argparse.Namespace) -> int:
     if not options.module and not script.is_file():
         raise BadInput(f"{script} is not a file", "give the path of a Python script, or -m and the name of a module")
     path = options.trace or f"{script.name if options.module else script.stem}.trace.json"
-    given.places_to_write(**{"--trace": path, "--perfetto": options.perfetto})
+    validate.places_to_write(**{"--trace": path, "--perfetto": options.perfetto})
     existing = [name for name in (path, options.perfetto) if name and os.path.exists(name)]
     if not options.module and any(map(script.samefile, existing)):
         raise BadInput(f"the trace would overwrite {script}", "choose another file name")
@@ -82,7 +83,7 @@ def command(options: argparse.Namespace) -> int:
     vars(main)["__name__"] = script.name
     forked.inherit_stderr = True  # for the script's logging, warnings and progress bars
     config = TorchConfig("ringlab", options.wire, not options.no_regions, initialize=False)
-    limits = {"timeout": options.timeout, "deadline": given.LONGEST, "progress": False}
+    limits = {"timeout": options.timeout, "deadline": validate.LONGEST, "progress": False}
     try:
         result = start(main, options.ranks, config, options.algorithm, (), **limits)
     except RinglabError as error:

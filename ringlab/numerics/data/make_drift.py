@@ -11,7 +11,7 @@ import json
 import sys
 
 from ringlab.numerics.drift import SAVED, Drift, measure_drift
-from ringlab.verdicts.atomic_write import atomic_write
+from ringlab.utils.atomic_write import atomic_write
 
 ALGORITHMS = ("ring", "star", "tree", "doubling", "halving", "direct")
 DTYPES = ("float32", "float16", "bfloat16", "float8_e4m3fn", "float8_e5m2")

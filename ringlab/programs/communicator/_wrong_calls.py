@@ -3,8 +3,8 @@
 import inspect
 
 from ...algorithms._messages import leaves
+from ...utils.name_suggestions import COMM_KEYWORDS, keyword_advice, look_up
 from ...verdicts import BadInput
-from ...verdicts._spellings import COMM_KEYWORDS, keyword_advice, look_up
 
 
 def check_name(name: object) -> None:

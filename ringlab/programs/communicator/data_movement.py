@@ -10,8 +10,9 @@ from ... import algorithms
 from ...algorithms import movement
 from ...algorithms.chunks import Chunks
 from ...ranks.reduction import check_array
-from ...verdicts import BadInput, given
-from ...verdicts.wording import plural, ranks_of
+from ...utils import validate
+from ...utils.wording import plural, ranks_of
+from ...verdicts import BadInput
 from ...wires import Recv, Send, codec
 from ...wires.doings import Call
 from ...wires.tensors import like, to_numpy
@@ -25,7 +26,7 @@ MAX_LISTED_RANKS = 6
 
 def shift_of(order: str) -> int:
     """Return the ring's `shift` for an ownership order."""
-    return SHIFTS[given.choice("order", order, SHIFTS)]
+    return SHIFTS[validate.choice("order", order, SHIFTS)]
 
 
 class DataMovement(PointToPoint):
@@ -235,11 +236,11 @@ class DataMovement(PointToPoint):
             endpoint.leave()
 
     def _root(self, root: int) -> int:
-        return int(given.whole("root", root, 0, self.size - 1, f"this group has ranks 0 to {self.size - 1}"))
+        return int(validate.whole("root", root, 0, self.size - 1, f"this group has ranks 0 to {self.size - 1}"))
 
     def _one_per_rank(self, parts: Any) -> list[Any]:
         """Return `parts` as a new list, with this rank's own item copied as a message would be."""
-        slots: list[Any] = given.several("parts", parts, "one item per rank", 0)
+        slots: list[Any] = validate.several("parts", parts, "one item per rank", 0)
         if len(slots) != self.size:
             raise BadInput(
                 f"parts has {plural(len(slots), 'item')} for {plural(self.size, 'rank')}",

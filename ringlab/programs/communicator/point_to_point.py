@@ -8,7 +8,8 @@ from typing import Any
 import numpy as np
 
 from ...trace.source import calling_line
-from ...verdicts import BadInput, given
+from ...utils import validate
+from ...verdicts import BadInput
 from ...wires import Clock, Endpoint, Wrap
 from ...wires._keywords import REQUIRED, bind
 from ...wires.matching import MAX_TAG, wire_tag
@@ -181,7 +182,7 @@ class PointToPoint:
         """Return the wire tag; None if an algorithm uses `comm` itself, whose messages belong to its collective."""
         if tag.__class__ is int and not tag:
             return None if self._endpoint.tag and self._endpoint.inside() else self._context
-        return wire_tag(self._context, given.whole("tag", tag, 0, MAX_TAG))
+        return wire_tag(self._context, validate.whole("tag", tag, 0, MAX_TAG))
 
     def _buffer(self, out: Any) -> Any:
         """Return `out` as an array that can be received into."""

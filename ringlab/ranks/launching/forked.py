@@ -9,8 +9,8 @@ import subprocess
 import sys
 import threading
 
+from ...utils.debugger import without_debugger
 from ...verdicts import Interrupted, StartupFailed
-from ...verdicts._debugger import without_debugger
 from ...wires.pipe import ready
 from ...wires.segment import nameless_file
 from .._deadline import Deadline

@@ -3,7 +3,8 @@
 import os
 import time
 
-from ...verdicts import NoResource, machine
+from ...utils import machine
+from ...verdicts import NoResource
 from ...wires.record import block_size
 
 RANK_MEMORY = 40 * 10**6  # bytes a rank takes on its own, numpy loaded

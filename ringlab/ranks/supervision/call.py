@@ -4,8 +4,8 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from ...utils.validate import Limits
 from ...verdicts import RinglabError
-from ...verdicts.given import Limits
 from ...wires.record import EVENTS, MOVED, RankRecord
 from ..interfaces import FailurePolicy, Group
 from ..launching.process import Worker

@@ -7,11 +7,11 @@ then say who waited for what, in the same words every time.
 import time
 from typing import NoReturn, TypeAlias
 
+from ...utils.wording import ranks_of
 from ...verdicts import Closed, RinglabError
-from ...verdicts.waits import Wait, hopeless
-from ...verdicts.wording import ranks_of
 from ...wires.record import CALL, CURRENT
 from ...wires.virtual.rounds import clocks_of
+from ...wires.wait_for_graph import Wait, hopeless
 from ..remarks import ThreadEnded
 from ..worker import LINES_CLOSED
 from . import reports

@@ -8,6 +8,10 @@ import signal
 from ...trace import source
 from ...trace._expressions import out_of_range, values_in_words
 from ...trace._source_text import line_of
+from ...utils import source_locations
+from ...utils.best_effort import log_and_continue
+from ...utils.grading_mode import is_grading
+from ...utils.wording import harmless
 from ...verdicts import (
     PRECEDENCE,
     BadFrame,
@@ -18,13 +22,9 @@ from ...verdicts import (
     RankKilled,
     Stall,
     WrongResult,
-    locations,
-    waits,
 )
-from ...verdicts._autograders import is_grading
-from ...verdicts._best_effort import log_and_continue
 from ...verdicts._reasons import with_reason
-from ...verdicts.wording import harmless
+from ...wires import wait_for_graph
 from ...wires.call_log import CallLog
 from ...wires.mismatches import SAME_CALLS, Position, explain_hang
 from ...wires.record import HELD, INSIDE, RECV, SEND, WANTED, log_entries
@@ -61,7 +61,7 @@ class Story:
 
     def code(self, line):
         """The text of a source line of the function; "" when it is not to be had."""
-        if isinstance(line, locations.Line):
+        if isinstance(line, source_locations.Line):
             return source_text(line.file, line)
         known = dict(source.source_of(self.function) or ()) if self.function is not None else {}
         text = known.get(line, "").strip() or source_text(source.home_of(self.function) or "", line)
@@ -229,7 +229,7 @@ def raised(rank, message: Failure, story, events, *, waiting, seconds, ranks):
         ],
         **fields,
     )
-    line = locations.Line(message["line"], message["file"])
+    line = source_locations.Line(message["line"], message["file"])
     return _located(with_reason(error, message["reason"]), line, message["stack"], (message["type"], message["text"]))
 
 
@@ -240,7 +240,7 @@ def _located(error, line, stack, exception=("", "")):
 
 
 def _last_line(stack, otherwise):
-    return locations.Line(stack[-1][1], stack[-1][0]) if stack else locations.decode(otherwise or 0)
+    return source_locations.Line(stack[-1][1], stack[-1][0]) if stack else source_locations.decode(otherwise or 0)
 
 
 def _values(frames: list[Snapshot]):
@@ -273,7 +273,7 @@ def _first_line(text):
 def failed(message: Failure, story, seconds=None):
     """The verdict for a virtual run that failed; message: its RankFailed or Deadlock as plain data."""
     if message["rank"] is None:  # nobody raised: the run found that no rank can move
-        stuck = {wait[0]: waits.Wait(*wait) for wait in message["waits"]}
+        stuck = {wait[0]: wait_for_graph.Wait(*wait) for wait in message["waits"]}
         return deadlock(stuck, message["done"], story, shut=message["shut"], seconds=seconds)
     rank, events = message["rank"], message["events"]
     waiting = [(wait[0], wait[1], story.chunk(wait[0], wait[4])) for wait in message["waits"] if not wait[2]]
@@ -284,11 +284,11 @@ def deadlock(stuck, done, story, shut=None, seconds=None):
     """DEADLOCK for the `stuck` (dict rank -> Wait), told with rounds and source lines; None when they can still end."""
     told = {}
     for rank, wait in stuck.items():
-        foretold, line = story.round(rank, wait.events), locations.decode(wait.line)
+        foretold, line = story.round(rank, wait.events), source_locations.decode(wait.line)
         told[rank] = wait._replace(
             line=line, round=wait.round if foretold is None else foretold, code=story.code(line) if line else ""
         )
-    return waits.deadlock(told, done, story.place, shut=shut and tuple(shut), seconds=seconds)
+    return wait_for_graph.deadlock(told, done, story.place, shut=shut and tuple(shut), seconds=seconds)
 
 
 def out_of_step(blocks, stuck, done, seconds):
@@ -328,7 +328,7 @@ def stall(rank, where, timeout, *, loading=0, line, round, waiting, seconds):
         doing = "it is busy in ringlab or another library"
     else:
         doing = "it does not answer: it is stopped, or busy in C code"
-        doing += f" after {locations.describe(line)}" if line else ""
+        doing += f" after {source_locations.describe(line)}" if line else ""
     who_waited = _chain(rank, waiting)
     error = Stall(
         f"rank {rank} made no progress for {timeout + loading:g} s, its time limit{more}",
@@ -351,7 +351,7 @@ def too_long(where, deadline, *, virtual, seconds, waiting, lines=None):
     can keep the thread that would tell the stack waiting for seconds.
     """
     known = [(rank, f"is at {frame_in_words(stack[-1])}") for rank, stack in where.items() if stack]
-    last = {rank: locations.describe(line) for rank, line in (lines or {}).items() if line}
+    last = {rank: source_locations.describe(line) for rank, line in (lines or {}).items() if line}
     known += [(rank, f"last sent or received at {line}") for rank, line in last.items()]
     rank, place = known[0] if known else (0, None)
     who = "it" if virtual or len(where) == 1 else f"rank {rank}"

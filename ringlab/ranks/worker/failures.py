@@ -14,10 +14,10 @@ from bdb import BdbQuit
 
 from ...trace._values import snapshot
 from ...trace.source import PACKAGE, is_algorithm
+from ...utils.best_effort import log_and_continue
+from ...utils.wording import harmless
 from ...verdicts import Deadlock, NoResource, RinglabError, WrongResult
-from ...verdicts._best_effort import log_and_continue
 from ...verdicts._reasons import reason_of
-from ...verdicts.wording import harmless
 from ...wires.codec import NotPlain
 from ...wires.mismatches import TagMismatch
 from ...wires.pipe import FrameError

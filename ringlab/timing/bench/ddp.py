@@ -13,8 +13,8 @@ import numpy as np
 import psutil
 
 from ...interop.pytorch.launcher import BACKENDS, launch_torch, require_torch
-from ...verdicts import given
-from ...verdicts.atomic_write import save_file
+from ...utils import validate
+from ...utils.atomic_write import save_file
 from .table import Status
 
 WIDTH, LAYERS, BATCH = 1024, 24, 8  # 25.2 million parameters
@@ -55,11 +55,11 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def command(options: argparse.Namespace) -> int:
     """Measure and print. The exit code is 1 if the backends' gradients differ."""
     layers, batch, steps, turns = (
-        given.whole(f"--{name}", getattr(options, name)) for name in ("layers", "batch", "steps", "turns")
+        validate.whole(f"--{name}", getattr(options, name)) for name in ("layers", "batch", "steps", "turns")
     )
-    counts = [given.ranks(ranks, "--ranks") for ranks in options.ranks]
+    counts = [validate.ranks(ranks, "--ranks") for ranks in options.ranks]
     require_torch()
-    given.room(max(counts) * COPIES * layers * WIDTH**2 * 4, "the models")
+    validate.room(max(counts) * COPIES * layers * WIDTH**2 * 4, "the models")
     status = Status()
     rows = [row for ranks in counts for row in measure(ranks, options.wire, (layers, batch, steps), turns, status.say)]
     status.clear()

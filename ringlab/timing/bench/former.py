@@ -7,10 +7,10 @@ measured beside it, then and now: that ratio is what a change of ours moves.
 import itertools
 import math
 
+from ...utils.format_units import size_text, time_text
+from ...utils.stored_files import read_json
+from ...utils.wording import plural
 from ...verdicts import BadInput
-from ...verdicts.stored_files import read_json
-from ...verdicts.units import size_text, time_text
-from ...verdicts.wording import plural
 from .rows import Row
 from .table import VERSION
 

@@ -10,8 +10,8 @@ from typing import NamedTuple
 
 import numpy as np
 
-from ...verdicts._debugger import without_debugger
-from ...verdicts.units import time_text
+from ...utils.debugger import without_debugger
+from ...utils.format_units import time_text
 from .table import Status, save
 
 IMPORT = "import numpy, time; t = time.perf_counter(); import ringlab; print(time.perf_counter() - t)"

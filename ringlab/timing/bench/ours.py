@@ -7,7 +7,7 @@ from typing import Any
 import numpy as np
 
 from ...programs.world import World
-from ...verdicts import machine
+from ...utils import machine
 from ...wires import Recv, Send
 from ...wires.record import MAX_EVENTS, own_block
 from . import natives

@@ -14,8 +14,8 @@ from pathlib import Path
 
 from ...backends.mpi import mpiexec
 from ...backends.mpi.leftovers import mapped_by_job, remove
-from ...verdicts import given
-from ...verdicts._debugger import without_debugger
+from ...utils import validate
+from ...utils.debugger import without_debugger
 
 UP_SECONDS = 120  # until all processes of a peer have met
 ANSWER_SECONDS = 300  # for one measurement
@@ -30,8 +30,8 @@ PEERS = {  # the libraries with an all-reduce of their own, and how to install e
 
 def check_peers(names):
     """The names, or BadInput."""
-    names = given.several("against", names, "peers", 0)
-    return [given.choice("peer", name, PEERS, f"use some of {', '.join(PEERS)}") for name in names]
+    names = validate.several("against", names, "peers", 0)
+    return [validate.choice("peer", name, PEERS, f"use some of {', '.join(PEERS)}") for name in names]
 
 
 def missing(name):

@@ -17,9 +17,10 @@ from typing import NamedTuple
 from ...backends.mpi import mpi_group, mpiexec
 from ...runs.arguments import resolve
 from ...trace.source import name_of
-from ...verdicts import BadInput, NoResource, given, machine
-from ...verdicts._quantities import read_size
-from ...verdicts.units import size_text, time_text
+from ...utils import machine, validate
+from ...utils.format_units import size_text, time_text
+from ...utils.parse_units import read_size
+from ...verdicts import BadInput, NoResource
 from ...wires.choice import AUTO
 from ..cost import algbw, busbw
 from . import table as bench_table
@@ -117,12 +118,12 @@ def parse_size(text):
     >>> parse_size("64KB"), parse_size("64KiB"), parse_size(1000)
     (64000, 65536, 1000)
     """
-    word = str(given.as_count(text) or text).strip().upper()
+    word = str(validate.as_count(text) or text).strip().upper()
     if word.rstrip("KMGIB ").isdecimal():
         with contextlib.suppress(BadInput):
             return read_size(word) // 4 * 4
     advice = "write 4096, 64KiB (65,536 bytes) or 64KB (64,000)"
-    raise BadInput(f"size {given.shown(text)} is not a valid number of bytes", advice)
+    raise BadInput(f"size {validate.shown(text)} is not a valid number of bytes", advice)
 
 
 def compare(
@@ -155,20 +156,21 @@ def compare(
     """
     from .peers import check_peers
 
-    ranks = [given.ranks(p) for p in given.several("ranks", _listed(ranks))]
+    ranks = [validate.ranks(p) for p in validate.several("ranks", _listed(ranks))]
     sizes = [
-        given.whole("size", parse_size(size), 0, EFFORTS[-1][0]) for size in given.several("sizes", _listed(sizes))
+        validate.whole("size", parse_size(size), 0, EFFORTS[-1][0])
+        for size in validate.several("sizes", _listed(sizes))
     ]
-    turns = None if turns is None else given.whole("turns", turns)
-    wires = [given.choice("wire", wire, ALL_WIRES, f"use some of {', '.join(ALL_WIRES)}") for wire in _listed(wires)]
+    turns = None if turns is None else validate.whole("turns", turns)
+    wires = [validate.choice("wire", wire, ALL_WIRES, f"use some of {', '.join(ALL_WIRES)}") for wire in _listed(wires)]
     if hosts is not None and "mpi" not in wires:
         raise BadInput("hosts are for the mpi wire only", "measure it, too: wires=['mpi'], or --wires mpi")
-    algorithms = [_measured(algorithm) for algorithm in given.several("algorithms", _listed(algorithms))]
+    algorithms = [_measured(algorithm) for algorithm in validate.several("algorithms", _listed(algorithms))]
     here, notes = _those_here(check_peers(against))
     table = Table(notes=notes)
     if here or set(wires) != {"mpi"} or not mpi_group._place(mpiexec.chosen(), hosts):  # some ranks run here
         needed = 2 * max(ranks) * max(sizes)  # at least: a rank's buffer, and a copy while it checks the result
-        given.room(needed, f"buffers of {max(ranks)} x {max(sizes) / 1e9:,.2f} GB and their copies")
+        validate.room(needed, f"buffers of {max(ranks)} x {max(sizes) / 1e9:,.2f} GB and their copies")
     for p in ranks:
         found, more, table._hosts[p] = _with_ranks(p, sizes, algorithms, wires, here, turns, say, hosts)
         table.extend(found)

@@ -2,10 +2,10 @@
 
 import sys
 
-from ...verdicts import machine
-from ...verdicts.stored_files import save_rows
-from ...verdicts.units import rate_text, size_text, time_text
-from ...verdicts.wording import plural
+from ...utils import machine
+from ...utils.format_units import rate_text, size_text, time_text
+from ...utils.stored_files import save_rows
+from ...utils.wording import plural
 
 VERSION = 1  # of the files that --json writes
 IN_JOB = ("mpi", "MPI_Allreduce", "torch.distributed")  # the rows that are measured on the ranks of the MPI job

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from ...verdicts.units import time_text
+from ...utils.format_units import time_text
 from .table import Status, save
 
 RANKS = (4, 16, 64, 256, 1024)

@@ -11,7 +11,8 @@ from functools import partial
 from statistics import median
 from typing import NamedTuple
 
-from ...verdicts import BadInput, given
+from ...utils import validate
+from ...verdicts import BadInput
 from ..cost import BUS_FACTORS
 from .section import Layout, RankList, Record, Section
 
@@ -191,7 +192,7 @@ def _factor_bounds(section: Section) -> tuple[float, float] | None:
 
 def _rank_range(collective: str, bounds: tuple[float, float] | None, slack: float) -> range:
     """The rank counts whose bus factor lies within the bounds."""
-    counts, key = range(1, given.MOST_RANKS + 1), partial(bus_factor, collective)
+    counts, key = range(1, validate.MOST_RANKS + 1), partial(bus_factor, collective)
     if bounds is None:
         return counts
     return counts[bisect_left(counts, bounds[0] - slack, key=key) : bisect_right(counts, bounds[1] + slack, key=key)]
@@ -213,7 +214,7 @@ def _rank_error(
     advice = PASS_RANKS
     if not allowed:
         advice = "no rank count explains that: check which program wrote the table, and whether it was edited"
-    elif allowed[-1] < given.MOST_RANKS:
+    elif allowed[-1] < validate.MOST_RANKS:
         advice += f"; busbw implies {allowed[0]:,}" + f" to {allowed[-1]:,}" * (len(allowed) > 1)
     if count is None or bounds is None:
         return BadInput(f"{name} does not say how many ranks there were", advice)

@@ -6,7 +6,8 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import NamedTuple
 
-from ...verdicts import BadInput, given
+from ...utils import validate
+from ...verdicts import BadInput
 
 MAX_LOG_BYTES = 128 * 2**20
 MAX_STRUCTURED_BYTES = 32 * 2**20  # parsed JSON takes many times its size in memory
@@ -128,7 +129,7 @@ def whole(what: str, value: object, least: int = 0, most: int = MAX_MESSAGE_BYTE
     if isinstance(value, str) and len(value) < 30 and value.strip().removeprefix("-").isdecimal():
         value = int(value)
     if type(value) is not int or not least <= value <= most:
-        raise ValueError(f"{what} {given.shown(value)} is not an integer from {least} to {most:,}")
+        raise ValueError(f"{what} {validate.shown(value)} is not an integer from {least} to {most:,}")
     return value
 
 
@@ -145,7 +146,7 @@ def printed(what: str, value: object) -> Printed:
             return Printed(float(text), 0.5 * 10.0 ** (int(exponent or 0) - len(mantissa.partition(".")[2])))
     except (ValueError, OverflowError):
         pass
-    raise ValueError(f"{what} {given.shown(value)} is not a positive number")
+    raise ValueError(f"{what} {validate.shown(value)} is not a positive number")
 
 
 def timing(nbytes: int, cells: dict[str, object]) -> Timing:

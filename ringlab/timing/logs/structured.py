@@ -5,8 +5,9 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from ...verdicts import BadInput, given
-from ...verdicts.stored_files import parse_json
+from ...utils import validate
+from ...utils.stored_files import parse_json
+from ...verdicts import BadInput
 from .section import (
     MAX_ROWS,
     MAX_RUNS,
@@ -57,7 +58,7 @@ def _nccl(content: dict[str, Any], name: str) -> Section:
             section.cpu_time |= any("cpu_time" in half for half in halves)
             section.mentioned.update(PROGRAM.findall(str(result.get("experiment_name"))[:200]))
         except ValueError as error:
-            section.bad.append((number, given.shown(result), str(error)))
+            section.bad.append((number, validate.shown(result), str(error)))
     return section
 
 
@@ -67,7 +68,7 @@ def _list_devices(config: dict[str, Any], section: Section) -> None:
     if not isinstance(devices, list):
         raise ValueError("'devices' is not a list")
     span = whole("nthreads", config.get("nthreads", 1), 1, 1024) * whole("ngpus", config.get("ngpus", 1), 1, 1024)
-    ranks = [whole("rank", _object(one).get("rank", i * span), 0, given.MOST_RANKS) for i, one in enumerate(devices)]
+    ranks = [whole("rank", _object(one).get("rank", i * span), 0, validate.MOST_RANKS) for i, one in enumerate(devices)]
     if any(rank % span for rank in ranks):  # every device is listed after all
         span = 1
     for rank, device in zip(ranks, devices, strict=True):
@@ -86,7 +87,7 @@ def _rccl(entries: list[Any], name: str) -> list[Section]:
             ranks, per_host = (gpus * whole(key, entry.get(key, 1), 1) for key in ("ranks", "rankspernode"))
             record = _record(number, entry, [entry])
         except ValueError as error:
-            unreadable.bad.append((number, given.shown(entry), str(error)))
+            unreadable.bad.append((number, validate.shown(entry), str(error)))
             continue
         program, layout = str(entry.get("name", entry.get("collective")))[:80], Layout(ranks, per_host, complete=True)
         records = sections.setdefault((program, layout), Section(program, layout=layout)).records
@@ -123,5 +124,5 @@ def _record(number: int, result: dict[str, Any], halves: list[Any]) -> Record:
 
 def _object(value: object) -> dict[str, Any]:
     if not isinstance(value, dict):
-        raise ValueError(f"{given.shown(value)} is not an object")
+        raise ValueError(f"{validate.shown(value)} is not an object")
     return value

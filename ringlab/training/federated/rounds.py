@@ -11,9 +11,10 @@ import os
 import numpy as np
 
 from ...programs.world import World
-from ...verdicts import RankExited, RankKilled, Stall, given
-from ...verdicts.door import door
-from ...verdicts.wording import plural
+from ...utils import validate
+from ...utils.entry_point import door
+from ...utils.wording import plural
+from ...verdicts import RankExited, RankKilled, Stall
 from .. import model as network
 from ..handwritten import digits, split
 from ..model import flatten
@@ -77,13 +78,13 @@ def train(sites=3, ranks=2, rounds=4, local=8, *, data="by class", amounts=None,
     Federated
         With `.losses`, before training and after each round, and `.answered`, the sites that took part in each.
     """
-    sites, ranks = given.whole("sites", sites, 1, 16), given.whole("ranks", ranks, 1, 16)
-    rounds, local = given.whole("rounds", rounds), given.whole("local", local)
+    sites, ranks = validate.whole("sites", sites, 1, 16), validate.whole("ranks", ranks, 1, 16)
+    rounds, local = validate.whole("rounds", rounds), validate.whole("local", local)
     if killed is not None:
-        at, which = given.several("killed", killed, "numbers", 2)[:2]
-        killed = given.whole("round", at, 0, rounds - 1), given.whole("site", which, 0, sites - 1)
+        at, which = validate.several("killed", killed, "numbers", 2)[:2]
+        killed = validate.whole("round", at, 0, rounds - 1), validate.whole("site", which, 0, sites - 1)
     (_, labels), _ = split(*digits())
-    shares = shares_of(data, labels, sites * ranks, amounts, given.whole("seed", seed, 0))
+    shares = shares_of(data, labels, sites * ranks, amounts, validate.whole("seed", seed, 0))
     weights = flatten(network.start(LAYERS))
     losses, answered, verdicts, across, flat = [loss_of(weights.tobytes(), LAYERS)], [], [], 0, 0
     with contextlib.ExitStack() as stack:

@@ -5,8 +5,9 @@ from typing import NamedTuple
 
 import numpy as np
 
-from ...verdicts import BadInput, given
-from ...verdicts.wording import plural
+from ...utils import validate
+from ...utils.wording import plural
+from ...verdicts import BadInput
 from ..handwritten import permutation
 
 MOST = 1024  # ranks: of a graph, and of a mixing matrix
@@ -45,8 +46,8 @@ def ring(ranks):
 
 def torus(rows, columns=None):
     """The 2D torus: rows and columns are rings, so each rank has four neighbours. It is square by default."""
-    rows = given.whole("rows", rows)
-    columns = rows if columns is None else given.whole("columns", columns)
+    rows = validate.whole("rows", rows)
+    columns = rows if columns is None else validate.whole("columns", columns)
     ranks = _size(rows * columns)
     edges = [(r * columns + c, r * columns + (c + 1) % columns) for r in range(rows) for c in range(columns)]
     edges += [(r * columns + c, (r + 1) % rows * columns + c) for r in range(rows) for c in range(columns)]
@@ -68,8 +69,8 @@ def exponential(ranks):
 
 def random(ranks, rings=2, seed=0):
     """The union of `rings` rings, each through all ranks in a random order. It is connected and mixes fast."""
-    ranks, rings = _size(ranks), given.whole("rings", rings, 1, MOST)
-    seed = given.whole("seed", seed, 0)
+    ranks, rings = _size(ranks), validate.whole("rings", rings, 1, MOST)
+    seed = validate.whole("seed", seed, 0)
     orders = [permutation(ranks, seed=1000 * seed + number).tolist() for number in range(rings)]
     edges = [(order[i - 1], order[i]) for order in orders for i in range(ranks)]
     return _graph(f"{rings} random rings through {ranks}", ranks, edges)
@@ -87,15 +88,15 @@ def graph_of(links, name="your graph"):
         if getattr(links, "is_directed", bool)():
             raise BadInput("this graph is directed, and gossip needs links both ways", "give graph.to_undirected()")
         nodes = list(links.nodes)  # in the order in which somebody named them first, which says nothing
-        if all(given.as_whole(node) is not None for node in nodes):
+        if all(validate.as_whole(node) is not None for node in nodes):
             nodes.sort()
         numbers = {node: number for number, node in enumerate(nodes)}
         ends = [(numbers[link[0]], numbers[link[1]]) for link in links.edges()]
         return _graph(name, _size(len(numbers)), ends)
-    pairs = [given.several("links", link, "ranks", 2) for link in given.several("links", links, "pairs of ranks")]
+    pairs = [validate.several("links", link, "ranks", 2) for link in validate.several("links", links, "pairs of ranks")]
     if any(len(pair) != 2 for pair in pairs):
         raise BadInput("a link joins two ranks", "give pairs: [(0, 1), (1, 2), (2, 0)]")
-    pairs = [[given.whole("rank", rank, 0, MOST - 1) for rank in pair] for pair in pairs]
+    pairs = [[validate.whole("rank", rank, 0, MOST - 1) for rank in pair] for pair in pairs]
     return _graph(name, 1 + max(max(pair) for pair in pairs), pairs)
 
 
@@ -129,13 +130,13 @@ def rounds_to(graph, near=1e-3):
     >>> [rounds_to(ring(n)) for n in (4, 8, 16, 32, 64)]
     [7, 32, 133, 536, 2149]
     """
-    near = given.number("near", near, "the distance at the start", above=0, most=1)
+    near = validate.number("near", near, "the distance at the start", above=0, most=1)
     left = 1 - spectral_gap(graph_of(graph))
     return math.ceil(math.log(near) / math.log(left) - 1e-9) if left > 1e-12 else int(near < 1)
 
 
 def _size(ranks):
-    return given.whole("ranks", ranks, 1, MOST, f"a graph takes 1 to {MOST}")
+    return validate.whole("ranks", ranks, 1, MOST, f"a graph takes 1 to {MOST}")
 
 
 def _graph(name, ranks, edges):

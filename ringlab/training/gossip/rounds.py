@@ -13,9 +13,10 @@ from ...runs._network_notes import warn_without_gamma
 from ...runs.arguments import check_options
 from ...runs.postconditions import judge_mean
 from ...runs.simulate import play_ours
-from ...verdicts import BadInput, Stall, WrongResult, given
-from ...verdicts.door import door
-from ...verdicts.wording import plural
+from ...utils import validate
+from ...utils.entry_point import door
+from ...utils.wording import plural
+from ...verdicts import BadInput, Stall, WrongResult
 from ...wires.network import of
 from ...wires.virtual.failure import RankFailed
 from . import plans
@@ -108,9 +109,9 @@ class Gossip:
         runs = (self, *others)
         if not all(isinstance(run, Gossip) for run in runs):
             raise BadInput("curves takes runs of gossip", "give what rl.gossip.run(...) returns")
-        if names is not None and len(given.several("names", names)) != len(runs):
+        if names is not None and len(validate.several("names", names)) != len(runs):
             raise BadInput(f"{len(names)} names for {len(runs)} runs", "give one for each")
-        return curves(runs, given.choice("by", by, ("rounds", "bytes", "seconds")), names)
+        return curves(runs, validate.choice("by", by, ("rounds", "bytes", "seconds")), names)
 
     def __repr__(self):
         wire = "" if self.wire == "virtual" else f" over {self.wire}"
@@ -125,7 +126,7 @@ def wave(ranks):
 
     This is the input on which a ring converges most slowly. A single rank gets the mean.
     """
-    ranks = given.whole("ranks", ranks, most=given.MOST_RANKS)
+    ranks = validate.whole("ranks", ranks, most=validate.MOST_RANKS)
     return 1 + np.cos(2 * np.pi * np.arange(ranks) / ranks) if ranks > 1 else np.ones(1)
 
 
@@ -181,31 +182,31 @@ def run(
     Gossip
         With `.values[k, r]`, rank r's values after k rounds. `.show()` animates it and `.curves()` plots convergence.
     """
-    given.choice("how", how, WAYS)
-    limits = given.Limits.of(check_options(wire, timeout))
-    repair, weights = given.truth("repair", repair), given.truth("weights", weights)
+    validate.choice("how", how, WAYS)
+    limits = validate.Limits.of(check_options(wire, timeout))
+    repair, weights = validate.truth("repair", repair), validate.truth("weights", weights)
     graph = ring(8) if graph is None else graph_of(graph)
-    loss, awake = given.number("loss", loss, most=1), given.number("awake", awake, above=0, most=1)
+    loss, awake = validate.number("loss", loss, most=1), validate.number("awake", awake, above=0, most=1)
     function, plan_of = WAYS[how]
     if repair and function is not push:
         raise BadInput(f"repair=True is for one-way messages, and how={how!r}", 'use "push_sum" or "one_peer"')
-    rounds = _enough(how, graph) if rounds is None else given.whole("rounds", rounds, 0)
+    rounds = _enough(how, graph) if rounds is None else validate.whole("rounds", rounds, 0)
     inputs = wave(graph.ranks) if inputs is None else inputs
-    inputs = [numbers(x, "inputs", real=True).astype(float).reshape(-1) for x in given.several("inputs", inputs)]
-    if any(not x.size or not (np.abs(x) <= given.LARGEST).all() for x in inputs):
-        raise BadInput("inputs hold nothing, or no finite numbers", f"give numbers up to {given.LARGEST:g}")
+    inputs = [numbers(x, "inputs", real=True).astype(float).reshape(-1) for x in validate.several("inputs", inputs)]
+    if any(not x.size or not (np.abs(x) <= validate.LARGEST).all() for x in inputs):
+        raise BadInput("inputs hold nothing, or no finite numbers", f"give numbers up to {validate.LARGEST:g}")
     if len(inputs) != graph.ranks or len({x.size for x in inputs}) > 1:
         sizes = sorted({x.size for x in inputs})
         raise BadInput(
             f"{len(inputs)} inputs of {' and '.join(map(str, sizes))} numbers for {graph.ranks} ranks",
             "give one for each rank of the graph, all of one size",
         )
-    given.room(24 * rounds * graph.ranks * (inputs[0].size + 8), f"{rounds} rounds of {graph.ranks} ranks")
-    seed = given.whole("seed", seed, 0)
+    validate.room(24 * rounds * graph.ranks * (inputs[0].size + 8), f"{rounds} rounds of {graph.ranks} ranks")
+    seed = validate.whole("seed", seed, 0)
     plan = plan_of(graph, rounds, awake, seed)
     job = Job(how, plan, np.array(inputs), loss, repair, weights, seed)
     if wire != "virtual":
-        ranks = given.ranks(graph.ranks)
+        ranks = validate.ranks(graph.ranks)
         told = launch(_on_a_rank, ranks, wire, args=(job,), network=network, timeout=timeout, progress=False)
     else:
         warn_without_gamma(network)

@@ -2,7 +2,8 @@
 
 from collections.abc import Mapping, Sequence
 
-from ...verdicts import BadInput, given
+from ...utils import validate
+from ...verdicts import BadInput
 from ...views.figures.figures import Figure
 from ...views.figures.gantt import of_logs
 
@@ -27,15 +28,20 @@ def gantt(logs: Mapping[str, Sequence[Entry]], *, title: str | None = None) -> F
     """
     if not isinstance(logs, Mapping) or not logs:
         raise BadInput("logs must be a dict from names to lists of (kind, bucket, start, end).")
-    entries = {str(name): list(map(_entry, given.several("log", log))) for name, log in logs.items()}
+    entries = {str(name): list(map(_entry, validate.several("log", log))) for name, log in logs.items()}
     figure: Figure = of_logs(entries, title)
     return figure
 
 
 def _entry(entry: object) -> Entry:
     if not isinstance(entry, (tuple, list)) or len(entry) != 4:
-        raise BadInput(f"A log entry must be (kind, bucket, start, end), not {given.shown(entry)}.")
-    start, end = float(given.number("start", entry[2])), float(given.number("end", entry[3]))
+        raise BadInput(f"A log entry must be (kind, bucket, start, end), not {validate.shown(entry)}.")
+    start, end = float(validate.number("start", entry[2])), float(validate.number("end", entry[3]))
     if end < start:
-        raise BadInput(f"The log entry {given.shown(entry)} ends before it starts.")
-    return given.choice("kind", entry[0], ("backward", "all-reduce")), given.whole("bucket", entry[1], 0), start, end
+        raise BadInput(f"The log entry {validate.shown(entry)} ends before it starts.")
+    return (
+        validate.choice("kind", entry[0], ("backward", "all-reduce")),
+        validate.whole("bucket", entry[1], 0),
+        start,
+        end,
+    )

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from ...timing import channels, hosts
 from ...timing.cluster_fit import message_size
-from ...verdicts.units import MIB, time_text
+from ...utils.format_units import MIB, time_text
 from ...wires.network import Network
 from .. import sharding
 from ..buckets import sticks_out

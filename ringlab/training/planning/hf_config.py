@@ -4,7 +4,8 @@ import re
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from ...verdicts import BadInput, given
+from ...utils import validate
+from ...verdicts import BadInput
 
 MAX_DIMENSION = 10**8
 # Feed-forward blocks have two matrices in these families, and three (a gated unit) in the next.
@@ -54,7 +55,7 @@ class _Config:
         """The first of these keys that is set; families name the same dimension differently."""
         for key in keys:
             if self.values.get(key) is not None:
-                return int(given.whole(f"{self.source}: {key}", self.values[key], int(default != 0), MAX_DIMENSION))
+                return int(validate.whole(f"{self.source}: {key}", self.values[key], int(default != 0), MAX_DIMENSION))
         if default is None:
             raise BadInput(
                 f"{self.source} has no {keys[0]!r}", 'give a transformer\'s config.json, or a size like "7B"'
@@ -74,16 +75,16 @@ def from_config(values: object, source: str) -> ModelSize:
     if values.get("is_encoder_decoder"):
         raise BadInput(f"{source} describes an encoder-decoder model", ASK_FOR_SIZE)
     if key := _uncountable(values):
-        raise BadInput(f"{source} has {given.shown(key)}, a layout whose parameters cannot be counted", ASK_FOR_SIZE)
+        raise BadInput(f"{source} has {validate.shown(key)}, a layout whose parameters cannot be counted", ASK_FOR_SIZE)
     config, family = _Config(values, source), str(values.get("model_type"))
     tied = family in TIED_BY_DEFAULT or family not in PLAIN | GATED  # the default of transformers' base class
     if family not in PLAIN | GATED:
         activation = str(values.get("hidden_act", values.get("activation_function")))
         if key := _ambiguous(values, activation):
-            family = f"model_type {given.shown(family)} with {given.shown(key)}"
+            family = f"model_type {validate.shown(family)} with {validate.shown(key)}"
             raise BadInput(f"{source} has {family}, a layout whose parameters cannot be counted", ASK_FOR_SIZE)
         is_plain = activation.startswith(("gelu", "relu")) and "rms_norm_eps" not in values
-        note = f"model_type {given.shown(family)} is counted as if it were {'BERT' if is_plain else 'Llama'}"
+        note = f"model_type {validate.shown(family)} is counted as if it were {'BERT' if is_plain else 'Llama'}"
         notes.append(f"{note}; check the parameter count")
         family = "bert" if is_plain else "llama"
 

@@ -12,8 +12,9 @@ from ...timing.cluster_fit import ClusterFit, LogSource, load_logs, message_size
 from ...timing.logs.identify import PASS_RANKS
 from ...timing.logs.repeats import TOLERANCE
 from ...timing.nccl import Log
-from ...verdicts import BadInput, given
-from ...verdicts.units import RATES, in_unit, time_text
+from ...utils import validate
+from ...utils.format_units import RATES, in_unit, time_text
+from ...verdicts import BadInput
 from ...wires.network import PRESETS, Network, need
 from ..scaling import alike
 
@@ -130,7 +131,7 @@ def link(name: str, value: object) -> Network:
         found: Network = need(value)
     except BadInput:
         raise BadInput(
-            f"{name}={given.shown(value)} is not a link speed, a preset or an existing file",
+            f"{name}={validate.shown(value)} is not a link speed, a preset or an existing file",
             f'use a speed such as "200G" or "25 GB/s", the path of an nccl-tests log, or {", ".join(PRESETS)}',
         ) from None
     alike(name, found, "give alpha and beta only; hosts are per_host=")

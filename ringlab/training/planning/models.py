@@ -10,8 +10,9 @@ from typing import Any
 
 import numpy as np
 
-from ...verdicts import BadInput, given
-from ...verdicts.stored_files import read_json
+from ...utils import validate
+from ...utils.stored_files import read_json
+from ...verdicts import BadInput
 from ..shapes import SHAPES
 from .hf_config import ModelSize, from_config
 
@@ -57,7 +58,7 @@ def _from_text(model: str | os.PathLike[str]) -> ModelSize:
         path = Path(model, "config.json") if os.path.isdir(model) else Path(model)
         return from_config(read_json(path, "model configuration"), path.name)
     raise BadInput(
-        f"model={given.shown(model)} is not a size, a file or a known model",
+        f"model={validate.shown(model)} is not a size, a file or a known model",
         f'write "7B", "350M" or 7e9, the path of a config.json, or one of {", ".join(SHAPES)}',
     )
 
@@ -84,6 +85,6 @@ def _from_tensors(tensors: Iterable[Any]) -> ModelSize:
 
 def _from_count(count: object) -> ModelSize:
     """Assume a transformer of the usual proportions, with 12 * width^2 parameters in each layer."""
-    params = given.whole("model", count, 1, MAX_PARAMS, 'give the number of parameters, such as 7e9 or "7B"')
+    params = validate.whole("model", count, 1, MAX_PARAMS, 'give the number of parameters, such as 7e9 or "7B"')
     layers = max(1, round((params / 12 / WIDTH_PER_LAYER**2) ** (1 / 3)))
     return ModelSize(params, params, params // layers, round((params * layers / 12) ** 0.5), estimated_shape=True)

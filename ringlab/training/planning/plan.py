@@ -3,8 +3,8 @@
 from typing import TYPE_CHECKING, Any
 
 from ...timing.hosts import need_full_hosts
-from ...verdicts import given
-from ...verdicts.door import door
+from ...utils import validate
+from ...utils.entry_point import door
 from ..scaling import Chip
 from .estimate import Estimate
 from .interconnect import Interconnect, LinkSource
@@ -46,7 +46,7 @@ class Plan(Estimate):
         from ...views.figures.plot import plot
 
         per_host = self.links.cluster.per_host
-        most = given.whole("most", most, 2 * per_host, given.MOST_RANKS)
+        most = validate.whole("most", most, 2 * per_host, validate.MOST_RANKS)
         ranks = [per_host << power for power in range(1, (most // per_host).bit_length())]
         lines = {name: [self.links.seconds(p, self.nbytes, name) for p in ranks] for name in ("ring", "tree")}
         ends = [f"{name} {times[0]:.2g} s to {times[-1]:.2g} s" for name, times in lines.items()]
@@ -124,14 +124,14 @@ def plan(
     14000000000
     """
     ranks, per_host, nics = (
-        given.whole("ranks", ranks, 1, given.MOST_RANKS),
+        validate.whole("ranks", ranks, 1, validate.MOST_RANKS),
         _count("per_host", per_host),
         _count("nics", nics),
     )
-    context, itemsize = token_count("context", context) or 0, given.whole("itemsize", itemsize, 1, 8)
+    context, itemsize = token_count("context", context) or 0, validate.whole("itemsize", itemsize, 1, 8)
     tokens = token_count("tokens", tokens) or max(8192, context)
-    mfu = given.number("mfu", mfu, least=1e-9, most=1, advice="give a fraction of the peak rate, usually 0.3 to 0.5")
-    alpha = None if alpha is None else float(given.number("alpha", alpha, "seconds", most=1000))
+    mfu = validate.number("mfu", mfu, least=1e-9, most=1, advice="give a fraction of the peak rate, usually 0.3 to 0.5")
+    alpha = None if alpha is None else float(validate.number("alpha", alpha, "seconds", most=1000))
     shape, (device, nvlink) = model_size(model), chip_and_nvlink(chip)
     links = Interconnect(network, inside, nvlink, per_host, nics, alpha)
 
@@ -149,4 +149,4 @@ def plan(
 
 
 def _count(name: str, value: int | None) -> int | None:
-    return None if value is None else int(given.whole(name, value, 1, 10**12))
+    return None if value is None else int(validate.whole(name, value, 1, 10**12))

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from ...timing.cluster_fit import message_size
-from ...verdicts.units import BYTES, in_unit, time_text
-from ...verdicts.wording import plural
+from ...utils.format_units import BYTES, in_unit, time_text
+from ...utils.wording import plural
 from .. import sharding
 from .estimate import Estimate
 

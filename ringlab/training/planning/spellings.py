@@ -3,7 +3,7 @@
 import re
 from typing import Any
 
-from ...verdicts import given
+from ...utils import validate
 from ...wires.presets import PREFIXES
 from ..scaling import CHIPS, Chip, chip_of
 
@@ -27,7 +27,7 @@ def chip_and_nvlink(chip: str | Chip) -> tuple[Chip, str]:
         elif name in ("TPUV5P", "V5P"):
             chip = "TPU v5p"
     if isinstance(chip, str):
-        given.choice("chip", chip, CHIPS, f"use one of {', '.join(CHIPS)}, {OTHER_GPU}")
+        validate.choice("chip", chip, CHIPS, f"use one of {', '.join(CHIPS)}, {OTHER_GPU}")
     device = chip_of(chip)
     nvlink = next((speed for name, speed in NVLINK.items() if CHIPS[name] is device), "NVLink")
     return device._replace(memory=1e9 * int(memory)) if memory else device, nvlink
@@ -37,4 +37,4 @@ def token_count(name: str, value: Any) -> int | None:
     """Read a number of tokens, such as 4096, 1e4 or "128k". As is usual for context lengths, k is 1,024."""
     if isinstance(value, str) and (found := re.fullmatch(r"([0-9]{1,12}) ?([KM]?)", value.strip().upper())):
         value = int(found[1]) * {"": 1, "K": 2**10, "M": 2**20}[found[2]]
-    return None if value is None else int(given.whole(name, value, 1, 10**12))
+    return None if value is None else int(validate.whole(name, value, 1, 10**12))

@@ -7,10 +7,10 @@ from typing import NamedTuple
 import numpy as np
 
 from ...runs.simulate import play_ours
-from ...verdicts import given
-from ...verdicts.door import door
-from ...verdicts.units import in_bytes, in_unit
-from ...verdicts.wording import plural
+from ...utils import validate
+from ...utils.entry_point import door
+from ...utils.format_units import in_bytes, in_unit
+from ...utils.wording import plural
 from ...wires.network import need
 from ...wires.record import SEND
 from ...wires.virtual.rounds import rounds_of
@@ -61,7 +61,7 @@ class Routes:
     def row(self, route):
         """The Row of a route."""
         names = [row.route for row in self.rows]
-        return self.rows[names.index(given.choice("route", route, names))]
+        return self.rows[names.index(validate.choice("route", route, names))]
 
     def __repr__(self):
         head = f"{self.ranks} ranks, {plural(self.steps, 'gradient step')} each, images {self.data}"
@@ -77,7 +77,7 @@ class Routes:
         """The Figure of the losses, by "seconds", "bytes" or "steps"."""
         from ...views.figures.routes import curves
 
-        return curves(self, given.choice("by", by, ("steps", "bytes", "seconds")))
+        return curves(self, validate.choice("by", by, ("steps", "bytes", "seconds")))
 
 
 @door
@@ -108,7 +108,7 @@ def routes(
         The number of sites. By default 4, where that divides the workers.
     """
     names = [algorithms] if isinstance(algorithms, str) else algorithms
-    steps = given.whole("steps", steps, most=MAX_STEPS)
+    steps = validate.whole("steps", steps, most=MAX_STEPS)
     network, sites = need(network), sites or math.gcd(4, ranks)
     (_, labels), _ = split(*digits())
     shares = shares_of(data, labels, ranks, amounts, 0)

@@ -2,7 +2,7 @@
 
 import numpy as np
 
-from ...verdicts import given
+from ...utils import validate
 from ..handwritten import permutation, share_out
 
 
@@ -27,4 +27,4 @@ SHARES = {"shuffled": shuffled, "by class": by_class}
 
 def shares_of(data, labels, ranks, amounts=None, seed=0):
     """Per rank the places of its images; `data` is a name of SHARES."""
-    return SHARES[given.choice("data", data, SHARES)](labels, ranks, amounts, seed)
+    return SHARES[validate.choice("data", data, SHARES)](labels, ranks, amounts, seed)

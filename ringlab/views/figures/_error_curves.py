@@ -17,8 +17,9 @@ from ...runs._error import EXACT, blocks, reduced, typical_error
 from ...runs.arguments import algorithm_name
 from ...runs.sandbox import run_virtual
 from ...runs.spec import COPIES
-from ...verdicts import BadInput, given
-from ...verdicts.wording import listed
+from ...utils import validate
+from ...utils.wording import listed
+from ...verdicts import BadInput
 from ...wires.dtypes import format_of, is_float, short_name
 from ...wires.network import ROUNDS
 from .._heading import titled
@@ -32,11 +33,11 @@ NOT_DRAWN = {math.inf: "Infinite errors, as after an overflow,", 0: "Errors of z
 
 def error_curves(data: object, ranks: object, algorithms: object, dtypes: object, title: object) -> Plot:
     """Run every algorithm in every format on the first P ranks of `data`, and draw the errors."""
-    names = list(dict.fromkeys(map(algorithm_name, given.one_or_more("algorithms", algorithms))))
-    formats = dict.fromkeys(short_name(format_of(one).name) for one in given.one_or_more("dtypes", dtypes))
-    asked = [] if ranks is None else given.several("ranks", ranks, "numbers, such as ranks=[2, 4, 8]")
+    names = list(dict.fromkeys(map(algorithm_name, validate.one_or_more("algorithms", algorithms))))
+    formats = dict.fromkeys(short_name(format_of(one).name) for one in validate.one_or_more("dtypes", dtypes))
+    asked = [] if ranks is None else validate.several("ranks", ranks, "numbers, such as ranks=[2, 4, 8]")
     check_size(len(names) * len(formats), len(asked), MAX_COUNTS)
-    counts = sorted({given.whole("ranks", one, 2, MAX_RANKS) for one in asked})
+    counts = sorted({validate.whole("ranks", one, 2, MAX_RANKS) for one in asked})
     heading = titled(title, "Rounding error of an all-reduce\nSimulated runs, as in run.error.")
     inputs, source = _inputs(data, max(counts, default=MAX_RANKS))
     counts = counts or sorted({len(inputs), *(2**k for k in range(1, len(inputs).bit_length()))})
@@ -75,7 +76,7 @@ def _inputs(data: object, ranks: int) -> tuple[list[Array], str]:
     layers = [layer._arrays for layer in read_layers(data, ranks, MAX_INPUTS).values()]
     formats = {array.dtype for arrays in layers for array in arrays}
     dtype = next(iter(formats)) if len(formats) == 1 else np.dtype(np.float64)
-    given.room(COPIES * dtype.itemsize * sum(array.size for arrays in layers for array in arrays), "these runs")
+    validate.room(COPIES * dtype.itemsize * sum(array.size for arrays in layers for array in arrays), "these runs")
     inputs = []
     for arrays in zip(*layers):
         parts = [np.asarray(array, dtype).reshape(-1) for array in arrays]

@@ -8,8 +8,9 @@ from itertools import pairwise
 from typing import Any
 
 from ...trace.trace import Trace
-from ...verdicts import BadInput, given
-from ...verdicts.wording import plural
+from ...utils import validate
+from ...utils.wording import plural
+from ...verdicts import BadInput
 from .call_timeline import Bar, CallTimeline
 from .escaping import literal
 
@@ -28,9 +29,11 @@ class LaneTimeline(CallTimeline):
         title: str | None,
     ) -> None:
         if not isinstance(lanes, Mapping) or not lanes:
-            raise BadInput(f"lanes={given.shown(lanes)} must map labels to ranks", 'write {"site A": 0, "site B": 3}')
+            raise BadInput(
+                f"lanes={validate.shown(lanes)} must map labels to ranks", 'write {"site A": 0, "site B": 3}'
+            )
         self._labels = [str(label) for label in lanes]
-        self._drawn = [given.whole(f"lanes[{label!r}]", rank, 0, trace.ranks - 1) for label, rank in lanes.items()]
+        self._drawn = [validate.whole(f"lanes[{label!r}]", rank, 0, trace.ranks - 1) for label, rank in lanes.items()]
         super().__init__(trace, clock, window, in_rounds, name, None, title)
 
     def _select(self, trace: Trace, rank: int | None) -> tuple[list[Bar], str]:

@@ -4,8 +4,8 @@ from collections.abc import Collection, Mapping, Sequence
 from itertools import pairwise
 from typing import Any
 
+from ...utils.format_units import in_bytes, in_unit
 from ...verdicts import BadInput
-from ...verdicts.units import in_bytes, in_unit
 from .plot import Plot, plot
 
 Lines = Mapping[str, tuple[Sequence[float], Sequence[float]]]  # x and y

@@ -1,7 +1,7 @@
 """What all figures that are not animated share: `save`, and a repr of limited length."""
 
+from ...utils.short_repr import abbreviated
 from ...verdicts import BadInput
-from ...verdicts._abbreviation import abbreviated
 from ..saving import Saveable
 
 

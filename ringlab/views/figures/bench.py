@@ -3,8 +3,8 @@
 import plotly.graph_objects as go
 from plotly.subplots import make_subplots
 
-from ...verdicts.atomic_write import save_file
-from ...verdicts.units import size_text, time_text
+from ...utils.atomic_write import save_file
+from ...utils.format_units import size_text, time_text
 from .escaping import literal
 from .ticks import log_ticks, tick_texts
 

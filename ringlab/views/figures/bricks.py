@@ -11,8 +11,8 @@ import itertools
 
 from ...algorithms.chunks import bounds
 from ...trace.trace import run_of
+from ...utils.wording import plural
 from ...verdicts import BadInput
-from ...verdicts.wording import plural
 from .. import palette
 from ..player.still import COLOURS
 from . import dark_theme as dark

@@ -1,8 +1,8 @@
 """How busy each link was during a run: the share of its time in which a message was on it."""
 
 from ...trace.trace import run_of
+from ...utils.format_units import in_unit
 from ...verdicts import BadInput
-from ...verdicts.units import in_unit
 from ..palette import GREY, PHASES, tint
 from . import figures
 from ._titles import titled

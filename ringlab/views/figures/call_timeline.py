@@ -6,9 +6,10 @@ from typing import Any, NamedTuple
 from ...trace.calls import calls_by_rank
 from ...trace.spans import lanes_of
 from ...trace.trace import Trace
-from ...verdicts import BadInput, locations
-from ...verdicts.units import unit_for
-from ...verdicts.wording import plural
+from ...utils import source_locations
+from ...utils.format_units import unit_for
+from ...utils.wording import plural
+from ...verdicts import BadInput
 from ..palette import GREY, ORANGE
 from . import figures
 from ._titles import titled
@@ -175,7 +176,7 @@ def _bars(trace: Trace) -> list[Bar]:
     for rank, index, start, end in calls_by_rank(trace):
         one = trace.collectives[index]
         words = f"collective {one.number}, {one.name}: {one.detail}"
-        words += f", {locations.describe(one.line)}" * bool(one.line)
+        words += f", {source_locations.describe(one.line)}" * bool(one.line)
         bars.append(Bar(rank, False, one.kind, one.name, words, float(start), float(end)))
     for event in trace.events:
         if event.call is None:

@@ -5,8 +5,9 @@ from collections.abc import Mapping
 
 import numpy as np
 
-from ...verdicts import BadInput, given
-from ...verdicts.units import in_bytes
+from ...utils import validate
+from ...utils.format_units import in_bytes
+from ...verdicts import BadInput
 from ._titles import titled
 from .panels import PAPER, Panels, drawing, words
 
@@ -36,14 +37,14 @@ def device_mesh(
     tensor groups: [0, 1] [2, 3]; rank 0 sends 4 kB
     """
     if not isinstance(layout, Mapping) or not 1 <= len(layout) <= 3:
-        raise BadInput(f"layout={given.shown(layout)} must have one to three axes", 'write {"data": 2, "tensor": 4}')
-    shape = [given.whole(f"layout[{name!r}]", size, 1, MAX_RANKS) for name, size in layout.items()]
+        raise BadInput(f"layout={validate.shown(layout)} must have one to three axes", 'write {"data": 2, "tensor": 4}')
+    shape = [validate.whole(f"layout[{name!r}]", size, 1, MAX_RANKS) for name, size in layout.items()]
     if math.prod(shape) > MAX_RANKS:
         raise BadInput(f"the layout has {math.prod(shape):,} ranks", f"at most {MAX_RANKS} can be drawn")
     sent = {} if sent is None else sent
     if not isinstance(sent, Mapping) or not all(_split(name)[0] in layout for name in sent):
-        raise BadInput(f"sent={given.shown(sent)} must map axes of the layout to bytes")
-    volumes = {_split(name)[0]: float(given.number(f"sent[{name!r}]", size, "bytes")) for name, size in sent.items()}
+        raise BadInput(f"sent={validate.shown(sent)} must map axes of the layout to bytes")
+    volumes = {_split(name)[0]: float(validate.number(f"sent[{name!r}]", size, "bytes")) for name, size in sent.items()}
     notes = dict(map(_split, sent))
 
     mesh, full = np.arange(math.prod(shape)).reshape(shape), [1, 1, *shape][-3:]

@@ -11,9 +11,10 @@ from ...numerics import Drift, bounds, chunk_of, evaluate, exact_sum, parse, sav
 from ...numerics.sums import rounded
 from ...runs.result import Run
 from ...trace.trace import run_of
-from ...verdicts import BadInput, given
-from ...verdicts.door import door
-from ...verdicts.wording import listed
+from ...utils import validate
+from ...utils.entry_point import door
+from ...utils.wording import listed
+from ...verdicts import BadInput
 from ...wires.dtypes import SHORT_NAMES, dtype_of, short_name
 from .._heading import headline
 from ..palette import FAILED, colour_of
@@ -57,7 +58,7 @@ def drift_curves(drift=None, algorithms=MEASURED, dtypes=MEASURED, limits=False,
     title
         Replaces the headline.
     """
-    limits = given.truth("limits", limits)
+    limits = validate.truth("limits", limits)
     if drift is None and ranks is None:
         drift = saved_drift()
     if not isinstance(drift, Drift):
@@ -174,7 +175,7 @@ def sum_tree(run, *elements, rank=None, inputs=None, title=None):
         The title of the figure. What follows a newline replaces the subtitle.
     """
     size, ranks = run_of(run, "a tree of sums").outputs[0].size, run.ranks
-    inputs = None if inputs is None else rounded(given.several("inputs", inputs, "arrays"), None, real=True)
+    inputs = None if inputs is None else rounded(validate.several("inputs", inputs, "arrays"), None, real=True)
     if inputs is not None and (len(inputs) != ranks or inputs[0].size != size):
         raise BadInput("these inputs are not those of the run", f"give {ranks} arrays of {size} elements")
     if not size:

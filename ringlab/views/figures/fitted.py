@@ -1,6 +1,6 @@
 """What was measured and the straight lines through it: messages and additions, and how far off the fit is."""
 
-from ...verdicts.atomic_write import save_file
+from ...utils.atomic_write import save_file
 from .figures import FIRST, INK, SECOND, Figure, layout, log
 
 LOOKS = {"message": ("messages", FIRST, "circle", "solid"), "add": ("additions", SECOND, "square", "dash")}

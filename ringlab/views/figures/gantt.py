@@ -1,7 +1,7 @@
 """Backward and all-reduces on one axis of time: a logged step, or the model's, with what nothing hides outlined."""
 
-from ...verdicts.units import in_mib
-from ...verdicts.wording import plural
+from ...utils.format_units import in_mib
+from ...utils.wording import plural
 from ..palette import PHASES, TITLE_WEIGHT, tint
 from ._titles import titled
 from .figures import INK, Figure, layout, literal, title

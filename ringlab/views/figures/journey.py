@@ -7,8 +7,8 @@ P - 1 of them are needed until somebody has the sum, and P - 1 more to tell the 
 """
 
 from ...trace.trace import trace_of
+from ...utils.wording import plural
 from ...verdicts import BadInput
-from ...verdicts.wording import plural
 from ..player.still import COLOURS
 from ._titles import titled
 from .panels import PAPER, Panels, drawing, words

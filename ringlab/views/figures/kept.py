@@ -1,6 +1,6 @@
 """What a device keeps of a training: weights, gradients and the optimiser's state, as stacked bars."""
 
-from ...verdicts.units import BYTES, unit_for
+from ...utils.format_units import BYTES, unit_for
 from ._titles import titled
 from .figures import FIRST, SECOND, THIRD, Figure, layout, painted, title
 

@@ -9,8 +9,8 @@ doors. Numbers are in buffers (S).
 import math
 
 from ...trace.trace import run_of
+from ...utils.wording import plural
 from ...verdicts import BadInput
-from ...verdicts.wording import plural
 from ._titles import titled
 from .panels import PAPER, Panels, drawing, words
 from .series import looks

@@ -5,7 +5,7 @@ plotly's own ticks of a logarithmic axis read "2, 5, 1" without their power, or 
 
 import math
 
-from ...verdicts.units import BYTES, SECONDS, in_unit
+from ...utils.format_units import BYTES, SECONDS, in_unit
 
 MOST = 9  # labels of an axis
 UNITS = {"s": SECONDS, "B": BYTES}

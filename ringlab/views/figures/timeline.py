@@ -10,10 +10,11 @@ from html import escape
 from ...trace.critical_path import VIRTUAL, critical_path
 from ...trace.spans import ADD, SEND, WAIT, chunk_names, lanes_of, spans_of
 from ...trace.trace import trace_of
-from ...verdicts import BadInput, given
-from ...verdicts.door import door
-from ...verdicts.units import in_unit, unit_for
-from ...verdicts.wording import plural
+from ...utils import validate
+from ...utils.entry_point import door
+from ...utils.format_units import in_unit, unit_for
+from ...utils.wording import plural
+from ...verdicts import BadInput
 from ..palette import BLUE, PHASES, ROSE, tint
 from . import figures
 from ._lane_timeline import LaneTimeline
@@ -71,9 +72,9 @@ def timeline(run, path=True, view=None, start=None, end=None, *, name=None, rank
     """
     trace = trace_of(run, "a timeline")
     if name is not None and not isinstance(name, str):
-        raise BadInput(f"name={given.shown(name)} is not a text", 'give one such as name="GPipe"')
-    window = tuple(None if at is None else given.number(edge, at) for edge, at in (("start", start), ("end", end)))
-    if rank is not None and (rank := given.whole("rank", rank, 0)) >= trace.ranks:
+        raise BadInput(f"name={validate.shown(name)} is not a text", 'give one such as name="GPipe"')
+    window = tuple(None if at is None else validate.number(edge, at) for edge, at in (("start", start), ("end", end)))
+    if rank is not None and (rank := validate.whole("rank", rank, 0)) >= trace.ranks:
         raise BadInput(f"rank={rank} is not in this run", f"its ranks are 0 to {trace.ranks - 1}")
     if lanes is not None:
         if rank is not None or view not in (None, "calls"):
@@ -81,7 +82,7 @@ def timeline(run, path=True, view=None, start=None, end=None, *, name=None, rank
         return LaneTimeline(trace, _clock_name(trace, run), window, _in_rounds(trace, run), name or "", lanes, title)
     if view is None:
         view = "calls" if trace.regions or window != (None, None) or rank is not None else "messages"
-    if given.choice("view", view, ("messages", "calls")) == "calls":
+    if validate.choice("view", view, ("messages", "calls")) == "calls":
         return CallTimeline(trace, _clock_name(trace, run), window, _in_rounds(trace, run), name or "", rank, title)
     if rank is not None:
         raise BadInput('rank= applies only to view="calls"', "a message involves two ranks")
@@ -118,7 +119,7 @@ class Timeline(Figure):
         trace = self.trace = self._drawable(trace_of(run, "a timeline"))
         self.name = name or trace.algorithm
         self.clock = _clock_name(trace, run)
-        self.path = critical_path(trace) if given.truth("path", path) and trace.events else None
+        self.path = critical_path(trace) if validate.truth("path", path) and trace.events else None
         self.spans = [_explained(span, trace, run) for rank in range(trace.ranks) for span in spans_of(trace, rank)]
         last = float(max((span.end for span in self.spans), default=0))
         self.unit = ("rounds", 1) if _in_rounds(trace, run) else unit_for(last)

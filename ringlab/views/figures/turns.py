@@ -2,7 +2,7 @@
 
 from html import escape
 
-from ...verdicts.wording import plural
+from ...utils.wording import plural
 from ..palette import GREEN, NEUTRALS, PHASES, tint
 from ._titles import titled
 from .figures import Figure, layout, title

@@ -3,8 +3,8 @@
 from ...runs._network_notes import ASSUMED, link_words
 from ...runs.result import Run
 from ...trace.trace import Trace
-from ...verdicts.units import in_bytes
-from ...verdicts.wording import plural
+from ...utils.format_units import in_bytes
+from ...utils.wording import plural
 from ...wires.dtypes import short_name
 from ...wires.network import ROUNDS
 from .._heading import micro_sign

@@ -16,8 +16,8 @@ from ...trace._numbers import UNKNOWN, Array
 from ...trace._tables import _phase_name
 from ...trace.events import Event, slots
 from ...trace.trace import Trace
+from ...utils.wording import plural
 from ...verdicts import BadInput
-from ...verdicts.wording import plural
 from .._heading import literal
 from .._plotly import CLEAR, FAINT, PAGE, TITLE, Spec, plotly_figure
 from ..palette import BLUE, GREEN, GREY, NEUTRALS, PHASES, shade, tint

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 import traitlets
 
-from ...verdicts.door import door
+from ...utils.entry_point import door
 from .._heading import title_html
 from .._showing import Showable
 from ..built import script

@@ -7,7 +7,8 @@ import re
 import textwrap
 from collections.abc import Sequence
 
-from ...verdicts import BadInput, given
+from ...utils import validate
+from ...verdicts import BadInput
 from .captions import Captions, race_sentence
 from .race import at_time, round_ends
 from .scene import Data, Replay, Stop
@@ -72,14 +73,14 @@ class Playback:
 
         A round of two runs is shown half way through, because its messages are not drawn at rest.
         """
-        step = self.stops.index(opening_stop(self.runs, self.options)) if frame is None else given.as_count(frame)
+        step = self.stops.index(opening_stop(self.runs, self.options)) if frame is None else validate.as_count(frame)
         if frame is None and step == 0 and len(self.runs) > 1 and self.longest.rounds:  # messages tell two runs apart
             step = 1
             if self.span:
                 return float(PAUSE + RACE * 0.75 * min(run.span for run in self.runs) / self.span)
         if step is None or not 0 <= step < len(self.stops):
             advice = f"give a step from 0 (the start) to {len(self.stops) - 1} (the end)"
-            raise BadInput(f"frame={given.shown(frame)} is not a step of this player", advice)
+            raise BadInput(f"frame={validate.shown(frame)} is not a step of this player", advice)
         kind, round = self.stops[step]
         if not self.span and kind == "round" and len(self.runs) > 1:
             return float(self.starts[step] + self.flight / 2)

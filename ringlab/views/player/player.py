@@ -21,10 +21,11 @@ from ...algorithms import bugs
 from ...runs.result import Run
 from ...trace.source import source_of
 from ...trace.trace import Trace, trace_of
-from ...verdicts import BadInput, given
-from ...verdicts._spellings import CHART_NAMES, suggests
-from ...verdicts.door import door
-from ...verdicts.wording import plural
+from ...utils import validate
+from ...utils.entry_point import door
+from ...utils.name_suggestions import CHART_NAMES, suggests
+from ...utils.wording import plural
+from ...verdicts import BadInput
 from .._heading import title_html, titled
 from ..built import script
 from ..saving import Saveable
@@ -162,13 +163,13 @@ class Player(Saveable):
             self.trace.need_provenance()
             if ask is not None:
                 raise BadInput("follow= hides the chunks that ask= lets you choose from", "give only one of them")
-        self.ask, self.times = ask, given.truth("times", times)
+        self.ask, self.times = ask, validate.truth("times", times)
         by_default = ask is None and not _is_builtin(self.trace)
         failure = self.trace.failure or {}
         self._checked = ask is None and (failure.get("verdict") == "WRONG_RESULT" or "code" in failure)
         blamed = failure.get("rank") if self._checked else None
         self._focus = next(rank for rank in (ask, blamed, min(1, self.trace.ranks - 1)) if rank is not None)
-        self.source = by_default if source is None else given.truth("source", source)
+        self.source = by_default if source is None else validate.truth("source", source)
 
     def __repr__(self):
         both = " beside ".join(_summary(trace) for trace in (self.trace, self.beside) if trace is not None)
@@ -274,10 +275,10 @@ class Player(Saveable):
 
 def _index(name, value, count, what):
     """`value` as the number of one of a run's `count` ranks, rounds or chunks."""
-    index = given.as_count(value)
+    index = validate.as_count(value)
     if index is None or not 0 <= index < count:
         advice = f"give a {what} from 0 to {count - 1}" if count else f"it has no {what}s"
-        raise BadInput(f"{name}={given.shown(value)} is not a {what} of this run", advice)
+        raise BadInput(f"{name}={validate.shown(value)} is not a {what} of this run", advice)
     return index
 
 

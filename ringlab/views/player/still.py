@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from string import Template
 from typing import NamedTuple
 
-from ...verdicts.wording import plural
+from ...utils.wording import plural
 from ..palette import _LIGHT, RANKS
 from .geometry import SLIDE, SLIDE_HEAD
 from .race import LANE, at_time, lanes

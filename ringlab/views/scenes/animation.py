@@ -8,7 +8,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ...verdicts import BadInput, given
+from ...utils import validate
+from ...verdicts import BadInput
 from ..player.player import HOW, _still_image, loader
 from ..saving import Saveable
 from .scene import Scene
@@ -71,7 +72,7 @@ class Animation(Saveable):
         return steps[
             self._scene.opens
             if frame is None
-            else given.whole("frame", frame, 0, last, f"give a step from 0 to {last}")
+            else validate.whole("frame", frame, 0, last, f"give a step from 0 to {last}")
         ].end
 
     def _svg_at(self, seconds: float) -> str:

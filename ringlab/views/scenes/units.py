@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ...verdicts.units import BYTES, SECONDS, in_unit
+from ...utils.format_units import BYTES, SECONDS, in_unit
 
 
 def _written(value: float, units: tuple[tuple[str, float], ...]) -> str:

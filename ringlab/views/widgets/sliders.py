@@ -5,7 +5,7 @@ import math
 import ipywidgets
 import plotly.graph_objects as go
 
-from ...verdicts.units import in_bytes
+from ...utils.format_units import in_bytes
 from ..figures.figures import Figure
 from .plotly_box import PlotlyBox
 

@@ -18,7 +18,14 @@ import ringlab as rl
 
 ROOT = Path(rl.__file__).parent
 # The files whose sentences are the messages of errors. Elsewhere, those in `raise` statements are reworded.
-MESSAGES = ("supervision/reports.py", "worker/failures.py", "verdicts/waits.py", "cargo.py", "pool.py", "codec.py")
+MESSAGES = (
+    "supervision/reports.py",
+    "worker/failures.py",
+    "wires/wait_for_graph.py",
+    "cargo.py",
+    "pool.py",
+    "codec.py",
+)
 STARTS_RANKS = ["assert f(3) == getattr(rl, 'launch')(lambda comm: 6, 1)[0]"]
 CASES = {name: MASTERS[name] for name in ("generator as argument", "wrapped recursion")}
 CASES["starts ranks"] = ("", STARTS_RANKS, "def f(x): return 2 * x", "def f(x): return x * x")

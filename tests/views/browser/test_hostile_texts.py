@@ -8,8 +8,8 @@ from playing import opening, traced  # noqa: F401
 
 import ringlab as rl
 from ringlab.trace.trace import Trace
-from ringlab.verdicts.waits import Wait
 from ringlab.views.built import script
+from ringlab.wires.wait_for_graph import Wait
 
 pytestmark = pytest.mark.browser
 

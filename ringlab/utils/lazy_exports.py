@@ -13,9 +13,10 @@ from typing import Any
 
 import lazy_loader
 
-from . import StartupFailed, shadows
-from ._spellings import PACKAGE_NAMES, no_attribute
+from ..verdicts import StartupFailed
+from . import shadowed_modules
 from .interrupts import held_back
+from .name_suggestions import PACKAGE_NAMES, no_attribute
 
 
 def attach(package: str, file: str) -> tuple[Callable[[str], Any], Callable[[], list[str]], list[str]]:
@@ -40,7 +41,7 @@ def attach(package: str, file: str) -> tuple[Callable[[str], Any], Callable[[], 
             with held_back():
                 value = load(name)
         except (ImportError, AttributeError):
-            if explanation := shadows.sentence():  # a learner's own queue.py, for example
+            if explanation := shadowed_modules.sentence():  # a learner's own queue.py, for example
                 raise StartupFailed(*explanation) from None
             raise
         if isinstance(value, ModuleType):

@@ -12,7 +12,8 @@ import sys
 import time
 from collections.abc import Callable
 
-from . import BadInput, given
+from ..verdicts import BadInput
+from . import validate
 
 StrPath = str | os.PathLike[str]
 
@@ -65,7 +66,7 @@ def atomic_write(
 def save_file(path: StrPath, data: str | bytes, *, mode: int | None = None) -> None:
     """Call `atomic_write` on a path that the user gave, and report any failure as `BadInput`."""
     try:
-        atomic_write(given.place(path), data, mode=mode)
+        atomic_write(validate.place(path), data, mode=mode)
     except OSError as error:
         raise BadInput(f"{path} cannot be written: {error.strerror}") from None
 

@@ -5,8 +5,8 @@ import inspect
 from collections.abc import Callable, Sequence
 from typing import TypeVar
 
-from . import BadInput, NoResource
-from ._spellings import EXAMPLES, PARTIAL, keyword_advice
+from ..verdicts import BadInput, NoResource
+from .name_suggestions import EXAMPLES, PARTIAL, keyword_advice
 
 Function = TypeVar("Function", bound=Callable)
 

@@ -13,7 +13,8 @@ import stat
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from . import BadInput, given
+from ..verdicts import BadInput
+from . import validate
 from .atomic_write import StrPath, save_file
 
 MIB = 2**20
@@ -36,7 +37,7 @@ class NewerVersion(BadInput):
 
 def read_bytes(path: StrPath, what: str = "file", *, max_bytes: int = MAX_BYTES) -> bytes:
     """Read a file or pipe of at most `max_bytes`. Raises `FileTooLarge`, or `OSError` if it cannot be read."""
-    with open(given.place(path), "rb") as file:
+    with open(validate.place(path), "rb") as file:
         info = os.fstat(file.fileno())
         if not stat.S_ISREG(info.st_mode) or info.st_size <= max_bytes:
             content = bytearray()  # in blocks, because read(n) allocates n bytes in advance
@@ -123,7 +124,7 @@ def check_version(data: object, source: object, what: str, version: int) -> int:
     data = data[0] if isinstance(data, list) and data else data
     found = data.get("version", 1) if isinstance(data, dict) else 1
     if type(found) is not int or found < 1:
-        raise BadInput(f"{source} is not a valid {what}: its version is {given.shown(found)}")
+        raise BadInput(f"{source} is not a valid {what}: its version is {validate.shown(found)}")
     if found > version:
         raise NewerVersion(
             f"{source} was written by a newer ringlab: {what} format version {found}, and this one reads {version}",
@@ -134,7 +135,7 @@ def check_version(data: object, source: object, what: str, version: int) -> int:
 
 def refuse_newer(path: StrPath, what: str, version: int, *, max_bytes: int = MAX_BYTES) -> None:
     """Raise `NewerVersion` if `path` is a JSON file with a version above `version`. Call this before overwriting."""
-    if os.path.isfile(given.place(path)):
+    if os.path.isfile(validate.place(path)):
         try:
             read_json(path, what, version=version, max_bytes=max_bytes)
         except NewerVersion:

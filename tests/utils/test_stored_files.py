@@ -7,8 +7,9 @@ import zipfile
 
 import pytest
 
-from ringlab.verdicts import BadInput, stored_files
-from ringlab.verdicts.stored_files import MAX_DEPTH, FileTooLarge, NewerVersion, parse_json, read_json, save_json
+from ringlab.utils import stored_files
+from ringlab.utils.stored_files import MAX_DEPTH, FileTooLarge, NewerVersion, parse_json, read_json, save_json
+from ringlab.verdicts import BadInput
 
 
 @pytest.fixture

@@ -7,7 +7,8 @@ normal sight. Stuck ranks that form a cycle, or that wait for a rank which has f
 
 from typing import NamedTuple
 
-from . import Deadlock, locations
+from ..utils import source_locations
+from ..verdicts import Deadlock
 
 SHOWN_WAITS = 8  # links of a cycle in the first line of a verdict
 SHOWN_PLACES = 4  # ranks in its second line
@@ -106,13 +107,13 @@ def places(found, name=""):
     """
     if not any(wait.line for wait in found):
         return ""
-    if len({(locations.describe(wait.line), wait.round) for wait in found}) == 1:
+    if len({(source_locations.describe(wait.line), wait.round) for wait in found}) == 1:
         who = "each of them" if len(found) > 1 else f"rank {found[0].rank}"
         return f"{who}{_at(found[0], name)}"
-    inside = name and all(locations.describe(wait.line, name).endswith(f" in {name}") for wait in found)
+    inside = name and all(source_locations.describe(wait.line, name).endswith(f" in {name}") for wait in found)
     where = f"in {name}: " if inside else ""
     known = [
-        f"rank {wait.rank} at {f'line {wait.line}' if inside else locations.describe(wait.line)}"
+        f"rank {wait.rank} at {f'line {wait.line}' if inside else source_locations.describe(wait.line)}"
         + ("" if wait.round is None else f" in round {wait.round}")
         for wait in found[:SHOWN_PLACES]
     ]
@@ -124,6 +125,6 @@ def _at(wait, name=""):
     """' at line 3 in mine, round 0: x = recv(1)', as far as it is known."""
     if not wait.line:
         return ""
-    text = f" at {locations.describe(wait.line, name)}"
+    text = f" at {source_locations.describe(wait.line, name)}"
     text += "" if wait.round is None else f", round {wait.round}"
     return text + (f": {wait.code}" if wait.code else "")

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from ringlab.verdicts import shadows
+from ringlab.utils import shadowed_modules
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -56,4 +56,4 @@ def test_all_that_a_run_needs_is_known(tmp_path):
     hidden = set(done.stdout.split()) & sys.stdlib_module_names - set(sys.builtin_module_names)
     frozen = {"runpy", "__future__", "faulthandler", "gc", "io", "_thread"}  # found before any file
     hidden -= {"compression", "grp"}  # shutil and pathlib do without them
-    assert {name for name in hidden - frozen if not name.startswith("_")} <= shadows.NEEDED, done.stderr
+    assert {name for name in hidden - frozen if not name.startswith("_")} <= shadowed_modules.NEEDED, done.stderr

@@ -8,7 +8,8 @@ import re
 from fractions import Fraction
 from typing import TypeVar
 
-from . import BadInput, given
+from ..verdicts import BadInput
+from . import validate
 
 Other = TypeVar("Other")
 
@@ -33,7 +34,7 @@ def read_size(value: str | Other, name: str = "nbytes") -> float | Other:
             size = Fraction(found["number"]) * BYTES[unit]
             return int(size) if size.denominator == 1 else float(size)
     advice = 'use a number, or text such as "25 MB" (25 * 10**6 bytes) or "25 MiB" (25 * 2**20 bytes)'
-    raise BadInput(f"{name}={given.shown(value)} {problem}", advice)
+    raise BadInput(f"{name}={validate.shown(value)} {problem}", advice)
 
 
 def read_time(value: str | Other) -> float | str | Other:

@@ -10,9 +10,10 @@ import sys
 import time
 from pathlib import Path
 
-from ..verdicts import BadInput, stored_files
-from ..verdicts.atomic_write import atomic_write
-from ..verdicts.stored_files import decode as decoded
+from ..verdicts import BadInput
+from . import stored_files
+from .atomic_write import atomic_write
+from .stored_files import decode as decoded
 
 if sys.platform == "win32":
     import msvcrt

@@ -13,7 +13,8 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from . import BadInput, NoResource, machine
+from ..verdicts import BadInput, NoResource
+from . import machine
 
 MAX_RANKS = 64  # processes
 VIRTUAL_RANKS = 4096

@@ -8,9 +8,9 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from jupyter_core.paths import is_hidden
 
+from ringlab.utils import atomic_write as writer
+from ringlab.utils.atomic_write import atomic_write, save_file
 from ringlab.verdicts import BadInput
-from ringlab.verdicts import atomic_write as writer
-from ringlab.verdicts.atomic_write import atomic_write, save_file
 
 
 @pytest.fixture
