@@ -22,7 +22,7 @@ GROUPS = {
     "learners": {
         "lab": ("classroom.lab.start", "start JupyterLab with your copies of the lessons"),
         "doctor": ("classroom.lab.doctor", "check that this machine is ready"),
-        "new-copy": ("classroom.lab.copies", "make a fresh copy of a lesson beside your own"),
+        "new-copy": ("classroom.lessons.copies", "make a fresh copy of a lesson beside your own"),
         "run": ("commands.run", "run an all-reduce and print its rounds"),
         "check": ("commands.check", "test an all-reduce in a file and locate its first mistake"),
         "torchrun": ("interop.pytorch.torchrun", "run an unchanged CPU torchrun script and save its trace"),

@@ -22,7 +22,7 @@ from typing import NamedTuple
 
 import psutil
 
-from ringlab.classroom.lab.core_path import is_core
+from ringlab.classroom.lessons.core_path import is_core
 
 ROOT = Path(__file__).resolve().parents[1]
 PYTEST = ["-m", "pytest", "-q"]

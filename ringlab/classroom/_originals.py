@@ -10,10 +10,9 @@ from ..utils.atomic_write import save_file
 from ..utils.stored_files import decode
 from ..verdicts import BadInput
 from . import progress
-from ._cells import statements_in
-from .grading import asked
-from .lab import _git, copies
-from .notebook_history import Json, Snapshot
+from .lessons import copies, git, rubric
+from .parsing.cell_code import statements_in
+from .records.notebook_history import Json, Snapshot
 
 
 @dataclass(frozen=True)
@@ -22,7 +21,7 @@ class Original:
 
     name: str  # of its file
     text: str
-    exercises: tuple[asked.Exercise, ...]
+    exercises: tuple[rubric.Exercise, ...]
     tasks: progress.Asked
     master: Path | None  # None if a teacher published it with Git
 
@@ -33,12 +32,12 @@ class Original:
 
 def by_name(path: Path) -> Original | None:
     """The original of this name. week-1-2, week-1-mine and week-1-Copy1 are all copies of week-1."""
-    published = _git.published(path.parent)
+    published = git.published(path.parent)
     stem = path.stem
     while stem:
         name = f"{stem}.ipynb"
         if name in published:
-            return _from_teacher(name, _git.read(path.parent, published[name]))
+            return _from_teacher(name, git.read(path.parent, published[name]))
         if (copies.masters_folder() / name).exists():
             return _from_master(copies.masters_folder() / name)
         stem = stem.rpartition("-")[0]
@@ -51,15 +50,15 @@ def by_contents(path: Path) -> Original | None:
     if snapshot is None or snapshot.notebook is None:
         return None
     closest, best = None, 0.5  # with fewer cells in common, they were only pasted
-    for name, object_id in _git.published(path.parent).items():
-        candidate = Snapshot.parse(_git.read(path.parent, object_id), snapshot.date)
+    for name, object_id in git.published(path.parent).items():
+        candidate = Snapshot.parse(git.read(path.parent, object_id), snapshot.date)
         if candidate.notebook is not None:
             share = _share_of_cells(snapshot.notebook, candidate.notebook)
             if share > best:
                 closest, best = name, share
     if closest is None:
         try:
-            closest = f"{copies.find_lesson(asked.lesson(path).id)}.ipynb"
+            closest = f"{copies.find_lesson(rubric.lesson(path).id)}.ipynb"
         except ValueError:
             return None
     return by_name(path.with_name(closest))
@@ -84,7 +83,7 @@ def _from_master(master: Path) -> Original:
         raise BadInput(f"{master.name} has solutions in it", "ask your teacher for a fresh copy") from None
     known = (one for one in progress.lessons(retired=True) if one.lesson == master.stem)
     tasks = next(known, None) or progress.asked_in(master)
-    return Original(master.name, copies._content(master), asked.lesson(master).exercises, tasks, master)
+    return Original(master.name, copies._content(master), rubric.lesson(master).exercises, tasks, master)
 
 
 def _from_teacher(name: str, data: bytes) -> Original:
@@ -95,7 +94,7 @@ def _from_teacher(name: str, data: bytes) -> Original:
             if json.loads(text)["nbformat"] != 4:
                 raise ValueError(name)
             save_file(file, text)
-            return Original(name, text, asked.lesson(file).exercises, progress.asked_in(file), None)
+            return Original(name, text, rubric.lesson(file).exercises, progress.asked_in(file), None)
         except (ValueError, LookupError, TypeError, AttributeError):
             problem = f"nothing was reset, because the {name} that your teacher published is not a valid notebook"
             raise BadInput(problem, "ask your teacher to publish it again") from None

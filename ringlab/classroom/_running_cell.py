@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from ..utils.stored_files import MAX_NOTEBOOK_BYTES, read_json
 from ..verdicts import RinglabError
 from ..views.widgets.frontend import _shell, notebook_path
-from ._cells import plain, statements_in
+from .parsing.cell_code import plain, statements_in
 
 _forgotten: set[str] = set()  # the names that rl.reset has taken out of this kernel
 

@@ -16,10 +16,11 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
-from ..classroom import _cells, ledger
-from ..classroom.grading import asked, cells, editions, statements, submission
-from ..classroom.grading.statements import Statement
-from ..classroom.lab import copies
+from ..classroom.grading import cells, editions
+from ..classroom.lessons import copies, rubric
+from ..classroom.parsing import cell_code, statements, submission
+from ..classroom.parsing.statements import Statement
+from ..classroom.records import ledger
 from ..utils import stored_files
 from ..utils.wording import plural
 from ..verdicts import BadInput
@@ -59,7 +60,7 @@ def report(folder: str | Path, note: Note = lambda name, text: None) -> dict[str
 
     ``note(file name, text)`` is called for each problem that the student should know about.
     """
-    known = asked.lessons(copies.masters_folder())
+    known = rubric.lessons(copies.masters_folder())
     lessons: dict[str, list[str]] = {}
     details = {}
     pending, modules = list(_notebooks(Path(folder), note)), set[str]()
@@ -144,7 +145,7 @@ def _code(notebook: submission.Notebook, lesson: frozenset[str]) -> list[str]:
         if number in broken:  # the teacher's Python may be able to parse it
             sources.append(_home().sub("~", COMMENT.sub(r"\1", cell.source)))
         else:
-            rows = enumerate(_anonymous(_cells.plain(cell.source)), 1)
+            rows = enumerate(_anonymous(cell_code.plain(cell.source)), 1)
             kept = ("" if (number, row) in remarks else line for row, line in rows)
             sources.append("\n".join(kept).rstrip())
     return sources

@@ -8,7 +8,7 @@ import pytest
 import ringlab as rl
 from ringlab.classroom.audit import page
 from ringlab.classroom.audit.entries import entries
-from ringlab.classroom.lab.copies import masters_folder
+from ringlab.classroom.lessons.copies import masters_folder
 
 
 @pytest.mark.slow

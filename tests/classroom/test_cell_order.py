@@ -12,7 +12,8 @@ import pytest
 from jupyter_client.manager import start_new_kernel
 
 from ringlab.classroom import _running_cell, predicting
-from ringlab.classroom.lab import _kernel, copies, start
+from ringlab.classroom.lab import _kernel, start
+from ringlab.classroom.lessons import copies
 from ringlab.views.widgets import frontend
 
 RING, COST = "03_the_ring_step_by_step.ipynb", "06_time_alpha_beta_gamma.ipynb"

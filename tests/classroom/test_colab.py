@@ -24,10 +24,11 @@ from nbclient import NotebookClient
 from packaging.version import Version
 
 from ringlab.__main__ import main
-from ringlab.classroom import ledger
-from ringlab.classroom._encoded_answers import readable
-from ringlab.classroom.grading import editions, submission
-from ringlab.classroom.lab.copies import ROOT
+from ringlab.classroom.grading import editions
+from ringlab.classroom.lessons.copies import ROOT
+from ringlab.classroom.parsing import submission
+from ringlab.classroom.parsing.encoded_answers import readable
+from ringlab.classroom.records import ledger
 from ringlab.classroom.site import addresses, colab
 
 REPOSITORY = "https://github.com/teacher/course"

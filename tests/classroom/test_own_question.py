@@ -14,7 +14,7 @@ import pytest
 from nbformat.v4 import new_code_cell, new_notebook
 
 from ringlab.__main__ import main
-from ringlab.classroom.lab.copies import ROOT
+from ringlab.classroom.lessons.copies import ROOT
 
 PAGE = (ROOT / "docs" / "adapting.md").read_text(encoding="utf-8")
 STUB, TESTS, QUESTION, ANSWER = re.findall(r"```python\n(.*?)```", PAGE, re.S)
@@ -70,7 +70,7 @@ def test_the_recipe_leads_to_nbval_and_the_poll(lab, tmp_path, capsys):
     cells = [
         f"import ringlab as rl\nrl.join_class({str(shared)!r})",
         QUESTION,
-        "guess.guess = 16\nfrom ringlab.classroom.poll.sending import settled\nassert settled(30)",
+        "guess.guess = 16\nfrom ringlab.classroom.records.shared_votes import settled\nassert settled(30)",
     ]
     run_all_cells(new_notebook(cells=list(map(new_code_cell, cells))), student)
     assert main(["class", str(shared)]) == 0

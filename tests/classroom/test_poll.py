@@ -10,9 +10,10 @@ import pytest
 
 import ringlab as rl
 from ringlab.__main__ import main
-from ringlab.classroom import ledger, predicting, progress
-from ringlab.classroom.lab import copies
-from ringlab.classroom.poll import codes, command, gathering, sending, showing
+from ringlab.classroom import predicting, progress
+from ringlab.classroom.lessons import copies
+from ringlab.classroom.poll import command, gathering, showing
+from ringlab.classroom.records import ledger, shared_votes, vote_codes
 from ringlab.utils import json_files
 from ringlab.verdicts import BadInput
 
@@ -35,13 +36,13 @@ def learner(monkeypatch, tmp_path):
         return tmp_path / "class"
 
     yield sits_down
-    for joined in tmp_path.glob(f"*/{sending.MEMBERSHIP}"):  # ends the threads that watch a folder which was away
+    for joined in tmp_path.glob(f"*/{shared_votes.MEMBERSHIP}"):  # ends the threads that watch a folder which was away
         joined.unlink()
 
 
 def guesses(question, said):
     assert ledger.keep("predictions", question, {"said": said, "right": None})
-    assert sending.settled(30)
+    assert shared_votes.settled(30)
 
 
 def seen(folder):
@@ -75,12 +76,12 @@ def test_what_was_tried_stays_open_and_what_was_solved_stays_solved(learner):
     folder = learner("ann")
     rl.join_class(folder, seat="7B")
     assert not rl.exercises.star.check(lambda p, k: 0)
-    assert sending.settled(30)
+    assert shared_votes.settled(30)
     assert seen(folder).seats[0].exercises == {"star": False}
     assert rl.exercises.star.check(lambda p, k: 2 * (p + k - 2) / k)
     assert not rl.exercises.star.check(lambda p, k: 0)
     assert not rl.exercises.star.check(lambda p, k: None)
-    assert sending.settled(30)
+    assert shared_votes.settled(30)
     assert seen(folder).seats[0].exercises == {"star": True}
 
 
@@ -89,7 +90,7 @@ def test_a_stub_is_no_try(learner):
     rl.join_class(folder, seat="7B")
     assert not rl.exercises.star.check(lambda p, k: None)
     assert not rl.check(lambda chunks, rank, send, recv: chunks, ranks=2)
-    assert sending.settled(30)
+    assert shared_votes.settled(30)
     assert seen(folder).seats[0].exercises == {}
 
 
@@ -99,20 +100,20 @@ def test_a_seat_is_taken_once_and_kept_by_who_has_it(learner):
         rl.join_class(learner("ben"), seat="7B")
     rl.join_class(learner("ann"), seat="7B")  # the same once more
     rl.join_class(learner("ann"))
-    assert sending.membership(learner("ann").parent / "ann")[1] == "7B"
+    assert shared_votes.membership(learner("ann").parent / "ann")[1] == "7B"
 
 
 def test_a_learner_counts_once_whatever_they_are_called(learner):
     folder = learner("ann")
     rl.join_class(folder)
     guesses(WHO, "1")
-    assert sending.settled(30)
+    assert shared_votes.settled(30)
     rl.join_class(folder, seat="7B")
-    assert sending.settled(30)
+    assert shared_votes.settled(30)
     rl.join_class(folder, seat=12)
     rl.join_class(None)
     rl.join_class(folder)  # back in the same seat
-    assert sending.settled(30)
+    assert shared_votes.settled(30)
     assert seen(folder).seats == [("12", ("predictions", WHO), {WHO: "1"}, {})]
     assert [path.name for path in folder.iterdir()] == ["seat-12.json"]
 
@@ -120,37 +121,37 @@ def test_a_learner_counts_once_whatever_they_are_called(learner):
 def test_who_comes_back_at_once_is_still_where_they_were_on_a_slow_drive(learner, monkeypatch):
     folder = learner("ann")
     rl.join_class(folder, seat="7B")
-    assert sending.settled(30)
+    assert shared_votes.settled(30)
 
     def slowly(path, value, mode=None):
         time.sleep(0.2 if path.parent == folder else 0)
         return json_files.write_json(path, value, mode)
 
-    monkeypatch.setattr(sending, "write_json", slowly)
+    monkeypatch.setattr(shared_votes, "write_json", slowly)
     assert ledger.keep("predictions", WHO, {"said": "1", "right": None})
     rl.join_class(None)
     rl.join_class(folder)
-    assert sending.settled(30)
+    assert shared_votes.settled(30)
     assert seen(folder).seats == [("7B", ("predictions", WHO), {WHO: "1"}, {})]
 
 
 def test_a_slow_notebook_leaves_no_older_state_behind(learner, monkeypatch):
     folder = learner("ann")
     rl.join_class(folder, seat="7B")
-    assert sending.settled(30)
+    assert shared_votes.settled(30)
     write, quick = json_files.write_json, []
 
     def slowly(path, value, mode=None):
         """Another notebook of hers solves star, and the class has that before this one has written."""
         if not quick:
-            own = ledger.file().with_name(sending.MEMBERSHIP)
+            own = ledger.file().with_name(shared_votes.MEMBERSHIP)
             quick.append(ledger.read(ledger.file()) | {"exercises": {"star": True}})
             write(ledger.file(), quick[0])
             write(own, json_files.read_json(own) | {"last": ["exercises", "star"]})
             write(path, value | quick[0])
         return write(path, value, mode)
 
-    monkeypatch.setattr(sending, "write_json", slowly)
+    monkeypatch.setattr(shared_votes, "write_json", slowly)
     guesses(WHO, "1")
     assert seen(folder).seats == [("7B", ("exercises", "star"), {WHO: "1"}, {"star": True})]
 
@@ -164,10 +165,10 @@ def test_a_copied_folder_does_not_speak_for_its_owner(learner, tmp_path, monkeyp
     guesses(WHO, "0")  # ben has joined nothing yet
     assert [one.said for one in seen(folder).seats] == [{WHO: "1"}]
     rl.join_class(folder)
-    assert sending.settled(30)
+    assert shared_votes.settled(30)
     assert sorted(one.said[WHO] for one in seen(folder).seats) == ["0", "1"]
     monkeypatch.setenv("JUPYTERHUB_USER", "cid")  # the same path in another container
-    assert sending.membership(tmp_path / "ben") is None
+    assert shared_votes.membership(tmp_path / "ben") is None
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="rights are others there")
@@ -176,7 +177,7 @@ def test_the_teacher_can_read_it_although_the_learner_s_files_are_private(learne
     try:
         folder = learner("ann")
         rl.join_class(folder, seat="7B")
-        assert sending.settled(30)
+        assert shared_votes.settled(30)
     finally:
         os.umask(before)
     assert (folder / "seat-7B.json").stat().st_mode & 0o777 == 0o644
@@ -221,7 +222,7 @@ def test_outside_a_notebook_no_class_is_joined(tmp_path):
 def test_a_class_that_is_gone_disturbs_nobody(learner):
     folder = learner("ann")
     rl.join_class(folder, seat="7B")
-    assert sending.settled(30)
+    assert shared_votes.settled(30)
     for path in folder.iterdir():
         path.unlink()
     folder.rmdir()
@@ -233,10 +234,10 @@ def test_a_class_that_is_gone_disturbs_nobody(learner):
 
 
 def test_a_code_names_lesson_question_and_choice():
-    assert codes.code_of(SIZE, 1, LESSONS) == "11b-2B"
-    assert codes.read_code("11B-2b", LESSONS) == (SIZE, "384")
-    assert codes.read_code("3-1b", LESSONS) == (WHO, "1")
-    assert codes.code_of("Who else?", 0, LESSONS) is None
+    assert vote_codes.code_of(SIZE, 1, LESSONS) == "11b-2B"
+    assert vote_codes.read_code("11B-2b", LESSONS) == (SIZE, "384")
+    assert vote_codes.read_code("3-1b", LESSONS) == (WHO, "1")
+    assert vote_codes.code_of("Who else?", 0, LESSONS) is None
 
 
 def test_a_guess_knows_its_code(monkeypatch, capsys):
@@ -261,14 +262,14 @@ def test_a_guess_knows_its_code(monkeypatch, capsys):
 )
 def test_a_code_that_stands_for_nothing_is_told(code, said):
     with pytest.raises(BadInput, match=said):
-        codes.read_code(code, LESSONS)
+        vote_codes.read_code(code, LESSONS)
 
 
 def test_the_questions_of_the_course_have_codes():
     """Nearly all lessons write their choices where they can be read; those that ask for a number have none."""
     asked = progress.lessons()
     found = [labels for one in asked for labels in one.choices]
-    assert max(map(len, found)) <= len(codes.LETTERS)
+    assert max(map(len, found)) <= len(vote_codes.LETTERS)
     assert sum(not labels for labels in found) <= 3
 
 
@@ -278,7 +279,7 @@ def test_the_tour_is_polled_like_a_lesson(learner, capsys):
     rl.join_class(folder := learner("ann"))
     asked = rl.predict(question, list(labels), id=name)
     asked.guess = labels[1]
-    assert sending.settled(30) and asked.code == f"{name}B"
+    assert shared_votes.settled(30) and asked.code == f"{name}B"
     (folder / "chat.txt").write_text(f"Ben: {name.title()}b\nCy: {name} A\nDi: what a detour-1A")
     lessons = progress.lessons(retired=True)
     votes = gathering.counted(gathering.gather(folder, lessons), question, labels)
@@ -290,11 +291,11 @@ def test_the_tour_is_polled_like_a_lesson(learner, capsys):
 
 
 def test_a_number_has_a_code_and_many_are_counted_in_bins():
-    assert codes.code_of("First?", 300, LESSONS, typed=True) == "11b-1=300"
-    assert codes.read_code("11b-1=2,149", LESSONS) == ("First?", "2149")
+    assert vote_codes.code_of("First?", 300, LESSONS, typed=True) == "11b-1=300"
+    assert vote_codes.read_code("11b-1=2,149", LESSONS) == ("First?", "2149")
     for code in ("03-1=3", "11b-1=x", "11b-1="):
         with pytest.raises(BadInput):
-            codes.read_code(code, LESSONS)
+            vote_codes.read_code(code, LESSONS)
     assert list(gathering.in_bins({"100": 1, "9": 2})) == ["9", "100"]
     many = {str(number): 1 for number in (0, 1, 2, 5, 9, 10, 29, 30, 2149)}
     assert gathering.in_bins(many) == {
@@ -368,7 +369,7 @@ def test_a_guess_before_joining_is_current_unless_it_is_from_an_earlier_class(le
     guesses(WHO, "1")
     backdate(ledger.file(), age)
     rl.join_class(folder)
-    assert sending.settled(30)
+    assert shared_votes.settled(30)
     assert seen(folder).current == current
     assert seen(folder).seats[0].said == {SIZE: "192", WHO: "1"}
 
@@ -384,7 +385,7 @@ def test_a_learner_who_returns_from_other_classes_counts_once(learner, tmp_path,
     rl.join_class(None)
     guesses(SIZE, "192")
     rl.join_class(tmp_path / "tuesday" / ".." / folder.name, seat=new_seat)
-    assert sending.settled(30)
+    assert shared_votes.settled(30)
     assert [one.said for one in seen(folder).seats] == [{WHO: "1", SIZE: "192"}]
     assert seen(folder).current == SIZE
 
@@ -511,13 +512,13 @@ def bring_back(folder):
 
 @pytest.mark.parametrize("how", ["gone", "unmounted"])
 def test_a_vote_is_sent_when_the_folder_returns(learner, monkeypatch, how):
-    monkeypatch.setattr(sending, "RETRY", 0.01)
+    monkeypatch.setattr(shared_votes, "RETRY", 0.01)
     folder = learner("ann")
     rl.join_class(folder, seat="7B")
     guesses(WHO, "1")
     take_away(folder, how)
     ledger.keep("predictions", SIZE, {"said": "192", "right": None})
-    sending.settled(30)
+    shared_votes.settled(30)
     bring_back(folder)
     deadline = time.monotonic() + 30
     while seen(folder).seats[0].said != {WHO: "1", SIZE: "192"}:
@@ -526,17 +527,17 @@ def test_a_vote_is_sent_when_the_folder_returns(learner, monkeypatch, how):
 
 @pytest.mark.parametrize(("how", "emptied"), [("gone", False), ("unmounted", False), ("gone", True)])
 def test_a_new_kernel_sends_the_vote_that_the_old_one_could_not(learner, monkeypatch, how, emptied):
-    monkeypatch.setattr(sending, "RETRY", 0.01)
-    monkeypatch.setattr(sending, "_watch", lambda *_: None)  # the old kernel ends before it can try again
+    monkeypatch.setattr(shared_votes, "RETRY", 0.01)
+    monkeypatch.setattr(shared_votes, "_watch", lambda *_: None)  # the old kernel ends before it can try again
     folder = learner("ann")
     rl.join_class(folder, seat="7B")
-    assert sending.settled(30)
+    assert shared_votes.settled(30)
     if emptied:
         (folder / "seat-7B.json").unlink()
     take_away(folder, how)
     guesses(WHO, "1")
     for name, empty in [("_resumed", set()), ("_watched", set()), ("_is_sent", {})]:
-        monkeypatch.setattr(sending, name, empty)
+        monkeypatch.setattr(shared_votes, name, empty)
     bring_back(folder)
     assert not any(one.said for one in seen(folder).seats)
     ledger.read_guess("03-1")  # as any question does
@@ -564,7 +565,7 @@ def test_a_folder_that_is_emptied_starts_a_new_count(tmp_path, capsys, monkeypat
 def test_a_seat_with_a_fast_clock_is_one_vote(tmp_path):
     for name, question, label in [("a", WHO, "1"), ("b", SIZE, "192"), ("c", SIZE, "384")]:
         (tmp_path / f"seat-{name}.json").write_text(seat(name, [(question, label)], question))
-    os.utime(tmp_path / "seat-a.json", (time.time() + 2 * sending.RECENT,) * 2)
+    os.utime(tmp_path / "seat-a.json", (time.time() + 2 * shared_votes.RECENT,) * 2)
     assert seen(tmp_path).current == SIZE
 
 

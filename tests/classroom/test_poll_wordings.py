@@ -8,7 +8,8 @@ import pytest
 
 import ringlab as rl
 from ringlab.classroom import predicting, progress
-from ringlab.classroom.poll import codes, command
+from ringlab.classroom.poll import command
+from ringlab.classroom.records import vote_codes
 
 ORIGINAL = progress.Asked("03_ring", "", ("With 4 ranks?",), (), (("3", "6"),), ("03-1",))
 ADAPTED = progress.Asked("homework", "", ("With 5 ranks?",), (), (("4", "8", "10"),), ("03-1",))
@@ -55,8 +56,8 @@ def test_every_question_of_the_course_shows_a_code_that_the_poll_reads(monkeypat
         for key, text, choices in zip(asked.keys, asked.questions, asked.choices, strict=True):
             question = rl.predict(text, choices, id=key) if choices else rl.predict(text, number="", id=key)
             question.guess = said = choices[-1] if choices else "2.5"
-            (code,) = codes.LIKE_ONE.findall(question.still().replace("<", " <"))
-            assert codes.read_code(code, lessons) == (text, said)
+            (code,) = vote_codes.LIKE_ONE.findall(question.still().replace("<", " <"))
+            assert vote_codes.read_code(code, lessons) == (text, said)
 
 
 TEXTS = {'f"Rounds on {P} ranks?"': "Rounds on {P} ranks?", "TEXT": "Rounds?", "TEXT + str(P)": "TEXT + str(P)"}

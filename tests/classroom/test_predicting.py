@@ -14,12 +14,13 @@ import numpy as np
 import pytest
 
 from ringlab.classroom import claims as survey
-from ringlab.classroom import ledger, predicting, progress
-from ringlab.classroom.answering import how_far, number_in
+from ringlab.classroom import predicting, progress
 from ringlab.classroom.claims import CLAIMS, claims
 from ringlab.classroom.poll.joining import join_class
-from ringlab.classroom.poll.sending import settled
 from ringlab.classroom.predicting import predict
+from ringlab.classroom.records import ledger
+from ringlab.classroom.records.guess_values import how_far, number_in
+from ringlab.classroom.records.shared_votes import settled
 from ringlab.utils.json_files import LOCK
 from ringlab.verdicts import BadInput
 from ringlab.views.figures.figures import Figure, layout

@@ -12,11 +12,12 @@ import pytest
 from IPython.lib.pretty import pretty
 
 import ringlab as rl
-from ringlab.classroom import ledger, progress
-from ringlab.classroom.grading.asked import lessons as graded_lessons
+from ringlab.classroom import progress
 from ringlab.classroom.judge import _credit
-from ringlab.classroom.lab.copies import ROOT
-from ringlab.classroom.question_ids import StoredGuess
+from ringlab.classroom.lessons.copies import ROOT
+from ringlab.classroom.lessons.rubric import lessons as graded_lessons
+from ringlab.classroom.records import ledger
+from ringlab.classroom.records.question_ids import StoredGuess
 from ringlab.utils import json_files
 from ringlab.verdicts import BadInput
 

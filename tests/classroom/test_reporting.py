@@ -10,10 +10,11 @@ from bank import handed_in, submissions
 
 import ringlab as rl
 from ringlab import __main__
-from ringlab.classroom import ledger, predicting, progress
-from ringlab.classroom._encoded_answers import readable
-from ringlab.classroom.grading import asked, submission
-from ringlab.classroom.lab import copies
+from ringlab.classroom import predicting, progress
+from ringlab.classroom.lessons import copies, rubric
+from ringlab.classroom.parsing import submission
+from ringlab.classroom.parsing.encoded_answers import readable
+from ringlab.classroom.records import ledger
 from ringlab.commands import report as reporting
 from ringlab.views.widgets import frontend
 
@@ -229,7 +230,7 @@ def test_an_exercise_whose_cell_is_gone_comes_back(mine, monkeypatch):
     path.write_text('{"cells": [], "metadata": {}, "nbformat": 4, "nbformat_minor": 5}', encoding="utf-8")
     monkeypatch.setenv("JPY_SESSION_NAME", str(path))
     rl.reset("my_ring")
-    (exercise,) = (one for one in asked.lesson(copies.masters_folder() / path.name).exercises if one.name == "my_ring")
+    (exercise,) = (one for one in rubric.lesson(copies.masters_folder() / path.name).exercises if one.name == "my_ring")
     assert text_of(path) == exercise.stub
 
 

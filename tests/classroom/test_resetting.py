@@ -11,9 +11,10 @@ import pytest
 
 import ringlab as rl
 from ringlab.__main__ import main
-from ringlab.classroom import _running_cell, ledger
-from ringlab.classroom._reset_calls import disarmed
-from ringlab.classroom.lab import copies
+from ringlab.classroom import _running_cell
+from ringlab.classroom.lessons import copies
+from ringlab.classroom.parsing.reset_calls import disarmed
+from ringlab.classroom.records import ledger
 from ringlab.views.widgets import frontend
 
 LESSON = "03_the_ring_step_by_step.ipynb"

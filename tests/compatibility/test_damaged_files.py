@@ -18,11 +18,12 @@ import pytest
 import ringlab as rl
 from ringlab.__main__ import main
 from ringlab.backends.mpi import hostfile
-from ringlab.classroom import _cells, claims, ledger, progress
+from ringlab.classroom import claims, progress
 from ringlab.classroom.audit.formula import Formula
-from ringlab.classroom.grading import spreadsheet, submission
-from ringlab.classroom.lab import copies
-from ringlab.classroom.poll import sending
+from ringlab.classroom.grading import spreadsheet
+from ringlab.classroom.lessons import copies
+from ringlab.classroom.parsing import cell_code, submission
+from ringlab.classroom.records import ledger, shared_votes
 from ringlab.faults.recovery import checkpoints
 from ringlab.timing.bench import former
 from ringlab.training.planning import hf_config
@@ -83,7 +84,7 @@ def use_submission(path):
     with contextlib.suppress(submission.Unreadable, SyntaxError):  # how the grader learns of a bad file or cell
         for notebook in submission.read(path):
             for cell in notebook.cells:
-                _cells.plain(cell.source)
+                cell_code.plain(cell.source)
 
 
 def use_checkpoint_header(path):
@@ -114,7 +115,7 @@ READERS = {
     "lessons/.ringlab-progress.json": use_progress,
     "lessons/.ringlab-claims.json": claims.load,
     "lessons/.ringlab-copies.json": lambda path: copies.update_notice(path.parent),
-    "lessons/.ringlab-class.json": lambda path: sending.membership(path.parent),
+    "lessons/.ringlab-class.json": lambda path: shared_votes.membership(path.parent),
     "class/seat-7B.json": lambda path: main(["class", "class"]),
     "report.json": use_submission,
     "lessons/03_the_ring_step_by_step.ipynb": use_submission,

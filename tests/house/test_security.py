@@ -25,7 +25,7 @@ RUNS_A_LEARNERS_FILE = {
 RUNS_A_MASTER = {"classroom/grading/checks.py"}
 RUNS_A_LEARNERS_FILE |= {"ranks/serialization/user_modules.py"}  # a rank imports the rest of a shipped module
 # Where code is compiled to see which names it uses or whether it has changed, and never run.
-LOOKS_AT_CODE = {"classroom/judge/_needs.py", "trace/_autoreload.py"}
+LOOKS_AT_CODE = {"classroom/parsing/dependencies.py", "trace/_autoreload.py"}
 # Where a message is pickled to measure its size, as mpi4py would send it. Loading is still forbidden there.
 MEASURES_PICKLES = {"interop/homework/mpi_requests.py"}
 

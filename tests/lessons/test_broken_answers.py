@@ -8,7 +8,7 @@ import pytest
 from bank.submissions import RING, SOLVED
 from lesson_definitions import NOTEBOOKS
 
-from ringlab.classroom.lab.core_path import is_core
+from ringlab.classroom.lessons.core_path import is_core
 
 pytestmark = pytest.mark.slow
 BODIES = {

@@ -14,10 +14,10 @@ from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab.__main__ import main
-from ringlab.classroom import ledger
 from ringlab.classroom.exercises import fsdp, own_ring
 from ringlab.classroom.grading.assignment import Assignment
 from ringlab.classroom.grading.judge import judge
+from ringlab.classroom.records import ledger
 
 CELLS = {cell["id"]: "".join(cell["source"]) for cell in notebook("17")["cells"]}
 LINES = RING.strip().splitlines()

@@ -9,7 +9,7 @@ from derived_answers import DERIVATIONS, with_check
 
 import ringlab as rl
 from ringlab.classroom import progress
-from ringlab.classroom.lab.core_path import CORE_PATH, is_core
+from ringlab.classroom.lessons.core_path import CORE_PATH, is_core
 
 ROOT = Path(__file__).parents[2]
 LESSONS = sorted((ROOT / "notebooks").glob("[0-9]*.ipynb"))

@@ -5,7 +5,7 @@ import re
 import nbformat
 import pytest
 
-from ringlab.classroom.lab.copies import ROOT
+from ringlab.classroom.lessons.copies import ROOT
 
 pytestmark = pytest.mark.parametrize("path", sorted(ROOT.glob("notebooks/*.ipynb")), ids=lambda path: path.stem)
 

@@ -21,7 +21,7 @@ from pathlib import Path
 
 from common import ROOT, UV, cached_python
 
-from ringlab.classroom.lab.core_path import is_core
+from ringlab.classroom.lessons.core_path import is_core
 
 PINS = Path(__file__).with_name("colab-pins.txt")
 DROPPED = ("CI", "PYTHONPATH", "PYTHONDONTWRITEBYTECODE")  # CI=1 would demand PyTorch, which is not installed here

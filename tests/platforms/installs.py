@@ -22,7 +22,7 @@ from pathlib import Path
 
 from common import COMMANDS, ROOT, UV, cached_python, newest_python_version
 
-PACKAGED_LESSONS = "from ringlab.classroom.lab.copies import masters_folder; print(masters_folder())"
+PACKAGED_LESSONS = "from ringlab.classroom.lessons.copies import masters_folder; print(masters_folder())"
 TESTS = {
     "tests": ["-m", "pytest", "-q"],
     "quick": ["tests/run.py", "--part", "quick"],

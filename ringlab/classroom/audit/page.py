@@ -4,7 +4,7 @@ from pathlib import Path
 from urllib.parse import quote
 
 from ...utils.atomic_write import atomic_write
-from ..lab import copies
+from ..lessons import copies
 from .entries import Entry, entries
 
 PAGE = "claims.md"

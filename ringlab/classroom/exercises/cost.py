@@ -10,7 +10,7 @@ import numpy as np
 
 from ...runs.run import run
 from ...wires.network import Network
-from ..lab._tour import exercise_id
+from ..lessons.tour import exercise_id
 from ._cases import split
 from ._failure import Diagnosis
 from ._feedback import point_to

@@ -14,13 +14,13 @@ from ...utils.entry_point import Function
 from ...utils.grading_mode import is_grading
 from ...utils.wording import harmless
 from ...views.widgets.stills import paragraphs
-from .. import ledger
 from .._feedback.repeat import capturing_prints
 from .._feedback.report import Report
 from ..judge import _borrowing
 from ..judge.hinting import remember_exercise
 from ..judge.status import Status, banner
-from ..lab._tour import exercise_id
+from ..lessons.tour import exercise_id
+from ..records import ledger
 from . import _feedback
 from ._failure import NOT_RIGHT, Diagnosis, Failure
 

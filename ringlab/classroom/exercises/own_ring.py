@@ -7,11 +7,11 @@ import numpy as np
 from ...runs.arguments import resolve
 from ...runs.warm import single_world
 from ...utils.entry_point import door
-from .. import ledger
 from ..judge.checking import Check
 from ..judge.hinting import remembered
 from ..judge.telling import tell
 from ..judge.verdict import Verdict
+from ..records import ledger
 
 RANKS = [4, 1, 2, 3, 5, 8]  # those of `rl.check`, in its order
 TIMEOUT = 5.0  # seconds

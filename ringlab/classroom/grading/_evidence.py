@@ -5,9 +5,10 @@ import functools
 import re
 from collections.abc import Sequence
 
-from . import asked, statements
-from .asked import Exercise, Lesson
-from .submission import Notebook
+from ..lessons import rubric
+from ..lessons.rubric import Exercise, Lesson
+from ..parsing import statements
+from ..parsing.submission import Notebook
 
 MIN_MATCHES = 3  # fewer statements in common may be a coincidence
 # Read from the text, so that an answer counts even if its cell has a syntax error.
@@ -35,7 +36,7 @@ class Evidence:
         every = notebook.parsed[0]
         aliases = statements.aliases(every)
         for statement in every:
-            self._checkers.update(asked.checkers_in(statement, aliases))
+            self._checkers.update(rubric.checkers_in(statement, aliases))
             match statement.node:
                 case ast.Import() | ast.ImportFrom():
                     self._imports.add(statement.fingerprint)

@@ -1,7 +1,7 @@
 """Tell a copy of a teacher's adaptation from a copy of the lesson that it was made from."""
 
+from ..lessons.rubric import Lesson
 from ._evidence import MIN_MATCHES, Evidence
-from .asked import Lesson
 
 NEARLY_ALL = 0.9
 

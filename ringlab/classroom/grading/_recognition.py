@@ -13,9 +13,9 @@ cut cells pasted back in their places is the lesson again, unless it has the han
 
 from collections.abc import Collection, Sequence, Set
 
+from ..lessons.rubric import Lesson
 from ._evidence import MIN_MATCHES, Evidence
 from ._original import functions, is_original
-from .asked import Lesson
 
 
 def choose(

@@ -5,10 +5,10 @@ import copy
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
-from ..judge import _needs
-from . import honest, submission
+from ..parsing import dependencies, submission
+from ..parsing.statements import Statement
+from . import honest
 from .honest import Doubt
-from .statements import Statement
 
 REFUSAL = "<refusal>"  # what is called before a statement that must not run; no file can spell this name
 # What a program needs in order to start. Only a file may use these, because only it gets `_restricted_modules`.
@@ -34,7 +34,7 @@ CUSTOMARY = {
 class Module:
     """The plan of a screened file, and the built-in functions that are hidden from it."""
 
-    plan: _needs.Plan
+    plan: dependencies.Plan
     hidden: frozenset[str]
 
 
@@ -72,13 +72,13 @@ class ScreenedFile:
         for one in order:
             cell = f" of cell {one.cell}" if several_cells else ""
             if one.fingerprint in self._trusted:
-                sources.append(_needs.Source(one.node, one.code, f"line {one.node.lineno}{cell}", one.guarded))
+                sources.append(dependencies.Source(one.node, one.code, f"line {one.node.lineno}{cell}", one.guarded))
                 continue
             source = _source(one, self._screen, f"cell {one.cell}", cell)
             sources.append(source)
             if source.refusal and (doubt := self._screen.doubt(one)):
                 refused[one] = doubt
-        return Module(_needs.plan(sources, function), honest.CALLS & _bound_in(self._every)), refused
+        return Module(dependencies.plan(sources, function), honest.CALLS & _bound_in(self._every)), refused
 
 
 def _statements_in(path: str) -> list[Statement]:
@@ -97,20 +97,20 @@ def _bound_in(every: Sequence[Statement]) -> set[str]:
 def _neighbour(name: str, every: Sequence[Statement], usable: Collection[str]) -> Module:
     screen = honest.Screen(every, (), usable)
     sources = [_source(one, screen, f"<{name}.py>", f" of {name}.py") for one in every]
-    return Module(_needs.module_plan(sources), honest.CALLS & _bound_in(every))
+    return Module(dependencies.module_plan(sources), honest.CALLS & _bound_in(every))
 
 
-def _source(statement: Statement, screen: honest.Screen, file: str, where: str) -> _needs.Source:
+def _source(statement: Statement, screen: honest.Screen, file: str, where: str) -> dependencies.Source:
     """Refuse a statement that the screen objects to. In a function, only the offending statement is cut off."""
     place = f"line {statement.node.lineno}{where}"
     objections = screen.objections(statement)
     if any(inner is None or doubt.verdict == "BORROWED" for doubt, inner in objections):
-        return _needs.Source(statement.node, statement.code, place, statement.guarded, objections[0][0].text)
+        return dependencies.Source(statement.node, statement.code, place, statement.guarded, objections[0][0].text)
     copies: dict[int, object] = {}
     node = copy.deepcopy(statement.node, copies)
     texts = {copies[id(inner)]: f"{doubt.text} (line {doubt.line}{where})" for doubt, inner in objections}
     _CutOff(texts).visit(node)
-    return _needs.Source(node, _needs.compiled(node, file), place, statement.guarded)
+    return dependencies.Source(node, dependencies.compiled(node, file), place, statement.guarded)
 
 
 class _CutOff(ast.NodeTransformer):

@@ -6,10 +6,9 @@ from pathlib import Path
 
 from ...utils import validate
 from ...verdicts import BadInput
-from ..lab import copies
-from ..lab._tour import TOUR
-from . import _shipped
-from .asked import Exercise, Lesson
+from ..lessons import copies, shipped
+from ..lessons.rubric import Exercise, Lesson
+from ..lessons.tour import TOUR
 from .marks import Mark
 
 Key = tuple[str, str]  # lesson and exercise
@@ -74,7 +73,7 @@ def choose_lessons(words: Sequence[str], masters: Path) -> list[str]:
             raise BadInput(str(error), AMONG_MASTERS if masters.is_dir() else SEVERAL) from None
         if not masters.is_dir() and name != masters.stem:
             raise BadInput(f"{name} cannot be graded, because --masters names only {masters.name}", SEVERAL)
-        if chosen.setdefault(name, word) != word and name not in _shipped.recorded().values():
+        if chosen.setdefault(name, word) != word and name not in shipped.recorded().values():
             raise BadInput(f"--lesson {chosen[name]} and --lesson {word} both name {name}", SEVERAL)
     return list(chosen)
 

@@ -12,11 +12,11 @@ from collections.abc import Collection, Sequence
 
 from ...utils.atomic_write import atomic_write
 from ...verdicts import BadInput
-from ..lab import copies
-from . import _recognition, asked
+from ..lessons import copies, rubric
+from ..lessons.rubric import RELEASED, Exercise, Lesson, released
+from ..parsing.submission import Notebook
+from . import _recognition
 from ._evidence import Evidence
-from .asked import RELEASED, Exercise, Lesson, released
-from .submission import Notebook
 
 
 def recognize(notebook: Notebook, current: Sequence[Lesson], likely: Collection[str] = ()) -> Lesson | None:
@@ -50,7 +50,7 @@ def _closest_shipped(evidence: Evidence) -> Lesson:
 def _installed(name: str) -> list[Lesson]:
     """Return today's edition of a lesson, if this installation has it unedited."""
     try:
-        found = map(asked.lesson, copies.masters_folder().glob(f"{name}.ipynb"))
+        found = map(rubric.lesson, copies.masters_folder().glob(f"{name}.ipynb"))
         return [one for one in found if one.shipped_as]
     except (FileNotFoundError, BadInput):
         return []
@@ -155,7 +155,7 @@ def _main() -> None:
     parser.add_argument("folder", metavar="FOLDER", help="the folder with the lessons, usually notebooks")
     args = parser.parse_args()
     try:
-        lessons = asked.lessons(args.folder)
+        lessons = rubric.lessons(args.folder)
     except BadInput as error:
         parser.error(str(error))
     if not lessons:  # recording none would erase this release

@@ -12,8 +12,9 @@ from typing import NamedTuple
 from ..exercises.hand import CARDS
 from ..judge._borrowing import EXPERIMENT, SOLUTIONS, allowed_in
 from ..judge._borrowing import RUN as RUN
-from . import asked, statements
-from .statements import Statement
+from ..lessons import rubric
+from ..parsing import statements
+from ..parsing.statements import Statement
 
 ALLOWED = frozenset(
     "__future__ abc array bisect cmath collections contextlib copy dataclasses decimal enum fractions functools "
@@ -29,7 +30,7 @@ ALLOWED = frozenset(
     "ringlab.__version__ ringlab.training.model".split()
 )
 LIBRARIES = frozenset(name.partition(".")[0] for name in ALLOWED)
-MAY_USE = {f"{asked.ALLREDUCE_CHECK}:{card}": EXPERIMENT for card in CARDS}
+MAY_USE = {f"{rubric.ALLREDUCE_CHECK}:{card}": EXPERIMENT for card in CARDS}
 CALLS = frozenset("__import__ compile delattr eval exec getattr globals locals open setattr vars".split())
 INSIDES = frozenset(
     "ForwardRef builtins code codecs ctypes ctypeslib f2py f_back f_builtins f_globals f_locals frame fromfile gc "
@@ -53,12 +54,12 @@ class Doubt(NamedTuple):
     line: int
 
 
-def may_use(exercise: asked.Exercise) -> frozenset[str]:
+def may_use(exercise: rubric.Exercise) -> frozenset[str]:
     """Return the dotted names that an exercise allows beyond `ALLOWED`."""
-    names = {*exercise.wrappers, *(name.removeprefix(asked.ADAPTERS) for name in exercise.wrappers)}  # and its library
+    names = {*exercise.wrappers, *(name.removeprefix(rubric.ADAPTERS) for name in exercise.wrappers)}  # and its library
     for checker in exercise.checkers:
         names.update(MAY_USE.get(checker, ()))
-        if checker.startswith(asked.EXERCISES):
+        if checker.startswith(rubric.EXERCISES):
             names.update(allowed_in(checker.split(".")[2]))
     return frozenset(names)
 

@@ -20,9 +20,11 @@ import numpy as np
 from ...programs.launch import launch
 from ...verdicts import BadInput, NoResource, RinglabError, StartupFailed
 from ...verdicts._reasons import NESTED_RANKS
-from . import asked, checks, lockdown, master_files, scope, statements
+from ..lessons import rubric
+from ..lessons.rubric import Exercise
+from ..parsing import statements
+from . import checks, lockdown, master_files, scope
 from .answer import Parcel, Version
-from .asked import Exercise
 from .checks import Result
 
 START_RANKS = frozenset({"ringlab.run", "ringlab.launch", "ringlab.World"})
@@ -67,7 +69,7 @@ def evaluate(exercise: Exercise, version: Version, seed: int) -> Result:
 
 def _starts_ranks(step: statements.Statement, known: statements.Aliases) -> bool:
     return any(
-        asked.checker(node, known).startswith("ringlab.") or statements.resolve(node, known) & START_RANKS
+        rubric.checker(node, known).startswith("ringlab.") or statements.resolve(node, known) & START_RANKS
         for node in ast.walk(step.node)
     )
 

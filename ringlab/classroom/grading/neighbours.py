@@ -7,9 +7,9 @@ from collections.abc import Mapping
 
 from ...utils import stored_files
 from ...verdicts import BadInput
+from ..parsing.submission import MAX_FILE_BYTES
 from .files import File
 from .identity import Owner
-from .submission import MAX_FILE_BYTES
 
 MOODLE_PREFIX = re.compile(r".*_assignsubmission_file_")
 CANVAS_ADDITIONS = re.compile(r"^.*_\d+_\d+_|-\d+$")  # the student's and the upload's ids, and a resubmission's number

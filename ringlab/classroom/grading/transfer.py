@@ -17,7 +17,7 @@ import numpy as np
 
 from ...algorithms.chunks import Chunks
 from ...wires import codec
-from .statements import code_objects
+from ..parsing.statements import code_objects
 
 MAX_YIELDED = 100_000  # an iterator may never end
 ATOMS = (type(None), bool, int, float, complex, str, bytes)

@@ -6,8 +6,9 @@ that the lesson's own check would.
 
 from typing import Any
 
-from .. import exercises, ledger
+from .. import exercises
 from ..exercises.hand import CARDS
+from ..records import ledger
 from .verdict import Verdict
 
 RANKS, TIMEOUT = (1, 2, 3, 4, 5, 8), 5.0  # the defaults of `rl.check`

@@ -10,7 +10,8 @@ from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from types import ModuleType
 
 from ...ranks.worker.traces_left import is_learners
-from . import _needs, _top_level
+from ..parsing import dependencies
+from . import _top_level
 from ._write_guard import STUDENTS
 
 _imported: set[str] = set()  # by the last file that was loaded
@@ -75,5 +76,5 @@ class _Loader(SourceFileLoader):
 
 
 @functools.lru_cache(maxsize=32)
-def _plan(text: str, path: str) -> _needs.Plan:
-    return _needs.module_plan(_needs.sources_of(text, path, f" of {os.path.basename(path)}"))
+def _plan(text: str, path: str) -> dependencies.Plan:
+    return dependencies.module_plan(dependencies.sources_of(text, path, f" of {os.path.basename(path)}"))

@@ -25,8 +25,8 @@ from tornado.web import HTTPError
 from traitlets import default
 
 from ...utils.atomic_write import atomic_write
-from .._reset_calls import disarm_notebook
-from ..notebook_history import History, Json, Snapshot, lines_of, normalized
+from ..parsing.reset_calls import disarm_notebook
+from ..records.notebook_history import History, Json, Snapshot, lines_of, normalized
 
 OLD_CHECKPOINT = "checkpoint"  # the id of the single checkpoint that a plain Jupyter server makes
 

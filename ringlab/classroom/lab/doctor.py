@@ -14,7 +14,7 @@ import sys
 from pathlib import Path
 from typing import NamedTuple
 
-from ringlab.classroom.lab.copies import ROOT
+from ringlab.classroom.lessons.copies import ROOT
 from ringlab.utils import machine, shadowed_modules
 
 SECONDS = 60  # for the self-test: four Pythons must start, perhaps on a crowded classroom server

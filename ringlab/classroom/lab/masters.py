@@ -12,10 +12,10 @@ import sys
 import time
 from pathlib import Path
 
-from ringlab.classroom._encoded_answers import readable
 from ringlab.classroom.audit import page
-from ringlab.classroom.lab import copies
-from ringlab.classroom.lab._tour import TOUR
+from ringlab.classroom.lessons import copies
+from ringlab.classroom.lessons.tour import TOUR
+from ringlab.classroom.parsing.encoded_answers import readable
 from ringlab.utils.atomic_write import atomic_write
 from ringlab.views.widgets.frontend import HIDE_DEAD_VIEW, NO_VIEW, WIDGET_MIME
 

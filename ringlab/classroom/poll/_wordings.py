@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 
 from ...utils.wording import listed
 from ..progress import Asked
-from ..question_ids import Question, StoredGuess, released
+from ..records.question_ids import Question, StoredGuess, released
 
 Votes = Mapping[str, Sequence[StoredGuess]]  # by question id
 

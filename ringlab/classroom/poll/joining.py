@@ -9,8 +9,7 @@ from pathlib import Path
 
 from ...utils import machine, validate
 from ...verdicts import BadInput
-from .. import ledger
-from . import sending
+from ..records import ledger, shared_votes
 
 SEAT = re.compile(r"\w[\w -]{0,22}\w|\w")
 COLOURS = "amber azure coral cream golden green indigo ivory jade lilac olive pearl pink red ruby silver teal white"
@@ -39,35 +38,35 @@ def join_class(folder, seat=None):
     own = ledger.file()
     if own is None:
         raise BadInput("a class is joined from a notebook of yours", f"open the lab: {machine.lab_command()}")
-    before = sending.membership(own.parent, left=True)
+    before = shared_votes.membership(own.parent, left=True)
     if folder is None:
         if before is not None:
             _write_down(own.parent, before[0], before[1], left=True)
         print("You are in no class now. What you sent before is still in its folder.")
         return
     place, seat = _place(folder, own.parent), str(seat) if type(seat) is int else seat
-    earlier = sending.seats(own.parent).get(os.path.realpath(place))
+    earlier = shared_votes.seats(own.parent).get(os.path.realpath(place))
     if earlier and seat in (None, earlier):
         seat = earlier
     else:
         seat = _any_seat(place) if seat is None else _this_seat(place, seat)
     _write_down(own.parent, str(place), seat)
     if earlier and seat != earlier:
-        sending.give_up(place, earlier)
-    sending.tell(own.parent, partial(ledger.read, own), _recent_guess(own))
+        shared_votes.give_up(place, earlier)
+    shared_votes.tell(own.parent, partial(ledger.read, own), _recent_guess(own))
     print(f"In this class you are: {seat}. Your guesses are seen there, earlier ones too; rl.join_class(None) ends it.")
 
 
 def _recent_guess(own: Path) -> tuple[str, str] | None:
     """The ledger's last guess, if the learner has just been at work: a class may guess first and join afterwards."""
     keys = list(ledger.read(own)["predictions"])
-    if not keys or time.time() - sending.modified(own) > sending.RECENT:
+    if not keys or time.time() - shared_votes.modified(own) > shared_votes.RECENT:
         return None
     return "predictions", keys[-1]
 
 
 def _write_down(own, place, seat, left=False):
-    if not sending.remember(own, place, seat, left):
+    if not shared_votes.remember(own, place, seat, left):
         raise BadInput(f"{own} cannot be written to", "is the disk full, or the folder protected?")
 
 
@@ -97,7 +96,7 @@ def _this_seat(place, seat):
 def _take(place, seat):
     """Make the seat's file; gives whether it was free. It is somebody's already when it is there."""
     try:
-        sending.seat_file(place, seat).open("x").close()
+        shared_votes.seat_file(place, seat).open("x").close()
     except FileExistsError:
         return False
     except OSError as error:

@@ -10,8 +10,8 @@ from html import escape
 from typing import NamedTuple
 
 from ...utils.wording import plural
-from ..lab._tour import TOUR
-from .codes import LETTERS
+from ..lessons.tour import TOUR
+from ..records.vote_codes import LETTERS
 from .gathering import counted
 
 WIDTH = 40  # characters of the longest bar

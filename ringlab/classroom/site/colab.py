@@ -10,11 +10,12 @@ from urllib.parse import unquote
 import jinja2
 
 from ...verdicts import BadInput
-from .._encoded_answers import encode_answers
-from ..lab import copies, masters
-from ..lab._links import CODE_OR_LINK, SIBLING
-from ..lab._tour import TOUR
-from ..lab.core_path import is_core
+from ..lab import masters
+from ..lessons import copies
+from ..lessons.core_path import is_core
+from ..lessons.links import CODE_OR_LINK, SIBLING
+from ..lessons.tour import TOUR
+from ..parsing.encoded_answers import encode_answers
 from . import pages, writing
 from .addresses import GitHubFolder, Source
 

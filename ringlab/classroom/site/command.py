@@ -6,7 +6,7 @@ from pathlib import Path
 from ...utils.format_units import in_bytes
 from ...utils.wording import plural
 from ...verdicts import BadInput
-from ..lab import copies
+from ..lessons import copies
 from . import writing
 
 

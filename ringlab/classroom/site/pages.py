@@ -24,9 +24,9 @@ from ...utils.stored_files import MAX_NOTEBOOK_BYTES, read_text
 from ...verdicts import BadInput
 from ...views.built import _colours, script
 from ...views.player.player import show
-from ..lab import copies
-from ..lab._tour import TOUR
-from ..lab.core_path import is_core
+from ..lessons import copies
+from ..lessons.core_path import is_core
+from ..lessons.tour import TOUR
 from . import instructions, writing
 from ._plain_text import plain_text
 from .cells import HERE, SOLUTIONS, body

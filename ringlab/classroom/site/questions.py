@@ -10,7 +10,7 @@ import nbformat
 
 from ...views.widgets.stills import print_answers
 from .. import claims
-from .._cells import nodes_in, statements_in
+from ..parsing.cell_code import nodes_in, statements_in
 
 ASKED = re.compile(r"(.+?)  \[(.+)\]", re.DOTALL)  # a question as text, see `predicting.Prediction`
 ANSWER = re.compile(r"^Answer: (.*)$", re.MULTILINE)

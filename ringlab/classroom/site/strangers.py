@@ -19,7 +19,7 @@ from ...views.player.geometry import with_plans
 from ...views.player.player import loader
 from ...views.widgets.frontend import WIDGET_MIME
 from ...views.widgets.stills import print_answers
-from .._cells import statements_in
+from ..parsing.cell_code import statements_in
 from . import instructions
 from .questions import ASKED
 from .recording import PANEL

@@ -8,7 +8,7 @@ import statistics
 import tempfile
 import time
 
-from ...classroom.lab import copies
+from ...classroom.lessons import copies
 from ...utils import machine, validate
 from ...verdicts import BadInput
 from .memory import EVERY, Peak

@@ -5,8 +5,8 @@ import functools
 import json
 from pathlib import Path
 
-from ringlab.classroom.grading import asked
-from ringlab.classroom.lab.copies import ROOT
+from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons.copies import ROOT
 
 SETUP = "import numpy as np, ringlab as rl"
 STAR_CHECK = "rl.exercises.star.check(door)"
@@ -16,7 +16,7 @@ STAR = "def door(p, k):\n    return 2 * (p + k - 2) / k"
 
 @functools.cache
 def lessons():
-    return asked.lessons(ROOT / "notebooks")
+    return rubric.lessons(ROOT / "notebooks")
 
 
 def code(source, output=None, count=None, tags=()):

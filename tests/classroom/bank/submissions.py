@@ -3,7 +3,7 @@
 import json
 import re
 
-from ringlab.classroom.lab.copies import ROOT, without_outputs
+from ringlab.classroom.lessons.copies import ROOT, without_outputs
 
 from . import capstone, experiments, large_models
 

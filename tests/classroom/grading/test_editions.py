@@ -3,13 +3,14 @@
 import pytest
 from bank.handed_in import lessons
 
-from ringlab.classroom.grading import _shipped, editions
-from ringlab.classroom.grading.submission import Cell, Notebook
+from ringlab.classroom.grading import editions
+from ringlab.classroom.lessons import shipped as _shipped
+from ringlab.classroom.parsing.submission import Cell, Notebook
 
 
 def test_the_record_of_the_shipped_lessons_is_current():
     """Otherwise a lesson counts as a teacher's own, and older copies of it are held to today's exercises."""
-    advice = "run python -m ringlab.classroom.grading._shipped, unless you are adapting the course for your class"
+    advice = "run python -m ringlab.classroom.lessons.shipped, unless you are adapting the course for your class"
     assert _shipped.recorded() == _shipped.present(), advice
 
 

@@ -8,8 +8,8 @@ from bank.handed_in import SETUP, rows, save
 
 from ringlab import __main__
 from ringlab.classroom.grading import batch, judge
-from ringlab.classroom.grading.asked import lessons
-from ringlab.classroom.lab import copies
+from ringlab.classroom.lessons import copies
+from ringlab.classroom.lessons.rubric import lessons
 
 (RING,) = copies.ROOT.glob("notebooks/03_*.ipynb")
 (COST,) = copies.ROOT.glob("notebooks/06_*.ipynb")

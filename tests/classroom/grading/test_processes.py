@@ -12,8 +12,9 @@ import pytest
 from bank import handed_in, submissions
 
 from ringlab import __main__
-from ringlab.classroom.grading import asked, batch, benchmark, honest, judge, lockdown
-from ringlab.classroom.lab.copies import ROOT
+from ringlab.classroom.grading import batch, benchmark, honest, judge, lockdown
+from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons.copies import ROOT
 
 pytestmark = pytest.mark.slow
 linux = pytest.mark.skipif(not lockdown.available(), reason="only Linux lets a process limit itself so")
@@ -93,7 +94,7 @@ def attempt():
 at_once = attempt()
 def f(): return [at_once, attempt()]
 """
-    known = asked.lessons(handed_in.save(tmp_path / "own.ipynb", "def f(): pass", "assert f() == ['refused'] * 2"))
+    known = rubric.lessons(handed_in.save(tmp_path / "own.ipynb", "def f(): pass", "assert f() == ['refused'] * 2"))
     (mark,) = judge.judge(handed_in.save(tmp_path / "ada.ipynb", text), known)
     assert mark.verdict == "PASSED" and mine.read_text() == "secret"
 

@@ -6,7 +6,9 @@ import pytest
 from bank.handed_in import SETUP, rows, save
 
 from ringlab import __main__
-from ringlab.classroom.grading import asked, judge, submission
+from ringlab.classroom.grading import judge
+from ringlab.classroom.lessons import rubric
+from ringlab.classroom.parsing import submission
 
 pytestmark = pytest.mark.slow
 STUB = "def ring(data, comm):\n    return None"
@@ -34,7 +36,7 @@ def graded(tmp_path):
         (tmp_path / "ring.py").write_text(PROGRAM.format(top=top, inside=inside, me=me), encoding="utf-8")
         (tmp_path / "mine.py").write_text(HELPER, encoding="utf-8")
         neighbours = {"mine": str(tmp_path / "mine.py")}
-        (found,) = judge.judge(tmp_path / "ring.py", asked.lessons(master), neighbours=neighbours)
+        (found,) = judge.judge(tmp_path / "ring.py", rubric.lessons(master), neighbours=neighbours)
         return found
 
     return mark

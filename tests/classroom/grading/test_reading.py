@@ -9,10 +9,11 @@ from bank.handed_in import SETUP, STAR_STUB, code, lessons, released_copy, save
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from ringlab.classroom import _cells
 from ringlab.classroom.exercises.hand import CARDS
-from ringlab.classroom.grading import asked, editions, honest, statements, submission
-from ringlab.classroom.lab.copies import ROOT
+from ringlab.classroom.grading import editions, honest
+from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons.copies import ROOT
+from ringlab.classroom.parsing import cell_code, statements, submission
 
 
 def notebook(*sources, **about):
@@ -31,12 +32,12 @@ def notebook(*sources, **about):
     ],
 )
 def test_only_what_python_stops_at_is_taken_for_a_command(cell, python):
-    assert _cells.plain(cell) == python
+    assert cell_code.plain(cell) == python
 
 
 def test_a_mistake_is_told_as_it_is():
     with pytest.raises(SyntaxError, match="expected ':'"):
-        _cells.plain("%%time\ndef f(x)  # why?\n    return x")
+        cell_code.plain("%%time\ndef f(x)  # why?\n    return x")
 
 
 def test_broken_cells_do_not_hide_the_others():
@@ -133,7 +134,7 @@ def test_exercises_are_told_from_demonstrations(tmp_path):
         "assert solved(1) == 2",
         code(STAR_STUB, tags=["optional"]),
     )
-    found = [(one.name, one.answers, one.optional) for one in asked.lesson(master).exercises]
+    found = [(one.name, one.answers, one.optional) for one in rubric.lesson(master).exercises]
     assert found == [("one", ("one",), False), ("solved", ("solved",), False), ("star", ("door",), True)]
 
 
@@ -148,7 +149,7 @@ def test_every_check_of_a_stub_counts_and_what_does_not_is_named(tmp_path):
         "def h(x): pass",
         code("rl.check(f, ranks=7)", tags=["optional"]),
     )
-    lesson = asked.lesson(master)
+    lesson = rubric.lesson(master)
     assert [one.program for one in lesson.exercises] == ["rl.check(f, ranks=4)\nrl.check(f, ranks=5)"]
     assert [text.partition(":")[0] for text in lesson.unused] == ["cell 4", "cell 5", "cell 6", "cell 7"]
 
@@ -171,7 +172,7 @@ def test_a_lesson_that_was_made_from_another_one_is_told_from_it(tmp_path):
     ring = "def mine(c, r, s, v): return c\nrl.check(mine)"
     for name, stub in {"02_star": STAR_STUB, "20_mine": ring, "21_copied": ring}.items():
         save(tmp_path / f"{name}.ipynb", "run = rl.run('ring')", stub)
-    known, solved = asked.lessons(tmp_path), notebook("run = rl.run('ring')", ring.replace("return c", "return c[:]"))
+    known, solved = rubric.lessons(tmp_path), notebook("run = rl.run('ring')", ring.replace("return c", "return c[:]"))
     assert editions.recognize(solved, known).name == "20_mine"
     assert editions.recognize(solved, known, ["21_copied"]).name == "21_copied"
 

@@ -8,8 +8,9 @@ from bank.handed_in import SETUP, save
 from ring_variants import ALGORITHMS, HEADS, START
 
 import ringlab as rl
-from ringlab.classroom.grading import asked, judge
+from ringlab.classroom.grading import judge
 from ringlab.classroom.judge.learnerfile import LearnerFunction
+from ringlab.classroom.lessons import rubric
 
 pytestmark = pytest.mark.slow
 
@@ -50,7 +51,7 @@ def graded(path):
         "def ring(data, result, comm):\n    return None",
         "assert rl.check(rl.interop.from_mpi4py(ring), ranks=3)",
     )
-    (mark,) = judge.judge(path, asked.lessons(save(path.with_name("hw.ipynb"), *cells)))
+    (mark,) = judge.judge(path, rubric.lessons(save(path.with_name("hw.ipynb"), *cells)))
     return mark
 
 

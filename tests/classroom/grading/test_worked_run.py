@@ -9,7 +9,7 @@ import pytest
 from bank.handed_in import code, rows, save
 
 from ringlab import __main__
-from ringlab.classroom.lab.copies import ROOT
+from ringlab.classroom.lessons.copies import ROOT
 
 pytestmark = pytest.mark.slow
 LESSON = ROOT / "notebooks" / "03_the_ring_step_by_step.ipynb"

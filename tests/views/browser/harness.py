@@ -25,8 +25,8 @@ from pathlib import Path
 
 from playwright.sync_api import sync_playwright
 
-from ringlab.classroom import ledger
-from ringlab.classroom.lab import copies
+from ringlab.classroom.lessons import copies
+from ringlab.classroom.records import ledger
 
 ROOT = Path(__file__).resolve().parents[3]
 # The headless shell has the same engine, but builds no window around each page, which halves the time of short tests.

@@ -4,7 +4,7 @@ import harness
 import pytest
 from playwright.sync_api import expect
 
-from ringlab.classroom import ledger
+from ringlab.classroom.records import ledger
 
 pytestmark = pytest.mark.browser
 

@@ -4,7 +4,7 @@ import harness
 import pytest
 from playwright.sync_api import expect
 
-from ringlab.classroom.lab.core_path import is_core
+from ringlab.classroom.lessons.core_path import is_core
 
 MASTERS = sorted(path.stem for path in (harness.ROOT / "notebooks").glob("[0-9]*.ipynb"))
 IN_A_LOW_WINDOW = {"00_start_here": 3, "06_time_alpha_beta_gamma": 4, "09_low_precision": 4}  # with their animations

@@ -11,8 +11,8 @@ from solution_pages import needs_solutions
 
 import ringlab as rl
 from ringlab.classroom.claims import CLAIMS
-from ringlab.classroom.lab import copies
-from ringlab.classroom.lab.core_path import is_core
+from ringlab.classroom.lessons import copies
+from ringlab.classroom.lessons.core_path import is_core
 from ringlab.classroom.site import pages, recording
 
 pytestmark = pytest.mark.browser

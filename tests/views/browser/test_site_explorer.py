@@ -11,7 +11,7 @@ from ringlab.classroom.explorer._answers import answers_of
 from ringlab.classroom.explorer._explanation import explanation
 from ringlab.classroom.explorer._questions import QUESTIONS
 from ringlab.classroom.explorer.panel import Explorer
-from ringlab.classroom.lab import copies
+from ringlab.classroom.lessons import copies
 from ringlab.classroom.site import pages
 
 pytestmark = pytest.mark.browser

@@ -6,7 +6,7 @@ import harness
 import pytest
 from open_notebook import IMPORT, PANEL, STUB, Notebook, sources_in, write_notebook
 
-from ringlab.classroom.notebook_history import ALWAYS_KEPT, MAX_VERSIONS
+from ringlab.classroom.records.notebook_history import ALWAYS_KEPT, MAX_VERSIONS
 
 pytestmark = pytest.mark.browser
 RESET = "rl.reset('tour_ring')"

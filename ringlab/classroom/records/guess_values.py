@@ -7,9 +7,9 @@ from itertools import permutations
 
 import numpy as np
 
-from ..utils import validate
-from ..utils.format_units import short
-from ..verdicts import BadInput
+from ...utils import validate
+from ...utils.format_units import short
+from ...verdicts import BadInput
 
 LONGEST = 40  # characters of a number that is typed
 NEAR = 0.1  # a guessed number is right when it is at most so far off, as a share

@@ -9,9 +9,9 @@ import pytest
 
 import ringlab as rl
 from ringlab.__main__ import main
-from ringlab.classroom.grading import asked
 from ringlab.classroom.grading.assignment import choose_lessons
-from ringlab.classroom.lab import copies, masters
+from ringlab.classroom.lab import masters
+from ringlab.classroom.lessons import copies, rubric
 from ringlab.commands.rehearsal.command import named
 
 RING = "03_the_ring_step_by_step"
@@ -158,7 +158,7 @@ def contents(kind):
 @pytest.fixture
 def commands(monkeypatch):
     """For each command that takes only lessons, a function that says whether a word names lesson 03."""
-    read, known = asked.lesson, {}
+    read, known = rubric.lesson, {}
 
     def read_once(path):
         key = path.name, path.read_bytes()
@@ -179,7 +179,7 @@ def commands(monkeypatch):
         assert (status, len(paths)) in ((0, 2), (2, 0))  # no argument is skipped
         return [path.stem for path in paths[:1]]
 
-    monkeypatch.setattr(asked, "lesson", read_once)
+    monkeypatch.setattr(rubric, "lesson", read_once)
     monkeypatch.setattr(masters, "_nbval_problems", lambda notebook: [])
     monkeypatch.setenv("JUPYTER_PREFER_ENV_PATH", "1")
     return [
@@ -251,8 +251,8 @@ def test_a_copy_with_an_earlier_releases_exercises_names_the_lesson(monkeypatch)
     earlier = json.loads(contents("added"))
     earlier["cells"].append(nbformat.v4.new_code_cell(SOURCE))
     path.write_text(json.dumps(earlier), encoding="utf-8")
-    edition = asked.lesson(path)
-    monkeypatch.setattr(asked, "released", lambda: (edition,))
+    edition = rubric.lesson(path)
+    monkeypatch.setattr(rubric, "released", lambda: (edition,))
     assert copies.find_lesson(path.name) == RING
 
 

@@ -8,14 +8,13 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from types import CodeType
 
-from .. import _cells
-from .._encoded_answers import readable
-from ..judge import _needs
-from ..judge._needs import DEFINITIONS as DEFINITIONS
-from ..judge._needs import FUNCTIONS as FUNCTIONS
-from ..judge._needs import IMPORTS as IMPORTS
-from ..judge._needs import code_objects as code_objects
-from ..judge._needs import executed_nodes as executed_nodes
+from . import cell_code, dependencies
+from .dependencies import DEFINITIONS as DEFINITIONS
+from .dependencies import FUNCTIONS as FUNCTIONS
+from .dependencies import IMPORTS as IMPORTS
+from .dependencies import code_objects as code_objects
+from .dependencies import executed_nodes as executed_nodes
+from .encoded_answers import readable
 
 Aliases = dict[str, set[str]]  # name -> the dotted names that it stands for anywhere in the notebook
 
@@ -35,11 +34,19 @@ class Statement:
     @classmethod
     def of(cls, node: ast.stmt, cell: int, guarded: bool = False) -> "Statement":
         """Compile a statement. Its file name is "cell 16", so that errors refer to lines of that cell."""
-        code = _needs.compiled(node, f"cell {cell}")
+        code = dependencies.compiled(node, f"cell {cell}")
         text = readable(ast.unparse(node))  # a copy's answer cell is its master's
         text = text.replace('"', "'")  # Python versions quote f-strings differently
         digest = hashlib.sha256(text.encode("utf-8", "replace")).hexdigest()[:16]
-        return cls(cell, node, code, frozenset(_needs.bound_by(code)), frozenset(_needs.used_by(code)), digest, guarded)
+        return cls(
+            cell,
+            node,
+            code,
+            frozenset(dependencies.bound_by(code)),
+            frozenset(dependencies.used_by(code)),
+            digest,
+            guarded,
+        )
 
     @functools.cached_property
     def imports(self) -> tuple[tuple[str, str], ...]:
@@ -49,7 +56,7 @@ class Statement:
     @functools.cached_property
     def modifies(self) -> frozenset[str]:
         """The names of objects that it appears to change in place, as ``x[0] = 1`` and ``x.append(1)`` do."""
-        return frozenset(_needs.receivers(executed_nodes(self.node)))
+        return frozenset(dependencies.receivers(executed_nodes(self.node)))
 
 
 def parse(sources: Iterable[str]) -> tuple[list[Statement], dict[int, SyntaxError]]:
@@ -60,7 +67,7 @@ def parse(sources: Iterable[str]) -> tuple[list[Statement], dict[int, SyntaxErro
         warnings.simplefilter("ignore")  # invalid escape sequences and the like
         for cell, source in enumerate(sources, 1):
             try:
-                parts = [part for node in _cells.parsed(source).body for part in _needs.split(node)]
+                parts = [part for node in cell_code.parsed(source).body for part in dependencies.split(node)]
                 found += [Statement.of(node, cell, guarded) for node, guarded in parts]
             except SyntaxError as error:
                 broken[cell] = error

@@ -15,13 +15,13 @@ from pathlib import Path
 from ...utils.atomic_write import atomic_write
 from ...utils.json_files import change_json, read_json
 from ...utils.wording import listed
-from .._encoded_answers import encode_answers
-from ..grading import asked, statements
-from . import _git
-from ._grader_marks import MarkedMaster, refuse_marked
-from ._kernel import LAST_RUN
-from ._links import without_dead_links
-from ._tour import TOUR
+from ..lab._kernel import LAST_RUN
+from ..parsing import statements
+from ..parsing.encoded_answers import encode_answers
+from . import git, rubric
+from .links import without_dead_links
+from .solution_marks import MarkedMaster, refuse_marked
+from .tour import TOUR
 
 FOLDER, AT_HOME = "my-lessons", "ringlab-lessons"
 FIRST = "00_start_here.ipynb"  # of the course as it is shipped; a teacher may drop or rename any notebook
@@ -111,7 +111,7 @@ def make(masters=None, folder=None):
     masters = Path(masters) if masters else masters_folder()
     folder = Path(folder) if folder else copies_folder()
     folder.mkdir(parents=True, exist_ok=True)
-    tracked = _git.tracked(folder)
+    tracked = git.tracked(folder)
     new, marks = [], {}
     written = {name: known for name, known in read_written(folder).items() if name not in tracked}
     for copy in _notebooks(folder):
@@ -179,7 +179,7 @@ def outdated(masters=None, folder=None):
     folder = Path(folder) if folder else copies_folder()
     known = read_written(folder)
     # Then other prose may be a teacher's. my-lessons lies in ringlab's own repository, which does not count.
-    is_pulled = os.path.exists(folder / ".git") if folder.name == FOLDER else _git.is_in_repository(folder)
+    is_pulled = os.path.exists(folder / ".git") if folder.name == FOLDER else git.is_in_repository(folder)
 
     def is_current(copy, master):
         recorded = known.get(copy.name, {}).get("master")
@@ -322,15 +322,15 @@ def _is_own_notebook(word: str, master: Path) -> bool:
         is_named = path.name == master.name or re.fullmatch(r"\d+[a-z]?", path.stem) or not word.endswith(".ipynb")
         return not is_named or path.parent.name not in ("", "notebooks", FOLDER, AT_HOME, copies_folder().name)
     try:
-        theirs = asked.lesson(path)
+        theirs = rubric.lesson(path)
     except ValueError:
         return True
     ours = max(_editions(master), key=lambda one: len(one.fingerprints & theirs.fingerprints))
     return not theirs._has_exercises_of(ours) or not (ours.exercises or path.name == master.name)
 
 
-def _editions(master: Path) -> list[asked.Lesson]:
-    return [asked.lesson(master), *(one for one in asked.released() if one.name == master.stem)]
+def _editions(master: Path) -> list[rubric.Lesson]:
+    return [rubric.lesson(master), *(one for one in rubric.released() if one.name == master.stem)]
 
 
 def _is_adapted(path: Path, master: Path) -> bool:
@@ -343,12 +343,12 @@ def _is_adapted(path: Path, master: Path) -> bool:
 def _has_added_exercise(path: Path, master: Path) -> bool:
     ours = {name for edition in _editions(master) for one in edition.exercises for name in one.answers}
     try:
-        exercises = asked.lesson(path).exercises
+        exercises = rubric.lesson(path).exercises
     except ValueError:  # a damaged copy
         return False
     for exercise in exercises:
         cell = statements.parse([exercise.stub])[0]
-        is_unwritten = GAP.search(exercise.stub) or any(asked.is_stub(one.node) for one in cell)
+        is_unwritten = GAP.search(exercise.stub) or any(rubric.is_stub(one.node) for one in cell)
         is_attempt = exercise.checkers and not is_unwritten
         if not is_attempt and all(ours.isdisjoint(one.binds) for one in cell):
             return True

@@ -10,10 +10,10 @@ import os
 from functools import partial
 from pathlib import Path
 
-from ..utils.json_files import change_json, note_once, read_json
-from ..views.widgets.frontend import in_jupyter
-from .lab.copies import ROOT
-from .poll import sending
+from ...utils.json_files import change_json, note_once, read_json
+from ...views.widgets.frontend import in_jupyter
+from ..lessons.copies import ROOT
+from . import shared_votes
 from .question_ids import StoredGuess, guesses_by_id, question_id
 
 FILE = ".ringlab-progress.json"
@@ -91,7 +91,7 @@ def keep_guess(question: str, guess: StoredGuess, has_reader: bool) -> None:
 
 def _current(path):
     if path is not None and path == file():
-        sending.resume(path.parent, partial(read, path))
+        shared_votes.resume(path.parent, partial(read, path))
     return _entries(_applied(_unsaved.get(path, ()), read_json(path)) if path is not None else {})
 
 
@@ -144,7 +144,7 @@ def keep(kind, key, value):
         )
         return False
     if before is not True and value != SKIPPED:
-        sending.tell(path.parent, partial(read, path), (kind, stored_as))
+        shared_votes.tell(path.parent, partial(read, path), (kind, stored_as))
     return True
 
 

@@ -4,7 +4,7 @@ import ast
 from collections.abc import Collection
 from typing import Any
 
-from ._cells import nodes_in, statements_in
+from .cell_code import nodes_in, statements_in
 
 USUAL_NAMES = frozenset({"rl.reset", "ringlab.reset"})
 

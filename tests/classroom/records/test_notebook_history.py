@@ -12,10 +12,10 @@ import pytest
 from nbformat.sign import MemorySignatureStore, NotebookNotary
 from tornado.web import HTTPError
 
-from ringlab.classroom import notebook_history
 from ringlab.classroom.grading import files
 from ringlab.classroom.lab.contents_manager import HistoryContentsManager
-from ringlab.classroom.notebook_history import ALWAYS_KEPT, MAX_VERSIONS, WITH_OUTPUTS, History
+from ringlab.classroom.records import notebook_history
+from ringlab.classroom.records.notebook_history import ALWAYS_KEPT, MAX_VERSIONS, WITH_OUTPUTS, History
 
 NAME = "lesson.ipynb"
 

@@ -5,10 +5,11 @@ import json
 import pytest
 
 import ringlab as rl
-from ringlab.classroom import claims, ledger, predicting, progress
-from ringlab.classroom.lab import copies
-from ringlab.classroom.poll import codes, gathering
-from ringlab.classroom.question_ids import released
+from ringlab.classroom import claims, predicting, progress
+from ringlab.classroom.lessons import copies
+from ringlab.classroom.poll import gathering
+from ringlab.classroom.records import ledger, vote_codes
+from ringlab.classroom.records.question_ids import released
 from ringlab.utils import json_files
 
 
@@ -36,7 +37,7 @@ def test_every_released_guess_is_exported_and_counted_in_a_class():
         said = old.choices[1] if old.choices else "7"
         kept = {"predictions": {old.text: {"said": said, "right": True}}, "exercises": {}}
         assert [row[2:] for row in progress.Progress(current, kept).entries() if row[3]] == [(old.text, said, True)]
-        guess = codes.read_code(old.id + ("B" if old.choices else "=7"), everything)
+        guess = vote_codes.read_code(old.id + ("B" if old.choices else "=7"), everything)
         assert gathering.seat_from({"seat": "a", **kept}, everything).said == {guess.question: guess.said}
 
 

@@ -12,9 +12,10 @@ from typing import NamedTuple
 
 from ...utils import stored_files
 from ...verdicts import BadInput
-from ..lab._tour import exercise_id
-from . import _shipped, statements, submission
-from .statements import Aliases, Statement
+from ..parsing import statements, submission
+from ..parsing.statements import Aliases, Statement
+from . import shipped
+from .tour import exercise_id
 
 RELEASED = Path(__file__).with_name("released.json")
 STATEMENT = "statement.md"  # beside a master: what the students were given
@@ -121,7 +122,7 @@ def lesson(path: Path) -> Lesson:
         exercises.setdefault(exercise.name, exercise)
     found = tuple(exercises.values())
     errors, unused = tuple(master.errors()), tuple(master.unused(found))
-    shipped_as = _shipped.recorded().get(_shipped.digest(notebook), "")
+    shipped_as = shipped.recorded().get(shipped.digest(notebook), "")
     order = tuple(statement.fingerprint for statement in notebook.parsed[0])
     about = errors, unused, shipped_as, order, _requirements(path.with_name(STATEMENT))
     return Lesson(path.stem, notebook.fingerprints, found, notebook.lesson_id, "", *about)
@@ -437,5 +438,5 @@ class _Master:
                 reason = "tests no exercise (a function that is a stub, or in a cell tagged `exercise`)"
             else:
                 reason = "uses an answer, but is not a test" if one.uses & names else ""
-            if reason and (one in self._checks or not _shipped.is_example(one)):
+            if reason and (one in self._checks or not shipped.is_example(one)):
                 yield f"cell {one.cell}: `{ast.unparse(one.node).splitlines()[0][:60]}` {reason}"

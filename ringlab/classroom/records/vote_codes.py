@@ -5,8 +5,8 @@ from typing import NamedTuple
 
 from ...utils.wording import listed
 from ...verdicts import BadInput
-from ..answering import number_in
-from ..lab._tour import TOUR
+from ..lessons.tour import TOUR
+from .guess_values import number_in
 
 LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWX"  # 24: the orders of four things
 DASH = "[-\u2010-\u2015\u2212]"  # many programs make a longer one of it

@@ -11,7 +11,7 @@ from typing import Any
 
 from ...utils import stored_files
 from ...verdicts import BadInput
-from . import _colab_script, statements
+from . import colab_script, statements
 
 MAX_FILE_BYTES = 100_000_000  # a lesson with all its outputs has 300 kB
 MAX_CODE_CHARS = 1_000_000  # per notebook
@@ -96,15 +96,15 @@ def _source_text(content: bytes) -> str:
 
 
 def _script(text: str, name: str) -> Notebook:
-    is_export = _colab_script.IS_EXPORT.search(text)
+    is_export = colab_script.IS_EXPORT.search(text)
     if is_export:
-        text = _colab_script.with_cell_marks(text)
+        text = colab_script.with_cell_marks(text)
     blocks = re.split(r"^(?=# ?%%|# In\[)", text, flags=re.M)
     notebook = _limited(Notebook(tuple(map(Cell, blocks)), name, is_script=True))
     if not is_export:
         return notebook
     for number in reversed(notebook.parsed[1]):  # a syntax error must not spoil the cells next to it
-        blocks[number - 1 : number] = _colab_script.PARAGRAPH.split(blocks[number - 1])
+        blocks[number - 1 : number] = colab_script.PARAGRAPH.split(blocks[number - 1])
     return _limited(Notebook(tuple(map(Cell, blocks)), name, is_script=True))
 
 

@@ -10,10 +10,12 @@ import nbformat
 import pytest
 
 from ringlab import __main__
-from ringlab.classroom import ledger, progress, resetting
+from ringlab.classroom import progress, resetting
 from ringlab.classroom.grading import files
-from ringlab.classroom.lab import copies, masters, start
-from ringlab.classroom.poll.codes import read_code
+from ringlab.classroom.lab import masters, start
+from ringlab.classroom.lessons import copies
+from ringlab.classroom.records import ledger
+from ringlab.classroom.records.vote_codes import read_code
 from tests.lessons import master_rules
 
 SHIPPED = copies.ROOT / "notebooks"

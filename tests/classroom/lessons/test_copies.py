@@ -11,8 +11,9 @@ import pytest
 from ipykernel.ipkernel import IPythonKernel
 
 from ringlab import __main__
-from ringlab.classroom.lab import copies, start
+from ringlab.classroom.lab import start
 from ringlab.classroom.lab.masters import _names
+from ringlab.classroom.lessons import copies
 from ringlab.utils import json_files
 
 

@@ -12,10 +12,10 @@ from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook
 
 import ringlab as rl
 from ringlab.__main__ import main
-from ringlab.classroom import _cells
-from ringlab.classroom._encoded_answers import decode, encode_answers
-from ringlab.classroom.grading import statements
-from ringlab.classroom.lab import copies, masters
+from ringlab.classroom.lab import masters
+from ringlab.classroom.lessons import copies
+from ringlab.classroom.parsing import cell_code, statements
+from ringlab.classroom.parsing.encoded_answers import decode, encode_answers
 from ringlab.classroom.site import colab
 from ringlab.classroom.site.addresses import Source
 
@@ -36,7 +36,7 @@ def code_of(notebook):
 
 
 def reveals(notebook):
-    calls = [node for source in code_of(notebook) for node in _cells.nodes_in(source) if isinstance(node, ast.Call)]
+    calls = [node for source in code_of(notebook) for node in cell_code.nodes_in(source) if isinstance(node, ast.Call)]
     return [call for call in calls if getattr(call.func, "attr", "") == "reveal"]
 
 
@@ -59,7 +59,7 @@ def test_any_literal_in_any_layout_is_hidden_and_comes_back(value, layout):
     calls = []
     g = SimpleNamespace(reveal=lambda **given: calls.append(given))
     source = encoded(layout % repr(value))
-    exec(_cells.plain(source), {"g": g, "rl": SimpleNamespace(predict=lambda *_: g)})
+    exec(cell_code.plain(source), {"g": g, "rl": SimpleNamespace(predict=lambda *_: g)})
     ((name, text),) = calls[0].items()
     assert (name, repr(decode(text))) == ("encoded", repr(value))
     assert source == layout.replace("value=", "") % f'encoded="{text}"'

@@ -8,8 +8,8 @@ import base64
 import re
 from typing import Any
 
-from ..verdicts import BadInput
-from . import _cells
+from ...verdicts import BadInput
+from . import cell_code
 
 ENCODED_CALL = re.compile(r"""\.reveal\(encoded=["']([\w+/=]+)["']\)""")
 
@@ -43,7 +43,7 @@ def encode_answers(cells: list[dict[str, Any]]) -> None:
             continue
         answers: list[ast.expr | ast.keyword] = []
         is_tagged = "answer" in cell["metadata"].get("tags", ())
-        for node in _cells.nodes_in(source):
+        for node in cell_code.nodes_in(source):
             match node:
                 case ast.Assign([target, *_], value) | ast.AnnAssign(target, _, ast.Call() as value) if _asks(value):
                     predictions.add(ast.unparse(target))
@@ -69,7 +69,7 @@ def _with_encoded(source: str, argument: ast.expr | ast.keyword) -> str:
     encoded = base64.b64encode(ast.unparse(value).encode())
     # The parser saw each line without a leading magic or indentation, so columns are counted from the end.
     lines = source.encode().splitlines(keepends=True)
-    parsed = _cells.plain(source).encode().splitlines(keepends=True)
+    parsed = cell_code.plain(source).encode().splitlines(keepends=True)
     first, last = argument.lineno - 1, (argument.end_lineno or 0) - 1
     before = lines[first][: argument.col_offset - len(parsed[first])]
     after = lines[last][(argument.end_col_offset or 0) + len(lines[last]) - len(parsed[last]) :]

@@ -18,7 +18,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any, Self
 
-from ..utils.atomic_write import atomic_write
+from ...utils.atomic_write import atomic_write
 
 MAX_VERSIONS = 50
 ALWAYS_KEPT = 10  # the newest versions, which are never dropped

@@ -1,7 +1,7 @@
 """Tell the lessons as ringlab ships them from those that a teacher has edited or written.
 
 `shipped.json` has a digest of each lesson's code. After changing a lesson's code, ringlab's maintainers run
-``python -m ringlab.classroom.grading._shipped``. A teacher never does: earlier releases would then apply to the edits.
+``python -m ringlab.classroom.lessons.shipped``. A teacher never does: earlier releases would then apply to the edits.
 """
 
 import functools
@@ -10,7 +10,7 @@ import json
 from pathlib import Path
 
 from ...utils.atomic_write import atomic_write
-from . import statements, submission
+from ..parsing import statements, submission
 
 RECORD = Path(__file__).with_name("shipped.json")
 GRADING_TAGS = frozenset({"demo", "exercise", "optional"})

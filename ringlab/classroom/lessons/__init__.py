@@ -1,0 +1,1 @@
+"""The lessons' files: where the masters are, which exercises they hold, and the learners' copies of them."""
