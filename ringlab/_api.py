@@ -1,6 +1,6 @@
 """The objects that `_api.pyi` describes. Only stubtest imports this file; editors follow it to the docstrings."""
 
-from .classroom.judge.checking import check as check
+from .classroom.checker.checking import check as check
 from .classroom.predicting import predict as predict
 from .programs.launch import launch as launch
 from .runs.result import Run as Run

@@ -7,7 +7,7 @@ from typing import Any, Literal, SupportsIndex, TypeAlias, overload
 
 from numpy.typing import ArrayLike, DTypeLike, NDArray
 
-from .classroom.judge.verdict import Verdict
+from .classroom.checker.verdict import Verdict
 from .classroom.predicting import Prediction
 from .programs.launch import Returned
 from .programs.team import Team

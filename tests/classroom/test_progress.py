@@ -13,7 +13,7 @@ from IPython.lib.pretty import pretty
 
 import ringlab as rl
 from ringlab.classroom import progress
-from ringlab.classroom.judge import _credit
+from ringlab.classroom.checker import progress_credit
 from ringlab.classroom.lessons.copies import ROOT
 from ringlab.classroom.lessons.rubric import lessons as graded_lessons
 from ringlab.classroom.records import ledger
@@ -373,12 +373,12 @@ def test_progress_demands_what_the_lessons_checks_do():
             if cell["cell_type"] == "code" and "demo" not in cell["metadata"].get("tags", ()):
                 for name, rest in re.findall(r"(?m)^rl\.check\(\(?(\w+)(?:, \w+\))?,?(.*)\)$", "".join(cell["source"])):
                     found[name] = eval(f"dict({rest})")
-    assert found.pop(_credit.COMPRESSOR) == {"at_most": {"bytes": _credit.COMPRESSED_SHARE}}
+    assert found.pop(progress_credit.COMPRESSOR) == {"at_most": {"bytes": progress_credit.COMPRESSED_SHARE}}
     defaults = inspect.signature(rl.check).parameters
-    assert defaults["timeout"].default == _credit.TIMEOUT
+    assert defaults["timeout"].default == progress_credit.TIMEOUT
     for name, options in found.items():
         ranks = (options.pop("ranks"),) if "ranks" in options else defaults["ranks"].default
-        assert _credit.ALLREDUCES[name] == (ranks, *options.values())
+        assert progress_credit.ALLREDUCES[name] == (ranks, *options.values())
 
 
 def test_nothing_is_kept_in_the_masters_nor_outside_a_notebook(kept_here, monkeypatch):

@@ -17,8 +17,8 @@ UNPICKLERS = {"pickle", "_pickle", "dill", "marshal", "shelve", "joblib"}
 LOADS_WHAT_THE_KERNEL_SENT = {"ranks/serialization/arrivals.py"}
 # Where learners' own files are run, on ranks: for `ringlab check FILE.py:NAME`, and, locked, for `ringlab grade`.
 RUNS_A_LEARNERS_FILE = {
-    "classroom/judge/learnerfile.py",
-    "classroom/judge/_top_level.py",
+    "classroom/file_loader/student_file.py",
+    "classroom/file_loader/top_level.py",
     "classroom/grading/replay.py",
 }
 # Where the checks in a teacher's own master notebook are run.

@@ -12,7 +12,7 @@ from ring_variants import HEADS
 from test_homework import needs
 
 import ringlab as rl
-from ringlab.classroom.judge.learnerfile import LearnerFunction
+from ringlab.classroom.file_loader.student_file import LearnerFunction
 
 LIBRARIES = ["mpi4py", pytest.param("torch", marks=needs("torch"))]
 START = """\

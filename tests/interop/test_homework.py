@@ -14,7 +14,7 @@ from bank import handed_in
 
 import ringlab as rl
 from ringlab import __main__
-from ringlab.classroom.judge.learnerfile import LearnerFunction
+from ringlab.classroom.file_loader.student_file import LearnerFunction
 from ringlab.interop.homework.rehearsal import Rehearsal
 from ringlab.verdicts import BadInput
 

@@ -7,7 +7,7 @@ from test_homework import needs
 from test_real_libraries import own_fork_server  # noqa: F401
 
 import ringlab as rl
-from ringlab.classroom.judge.learnerfile import LearnerFunction
+from ringlab.classroom.file_loader.student_file import LearnerFunction
 from ringlab.interop.homework import mpi_api
 from ringlab.interop.homework.unsupported import UnsupportedCall
 

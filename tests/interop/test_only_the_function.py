@@ -10,7 +10,7 @@ from test_homework import needs
 from test_real_libraries import own_fork_server  # noqa: F401
 
 import ringlab as rl
-from ringlab.classroom.judge.learnerfile import LearnerFunction
+from ringlab.classroom.file_loader.student_file import LearnerFunction
 from ringlab.classroom.records import ledger
 
 pytestmark = pytest.mark.slow

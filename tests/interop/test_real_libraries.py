@@ -14,7 +14,7 @@ from ring_variants import VARIANTS, Variant
 import ringlab as rl
 from ringlab.__main__ import main
 from ringlab.backends.mpi import mpiexec
-from ringlab.classroom.judge.learnerfile import LearnerFunction
+from ringlab.classroom.file_loader.student_file import LearnerFunction
 from ringlab.interop.homework import confirmation
 from ringlab.verdicts import NoResource
 

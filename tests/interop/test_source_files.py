@@ -9,7 +9,7 @@ import sys
 import pytest
 
 import ringlab as rl
-from ringlab.classroom.judge.learnerfile import LearnerFunction
+from ringlab.classroom.file_loader.student_file import LearnerFunction
 from ringlab.verdicts import BadInput, Deadlock, Mismatch, RankException, Stall
 
 HELPERS = """\

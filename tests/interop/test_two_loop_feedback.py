@@ -129,7 +129,7 @@ def test_the_replay_names_the_round_of_the_verdict(check, monkeypatch, style):
     verdict = check(style, ("[:] = got", " += got"))
     assert (verdict.round, verdict.trace.failure["round"]) == (3, 3)
     outputs = []
-    monkeypatch.setattr("ringlab.classroom.judge.verdict.in_jupyter", lambda: True)
+    monkeypatch.setattr("ringlab.classroom.checker.verdict.in_jupyter", lambda: True)
     monkeypatch.setattr("IPython.display.display", lambda output, **options: outputs.append(output))
     verdict._ipython_display_()
     heading = re.search(r"<summary.*?</summary>", outputs[-1]["text/html"])[0]

@@ -11,8 +11,8 @@ from bank.submissions import SOLVED
 from lesson_definitions import answered
 
 import ringlab as rl
-from ringlab.classroom._feedback.example import Words, literal
-from ringlab.classroom.exercises import _problems, outcome
+from ringlab.classroom.feedback.example import Words, literal
+from ringlab.classroom.harness import outcome, rank_problems
 
 pytestmark = pytest.mark.slow
 LESSONS = {"sliding_window": "20", "top_k_experts": "21"}  # the other solutions need only lesson 19's imports
@@ -50,7 +50,7 @@ def test_the_solution_passes_the_small_cases(exercise):
 
 
 def test_a_wrong_formula_is_named_only_if_it_fits_every_case():
-    mistakes = _problems.Mistakes()
+    mistakes = rank_problems.Mistakes()
     for x, result, sentence in ((2, 4, "\ndouble"), (3, 9, "\nsquare"), (4, 8, "")):
         mistakes.add(result, lambda x: {"double": 2 * x, "square": x * x}, x)
         assert mistakes.sentence() == sentence

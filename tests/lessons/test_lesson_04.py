@@ -9,7 +9,7 @@ from lesson_definitions import definitions
 
 import ringlab as rl
 from ringlab.classroom.exercises import bytes as exercise
-from ringlab.classroom.exercises.asking import ask
+from ringlab.classroom.harness.call_function import ask
 from ringlab.verdicts import BadInput, Deadlock
 
 
@@ -252,7 +252,7 @@ def test_an_endless_answer_does_not_hang_the_notebook(monkeypatch):
         while True:
             pass
 
-    monkeypatch.setattr("ringlab.classroom.exercises.case_checks.ask", lambda *asked: ask(*asked, timeout=1.0))
+    monkeypatch.setattr("ringlab.classroom.harness.case_checks.ask", lambda *asked: ask(*asked, timeout=1.0))
     outcome = exercise.check(sent)
     assert "STALL" in outcome.text
 

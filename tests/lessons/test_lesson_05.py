@@ -11,7 +11,7 @@ from lesson_definitions import definitions
 import ringlab as rl
 from ringlab import verdicts
 from ringlab.classroom.exercises import deadlock as exercise
-from ringlab.classroom.exercises._feedback import collecting
+from ringlab.classroom.harness.attempt_reports import collecting
 from ringlab.wires import wait_for_graph
 from ringlab.wires.wait_for_graph import Wait
 

@@ -7,7 +7,7 @@ from bank.submissions import SOLVED
 from lesson_definitions import answered
 
 import ringlab as rl
-from ringlab.classroom.exercises.hand import CARDS
+from ringlab.classroom.checker.experiment_claims import CARDS
 
 RANDOM, CLOSE = "rng.standard_normal((p, n))", "np.allclose(y, sum(inputs), rtol=0, atol=1e-12)"
 

@@ -9,7 +9,7 @@ import numpy as np
 import pytest
 
 import ringlab as rl
-from ringlab.classroom.judge.learnerfile import LearnerFunction
+from ringlab.classroom.file_loader.student_file import LearnerFunction
 from ringlab.classroom.lab import doctor
 from ringlab.utils import machine, shadowed_modules, validate
 from ringlab.verdicts import BadInput, NoResource, RankException, RankKilled

@@ -1,3 +1,4 @@
+from ..harness.outcome import Outcome as Outcome
 from . import accumulation as accumulation
 from . import async_checkpoint as async_checkpoint
 from . import best_batch as best_batch
@@ -45,4 +46,3 @@ from . import top_k_experts as top_k_experts
 from . import torus as torus
 from . import training_loop as training_loop
 from . import two_stage as two_stage
-from .outcome import Outcome as Outcome

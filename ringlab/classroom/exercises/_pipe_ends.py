@@ -8,8 +8,8 @@ from typing import Any
 
 import numpy as np
 
-from .._feedback import recorder
-from .._feedback.repeat import rank_of_thread
+from ..feedback import recorder
+from ..feedback.rerun import rank_of_thread
 
 # The threads of a rank that has ended may send for so many pauses. Unlike a deadline, a count stretches under load.
 PAUSES, PAUSE = 40, 0.015

@@ -13,9 +13,9 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...programs.communicator.comm import Comm
-from .._feedback.repeat import capturing_prints
-from ._feedback import collecting
-from .outcome import Outcome
+from ..feedback.rerun import capturing_prints
+from ..harness.attempt_reports import collecting
+from ..harness.outcome import Outcome
 from .stages import simulate
 
 Vector = NDArray[np.float64]

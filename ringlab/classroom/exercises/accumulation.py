@@ -6,9 +6,9 @@ from typing import Any
 
 import numpy as np
 
-from ._cases import split
-from .case_checks import Answer, Case, check_cases, returned
-from .outcome import Outcome, judged
+from ..harness.case_checks import Answer, Case, check_cases, returned
+from ..harness.case_lists import split
+from ..harness.outcome import Outcome, judged
 
 TIE = 1e-6  # float32 cannot tell on which side of the target an efficiency this close lies
 

@@ -6,10 +6,10 @@ from typing import Any
 
 import numpy as np
 
-from ._cases import split
-from .arrays import listed
-from .case_checks import Answer, Case, _example_of, _is_close, check_cases, is_vector, returned
-from .outcome import Outcome, judged
+from ..harness.case_checks import Answer, Case, _example_of, _is_close, check_cases, is_vector, returned
+from ..harness.case_lists import split
+from ..harness.list_answers import listed
+from ..harness.outcome import Outcome, judged
 
 TOLERANCE = 0.05  # leaves room for a search, and for terms beyond the first order
 

@@ -6,10 +6,10 @@ from typing import Any
 
 import numpy as np
 
-from ._cases import seeded, split
-from ._failure import Diagnosis
-from .case_checks import Answer, Case, check_cases, is_vector, returned, returned_but
-from .outcome import Outcome, judged
+from ..harness.case_checks import Answer, Case, check_cases, is_vector, returned, returned_but
+from ..harness.case_lists import seeded, split
+from ..harness.failure import Diagnosis
+from ..harness.outcome import Outcome, judged
 
 TOLERANCE = 0.03  # leaves room for a search
 

@@ -5,11 +5,11 @@ from typing import Any
 
 import numpy as np
 
-from ._cases import seeded, split
-from ._failure import Diagnosis
-from ._tolerance import is_close
-from .case_checks import Answer, Case, check_cases, is_vector, returned, returned_but
-from .outcome import Outcome, judged
+from ..harness.case_checks import Answer, Case, check_cases, is_vector, returned, returned_but
+from ..harness.case_lists import seeded, split
+from ..harness.failure import Diagnosis
+from ..harness.outcome import Outcome, judged
+from ..harness.tolerance import is_close
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:

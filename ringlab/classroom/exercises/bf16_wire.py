@@ -7,12 +7,12 @@ from typing import Any
 import ml_dtypes
 import numpy as np
 
-from .._feedback.example import Example, Words, literal
+from ..feedback.example import Example, Words, literal
+from ..harness.attempt_reports import choose, collecting, point_to
+from ..harness.case_checks import _example_of, _known_mistake, results_of
+from ..harness.outcome import Outcome, judged, not_written, wrong
+from ..harness.rank_problems import Problem, as_array, as_data, call_on_ranks, is_stub
 from . import reference, ring_sum, stages
-from ._feedback import choose, collecting, point_to
-from ._problems import Problem, as_array, as_data, call_on_ranks, is_stub
-from .case_checks import _example_of, _known_mistake, results_of
-from .outcome import Outcome, judged, not_written, wrong
 from .stages import Answer
 
 EARLIER = stages.FUNCTIONS[:4]

@@ -4,13 +4,13 @@ waiting: pairs (rank, whom it waits for) of all ranks that can still say so. The
 and that is not in the list itself: it says nothing.
 """
 
-from .._feedback.example import literal
-from ._cases import seeded, split
-from ._failure import Diagnosis
-from ._feedback import point_to
-from .arrays import listed
-from .case_checks import _example_of, results_of
-from .outcome import Outcome, judged, wrong
+from ..feedback.example import literal
+from ..harness.attempt_reports import point_to
+from ..harness.case_checks import _example_of, results_of
+from ..harness.case_lists import seeded, split
+from ..harness.failure import Diagnosis
+from ..harness.list_answers import listed
+from ..harness.outcome import Outcome, judged, wrong
 
 
 def _ring(ranks, dead):

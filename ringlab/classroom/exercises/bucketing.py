@@ -7,13 +7,13 @@ from itertools import pairwise
 from typing import Any
 
 from ...utils.wording import plural
-from .._feedback.example import Example, literal
+from ..feedback.example import Example, literal
+from ..harness.attempt_reports import choose, point_to
+from ..harness.case_checks import check_cases, returned
+from ..harness.list_answers import listed
+from ..harness.outcome import Outcome, judged, not_written
+from ..harness.rank_problems import Problem, as_data
 from . import reference, stages
-from ._feedback import choose, point_to
-from ._problems import Problem, as_data
-from .arrays import listed
-from .case_checks import check_cases, returned
-from .outcome import Outcome, judged, not_written
 from .stages import Answer
 
 Questions = tuple[Sequence[tuple[list[int], int]], Sequence[tuple[int, ...]]]  # (sizes, cap) pairs, and shapes

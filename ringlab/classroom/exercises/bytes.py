@@ -10,11 +10,11 @@ import numpy as np
 
 from ...algorithms import ring_allreduce
 from ...algorithms.chunks import Chunks, bounds
-from .._feedback.example import Example, call_of
-from ._cases import split
-from ._failure import Diagnosis
-from .case_checks import check_cases, returned
-from .outcome import judged
+from ..feedback.example import Example, call_of
+from ..harness.case_checks import check_cases, returned
+from ..harness.case_lists import split
+from ..harness.failure import Diagnosis
+from ..harness.outcome import judged
 
 RANKS, ELEMENTS = range(1, 10), range(51)
 FIRST = (10, 4, 0)  # the lesson's own case is asked first

@@ -10,12 +10,12 @@ import numpy as np
 
 from ...runs.run import run
 from ...wires.network import Network
+from ..harness.attempt_reports import point_to
+from ..harness.case_checks import _example_of, _is_close, check_cases, is_vector, returned, returned_but
+from ..harness.case_lists import split
+from ..harness.failure import Diagnosis
+from ..harness.outcome import judged
 from ..lessons.tour import exercise_id
-from ._cases import split
-from ._failure import Diagnosis
-from ._feedback import point_to
-from .case_checks import _example_of, _is_close, check_cases, is_vector, returned, returned_but
-from .outcome import judged
 
 # ranks, bytes, microseconds per message, nanoseconds per byte; whole numbers of elements per chunk
 CASES = [

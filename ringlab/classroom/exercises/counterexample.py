@@ -8,10 +8,10 @@ import numpy as np
 
 from ...ranks.remarks import Overflow
 from ...runs.run import run
-from .._feedback.example import Words, literal
-from .arrays import listed
-from .case_checks import Answer, check_cases, is_vector, returned
-from .outcome import Outcome, judged
+from ..feedback.example import Words, literal
+from ..harness.case_checks import Answer, check_cases, is_vector, returned
+from ..harness.list_answers import listed
+from ..harness.outcome import Outcome, judged
 
 MAY_USE = ("ringlab.run",)  # searching is a fair way to find a counterexample
 RANKS = (4, 5, 6, 7, 8, 13, 16)

@@ -19,14 +19,14 @@ from ...verdicts import Deadlock, RinglabError
 from ...views.figures.turns import turns as draw_turns
 from ...wires._keywords import with_keywords
 from ...wires.network import ROUNDS, Network
-from .._feedback import recorder
-from .._feedback.example import Example, Words, literal
-from ._failure import Diagnosis
-from ._feedback import Attempt, choose, point_to, program_job, register
-from .arrays import _as_list
-from .asking import _told
-from .outcome import Failed, Outcome, judged, not_written
-from .playing import ended_by, takes
+from ..feedback import recorder
+from ..feedback.example import Example, Words, literal
+from ..harness.attempt_reports import Attempt, choose, point_to, program_job, register
+from ..harness.call_function import _told
+from ..harness.failure import Diagnosis
+from ..harness.list_answers import _as_list
+from ..harness.outcome import Failed, Outcome, judged, not_written
+from ..harness.run_program import ended_by, takes
 
 RANKS = range(2, 10)
 MILESTONES = {"even rings": RANKS[::2], "odd rings": RANKS[1::2]}

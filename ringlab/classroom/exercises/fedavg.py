@@ -5,13 +5,13 @@ from typing import Any
 
 import numpy as np
 
-from .._feedback.example import literal
-from ._cases import seeded, split
-from ._failure import Diagnosis
-from ._tolerance import is_close
-from .arrays import listed
-from .case_checks import Answer, Case, check_cases, is_vector, returned
-from .outcome import Outcome, judged
+from ..feedback.example import literal
+from ..harness.case_checks import Answer, Case, check_cases, is_vector, returned
+from ..harness.case_lists import seeded, split
+from ..harness.failure import Diagnosis
+from ..harness.list_answers import listed
+from ..harness.outcome import Outcome, judged
+from ..harness.tolerance import is_close
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:

@@ -5,11 +5,11 @@ Judged on times that a model made, where the truth is known, and on the publishe
 
 from ...timing.fit import fit_allreduce
 from ...timing.nccl import A100, read_nccl
-from .._feedback.example import literal
-from ._failure import Diagnosis
-from .arrays import listed
-from .case_checks import _example_of, _is_close, check_cases, is_vector, returned, returned_but
-from .outcome import judged
+from ..feedback.example import literal
+from ..harness.case_checks import _example_of, _is_close, check_cases, is_vector, returned, returned_but
+from ..harness.failure import Diagnosis
+from ..harness.list_answers import listed
+from ..harness.outcome import judged
 
 RANKS = 8
 TRUTH = (5e-6, 1 / 100e9)

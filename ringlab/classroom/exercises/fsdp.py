@@ -5,12 +5,12 @@ from collections.abc import Callable, Sequence
 
 import numpy as np
 
-from .._feedback.example import literal
-from ._cases import seeded, split
-from ._failure import Diagnosis
-from ._tolerance import is_close
-from .case_checks import _example_of, check_cases, returned_but
-from .outcome import Outcome, judged
+from ..feedback.example import literal
+from ..harness.case_checks import _example_of, check_cases, returned_but
+from ..harness.case_lists import seeded, split
+from ..harness.failure import Diagnosis
+from ..harness.outcome import Outcome, judged
+from ..harness.tolerance import is_close
 
 Shapes = Sequence[tuple[int, ...]]
 Question = tuple[Shapes, int, bool]

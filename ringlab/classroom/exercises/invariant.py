@@ -8,14 +8,14 @@ from typing import Any
 import numpy as np
 
 from ...runs.run import run
-from .._feedback.example import Example, call_of
-from ._cases import split
-from ._failure import Diagnosis
-from ._feedback import point_to
-from .arrays import listed
-from .case_checks import check_cases, is_vector, returned_but
-from .outcome import Outcome, judged
-from .playing import require_signature
+from ..feedback.example import Example, call_of
+from ..harness.attempt_reports import point_to
+from ..harness.case_checks import check_cases, is_vector, returned_but
+from ..harness.case_lists import split
+from ..harness.failure import Diagnosis
+from ..harness.list_answers import listed
+from ..harness.outcome import Outcome, judged
+from ..harness.run_program import require_signature
 
 Question = tuple[int, int, int, int]
 

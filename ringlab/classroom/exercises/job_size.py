@@ -6,11 +6,11 @@ from typing import Any
 
 import numpy as np
 
-from .._feedback.example import literal
-from ._cases import split
-from ._feedback import point_to
-from .case_checks import Answer, Case, check_cases, returned
-from .outcome import Outcome, judged
+from ..feedback.example import literal
+from ..harness.attempt_reports import point_to
+from ..harness.case_checks import Answer, Case, check_cases, returned
+from ..harness.case_lists import split
+from ..harness.outcome import Outcome, judged
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:

@@ -6,10 +6,10 @@ from typing import Any
 
 import numpy as np
 
-from ._cases import seeded, split
-from .arrays import listed
-from .case_checks import Answer, Case, check_cases, is_vector, returned
-from .outcome import Outcome, judged
+from ..harness.case_checks import Answer, Case, check_cases, is_vector, returned
+from ..harness.case_lists import seeded, split
+from ..harness.list_answers import listed
+from ..harness.outcome import Outcome, judged
 
 
 def fresh(rng: np.random.Generator) -> dict[str, list[Case]]:

@@ -9,13 +9,13 @@ from ...training.gossip import graph_of, run
 from ...training.gossip.graphs import mixing, rounds_to
 from ...utils import validate
 from ...verdicts import BadInput
-from .._feedback.example import NO_RESULT, Example, Words, call_of, literal
-from ._failure import Diagnosis
-from ._feedback import point_to
-from ._problems import is_stub
-from .arrays import listed
-from .asking import Raised, ask
-from .outcome import Outcome, judged, not_written, wrong
+from ..feedback.example import NO_RESULT, Example, Words, call_of, literal
+from ..harness.attempt_reports import point_to
+from ..harness.call_function import Raised, ask
+from ..harness.failure import Diagnosis
+from ..harness.list_answers import listed
+from ..harness.outcome import Outcome, judged, not_written, wrong
+from ..harness.rank_problems import is_stub
 
 RANKS, NEIGHBOURS, MOST = 16, 4, 20
 

@@ -7,10 +7,10 @@ from typing import Any
 
 import numpy as np
 
-from .._feedback.example import Example, literal
-from ._feedback import point_to
-from .case_checks import Answer, results_of
-from .outcome import Outcome, judged, wrong
+from ..feedback.example import Example, literal
+from ..harness.attempt_reports import point_to
+from ..harness.case_checks import Answer, results_of
+from ..harness.outcome import Outcome, judged, wrong
 
 Rows = Any  # an array with one row per rank
 

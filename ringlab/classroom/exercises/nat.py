@@ -6,13 +6,13 @@ Judged by runs on the virtual wire of such a network.
 from ...training.gossip import run
 from ...verdicts import Deadlock
 from ...wires.network import Network
-from .._feedback.example import Words
-from ._cases import seeded, split
-from ._failure import Diagnosis
-from .arrays import listed
-from .asking import ask
+from ..feedback.example import Words
+from ..harness.call_function import ask
+from ..harness.case_lists import seeded, split
+from ..harness.failure import Diagnosis
+from ..harness.list_answers import listed
+from ..harness.outcome import Outcome, judged, wrong
 from .mixing import _point_to_links, graph_from
-from .outcome import Outcome, judged, wrong
 
 
 def fresh(rng):

@@ -7,11 +7,11 @@ from typing import Any
 import numpy as np
 
 from ...wires.network import Network
-from .._feedback.example import Example, literal
+from ..feedback.example import Example, literal
+from ..harness.attempt_reports import choose, point_to
+from ..harness.outcome import Outcome, judged, not_written
+from ..harness.rank_problems import Problem
 from . import bucketing, reference, stages
-from ._feedback import choose, point_to
-from ._problems import Problem
-from .outcome import Outcome, judged, not_written
 from .stages import Answer
 
 EARLIER = stages.FUNCTIONS[:3]

@@ -7,10 +7,10 @@ import numpy as np
 from ...runs.arguments import resolve
 from ...runs.warm import single_world
 from ...utils.entry_point import door
-from ..judge.checking import Check
-from ..judge.hinting import remembered
-from ..judge.telling import tell
-from ..judge.verdict import Verdict
+from ..checker.checking import Check
+from ..checker.verdict import Verdict
+from ..checker.verdict_text import tell
+from ..harness.hint_requests import remembered
 from ..records import ledger
 
 RANKS = [4, 1, 2, 3, 5, 8]  # those of `rl.check`, in its order

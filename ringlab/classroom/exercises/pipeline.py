@@ -11,14 +11,14 @@ from typing import Any
 import numpy as np
 
 from ...utils import validate
-from .._feedback.example import NO_RESULT, Example, Words, call_of
-from ._cases import split
-from ._failure import Diagnosis
-from ._feedback import point_to
-from .arrays import listed
-from .asking import Raised, ask
-from .outcome import Outcome, judged, not_written, wrong
-from .playing import require_signature
+from ..feedback.example import NO_RESULT, Example, Words, call_of
+from ..harness.attempt_reports import point_to
+from ..harness.call_function import Raised, ask
+from ..harness.case_lists import split
+from ..harness.failure import Diagnosis
+from ..harness.list_answers import listed
+from ..harness.outcome import Outcome, judged, not_written, wrong
+from ..harness.run_program import require_signature
 
 Case = tuple[int, int, int]  # stages, microbatches, limit
 

@@ -18,18 +18,18 @@ from ...utils.source_locations import Line
 from ...utils.validate import Limits
 from ...utils.wording import listed, plural
 from ...verdicts import RinglabError
-from .._feedback import recorder, waits
-from .._feedback.example import NO_RESULT, Example, Words, literal
-from .._feedback.phrases import in_a_list
-from .._feedback.repeat import rank_of_thread, run_job, this_thread
-from . import _steps
-from ._cases import split
-from ._failure import Diagnosis
-from ._feedback import Attempt, point_to, register
+from ..feedback import recorder, waits
+from ..feedback.example import NO_RESULT, Example, Words, literal
+from ..feedback.phrases import in_a_list
+from ..feedback.rerun import rank_of_thread, run_job, this_thread
+from ..harness import step_locators
+from ..harness.attempt_reports import Attempt, point_to, register
+from ..harness.case_lists import split
+from ..harness.failure import Diagnosis
+from ..harness.outcome import Outcome, judged, not_written, wrong
+from ..harness.run_program import failure, require_signature
+from ..harness.tolerance import is_copy
 from ._pipe_ends import await_senders, inheriting_ranks, noting
-from ._tolerance import is_copy
-from .outcome import Outcome, judged, not_written, wrong
-from .playing import failure, require_signature
 
 Lengths = tuple[int, ...]  # the number of elements on each rank
 
@@ -92,7 +92,9 @@ def check(ring_allgather: Callable[..., object], questions: list[Lengths] | None
                 point_to(rank=rank, locate=waits.explain_receive)
                 failed = f"A thread raised {ending['in a thread']}, so rank {rank} waits for a message in vain."
                 return wrong(f"{case} a thread has failed\n{failed}", verdict="EXCEPTION")
-            misplaced = functools.partial(_steps.at_store, ending["received"][rank]) if 0 not in lengths else None
+            misplaced = (
+                functools.partial(step_locators.at_store, ending["received"][rank]) if 0 not in lengths else None
+            )
             point_to(
                 rank=rank,
                 locate=waits.explain_receive if starved else misplaced if "NoneType" in message else None,
@@ -153,11 +155,11 @@ def _first_mistake(results: list[Any], received: list[list[int | None]], lengths
             )
     in_rounds = all(len(one) == len(came) for one in received)  # a relay may need fewer messages on some ranks
     if len(came) != p - 1 and ((traceable and in_rounds) or not came):
-        point_to(rank=rank, locate=functools.partial(_steps.at_loop_of, "recv"))
+        point_to(rank=rank, locate=functools.partial(step_locators.at_loop_of, "recv"))
         return f"rank {rank} receives {plural(len(came), 'array')} but needs {p - 1}, and returns {has}"
     if traceable and len(came) == p - 1:
         shuffled = None not in result and sorted(result) == list(range(p))
-        point_to(rank=rank, locate=functools.partial(_steps.at_store, came))
+        point_to(rank=rank, locate=functools.partial(step_locators.at_store, came))
         wanted = "which is not rank order" if shuffled else "instead of every array once"
         return f"rank {rank} receives the arrays of ranks {listed(came)}, as it should, but returns {has}, {wanted}"
     for round, (receiver, messages) in itertools.product(range(p - 1), enumerate(received if in_rounds else ())):

@@ -8,12 +8,12 @@ import math
 
 from ...training.buckets import SHAPES
 from ...utils.format_units import MIB
-from ._cases import seeded, split
-from ._failure import Diagnosis
-from .arrays import listed
-from .case_checks import _call_of, check_cases, is_vector, returned, returned_but
-from .outcome import judged
-from .playing import require_signature
+from ..harness.case_checks import _call_of, check_cases, is_vector, returned, returned_but
+from ..harness.case_lists import seeded, split
+from ..harness.failure import Diagnosis
+from ..harness.list_answers import listed
+from ..harness.outcome import judged
+from ..harness.run_program import require_signature
 
 NETWORKS = ("digits", "resnet18", "gpt2-small", "gpt2-medium")
 

@@ -8,12 +8,12 @@ import functools
 
 import numpy as np
 
-from .._feedback.example import NO_RESULT, Example, call_of, literal
-from ._feedback import point_to
-from ._problems import Mistakes, as_array, as_data, has_shape
-from ._tolerance import TOLERANCE, close_elements
-from .outcome import Outcome, judged, not_written, wrong
-from .playing import play, require_signature, two
+from ..feedback.example import NO_RESULT, Example, call_of, literal
+from ..harness.attempt_reports import point_to
+from ..harness.outcome import Outcome, judged, not_written, wrong
+from ..harness.rank_problems import Mistakes, as_array, as_data, has_shape
+from ..harness.run_program import play, require_signature, two
+from ..harness.tolerance import TOLERANCE, close_elements
 
 VALUES = (7.0, -11.0, 4.0, 0.0, -25.0)  # with mean -5
 ROUNDS = 60

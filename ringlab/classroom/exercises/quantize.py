@@ -5,13 +5,13 @@ from typing import Any
 
 import numpy as np
 
-from .._feedback.example import NO_RESULT, Example, Words, literal
-from ._cases import split
-from ._failure import Diagnosis
-from ._feedback import point_to
-from ._heartbeat import first_prints_only, heartbeat
-from .case_checks import Answer, Case, check_cases, is_vector, returned_but
-from .outcome import Outcome, judged
+from ..feedback.example import NO_RESULT, Example, Words, literal
+from ..harness.attempt_reports import point_to
+from ..harness.case_checks import Answer, Case, check_cases, is_vector, returned_but
+from ..harness.case_lists import split
+from ..harness.failure import Diagnosis
+from ..harness.heartbeat import first_prints_only, heartbeat
+from ..harness.outcome import Outcome, judged
 
 DRAWS = 1500
 RARE = 2  # of these draws

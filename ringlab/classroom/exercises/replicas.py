@@ -7,12 +7,12 @@ import numpy as np
 
 from ...numerics import normals
 from ...runs.run import run
-from .._feedback.example import Example
-from ._failure import Diagnosis
-from ._feedback import point_to
-from .arrays import listed
-from .case_checks import check_cases, is_vector, returned
-from .outcome import judged
+from ..feedback.example import Example
+from ..harness.attempt_reports import point_to
+from ..harness.case_checks import check_cases, is_vector, returned
+from ..harness.failure import Diagnosis
+from ..harness.list_answers import listed
+from ..harness.outcome import judged
 
 
 def cases():

@@ -15,13 +15,13 @@ from typing import Any
 import numpy as np
 
 from ...utils.wording import plural
-from .._feedback import recorder
-from .._feedback.example import Example, Words, literal
+from ..feedback import recorder
+from ..feedback.example import Example, Words, literal
+from ..harness.attempt_reports import choose, point_to
+from ..harness.failure import NOT_RIGHT
+from ..harness.outcome import Failed, Outcome, judged, not_written
+from ..harness.rank_problems import Mistakes, Problem, as_data
 from . import overlap, stages
-from ._failure import NOT_RIGHT
-from ._feedback import choose, point_to
-from ._problems import Mistakes, Problem, as_data
-from .outcome import Failed, Outcome, judged, not_written
 from .stages import Answer
 
 EARLIER = stages.FUNCTIONS

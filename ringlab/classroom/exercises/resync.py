@@ -7,15 +7,15 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from .._feedback.example import NO_RESULT, Example
-from ._cases import split
-from ._failure import Diagnosis
-from ._feedback import point_to
-from ._problems import as_array, as_data, call_on_ranks, has_shape
-from ._tolerance import is_copy
-from .case_checks import Answer
-from .outcome import Outcome, judged, not_written, wrong
-from .playing import play, require_signature, two
+from ..feedback.example import NO_RESULT, Example
+from ..harness.attempt_reports import point_to
+from ..harness.case_checks import Answer
+from ..harness.case_lists import split
+from ..harness.failure import Diagnosis
+from ..harness.outcome import Outcome, judged, not_written, wrong
+from ..harness.rank_problems import as_array, as_data, call_on_ranks, has_shape
+from ..harness.run_program import play, require_signature, two
+from ..harness.tolerance import is_copy
 
 SPARE = -1
 EARLY = 10  # before this step, the weights are few enough to read

@@ -1,12 +1,12 @@
 """Capstone stage 1: `ring_sum` is an all-reduce, and has the neighbours, rounds and bytes of a ring."""
 
-from ..judge.checking import Check
-from ..judge.grades import not_a_ring
-from ..judge.hinting import remembered
-from ..judge.telling import tell
-from ..judge.verdict import Verdict
+from ..checker.checking import Check
+from ..checker.efficiency import not_a_ring
+from ..checker.verdict import Verdict
+from ..checker.verdict_text import tell
+from ..harness.hint_requests import remembered
+from ..harness.outcome import Outcome, judged
 from . import stages
-from .outcome import Outcome, judged
 from .stages import Answer
 
 RANKS = (4, 1, 2, 3, 5, 8)  # the first is the one that feedback prefers

@@ -8,14 +8,14 @@ clusters that the learner has not seen. The times are made from seeds; no cluste
 from statistics import median
 
 from ...numerics.seeded import random_bits
-from .._feedback.example import Example, literal
-from ._cases import split
-from ._failure import Diagnosis
-from ._feedback import point_to
-from .arrays import listed
-from .case_checks import results_of
-from .outcome import Outcome, judged, wrong
-from .playing import require_signature
+from ..feedback.example import Example, literal
+from ..harness.attempt_reports import point_to
+from ..harness.case_checks import results_of
+from ..harness.case_lists import split
+from ..harness.failure import Diagnosis
+from ..harness.list_answers import listed
+from ..harness.outcome import Outcome, judged, wrong
+from ..harness.run_program import require_signature
 
 PER_HOST, TURNS = 4, 5
 INSIDE, BETWEEN, SICK, LATE = 10, 100, 4, 900  # microseconds, times as long, microseconds

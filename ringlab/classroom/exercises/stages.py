@@ -15,12 +15,12 @@ import numpy as np
 from ...programs.launch import launch
 from ...verdicts import RinglabError
 from ...wires.network import Network
-from .._feedback import recorder
+from ..feedback import recorder
+from ..harness.attempt_reports import Attempt, known, program_job, register
+from ..harness.outcome import Failed, Outcome, wrong
+from ..harness.rank_problems import Problem, as_data
+from ..harness.run_program import failure
 from . import reference
-from ._feedback import Attempt, known, program_job, register
-from ._problems import Problem, as_data
-from .outcome import Failed, Outcome, wrong
-from .playing import failure
 
 Answer = Callable[..., Any]
 NETWORK = Network(alpha=1e-3, beta=0.0)

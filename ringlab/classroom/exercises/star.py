@@ -14,10 +14,10 @@ import numpy as np
 from ...algorithms import parameter_server_allreduce
 from ...runs.run import run
 from ...trace.source import signature_of
-from ._cases import split
-from ._failure import Diagnosis
-from .case_checks import _example_of, _is_close, check_cases, is_vector, returned, returned_but
-from .outcome import judged
+from ..harness.case_checks import _example_of, _is_close, check_cases, is_vector, returned, returned_but
+from ..harness.case_lists import split
+from ..harness.failure import Diagnosis
+from ..harness.outcome import judged
 
 FIRST = (8, 2)  # the lesson's own case, and one that tells most wrong answers apart
 RANKS = range(1, 10)

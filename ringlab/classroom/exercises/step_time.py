@@ -6,11 +6,11 @@ import numpy as np
 
 from ...programs.launch import launch
 from ...wires.network import Network
+from ..harness.attempt_reports import choose, point_to
+from ..harness.case_checks import _example_of, check_cases
+from ..harness.failure import Diagnosis
+from ..harness.outcome import Outcome, judged
 from . import bucketing, reference, stages
-from ._failure import Diagnosis
-from ._feedback import choose, point_to
-from .case_checks import _example_of, check_cases
-from .outcome import Outcome, judged
 from .stages import Answer
 
 EARLIER = stages.FUNCTIONS

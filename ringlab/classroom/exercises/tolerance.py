@@ -6,12 +6,12 @@ from typing import Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from .._feedback.example import Example, literal
-from ._cases import split
-from ._feedback import point_to
-from .arrays import listed
-from .case_checks import Answer, Case, check_cases, returned, returned_but
-from .outcome import Outcome, judged
+from ..feedback.example import Example, literal
+from ..harness.attempt_reports import point_to
+from ..harness.case_checks import Answer, Case, check_cases, returned, returned_but
+from ..harness.case_lists import split
+from ..harness.list_answers import listed
+from ..harness.outcome import Outcome, judged
 
 FORMAT = "The unit roundoff u depends on the dtype."
 

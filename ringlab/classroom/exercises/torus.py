@@ -12,12 +12,12 @@ import numpy as np
 from ...algorithms import torus_allreduce
 from ...runs.simulate import simulate
 from ...wires.network import Network
-from ._cases import split
-from ._failure import Diagnosis
-from ._feedback import point_to
-from ._tolerance import TOLERANCE
-from .case_checks import _example_of, check_cases, returned, returned_but
-from .outcome import Outcome, judged
+from ..harness.attempt_reports import point_to
+from ..harness.case_checks import _example_of, check_cases, returned, returned_but
+from ..harness.case_lists import split
+from ..harness.failure import Diagnosis
+from ..harness.outcome import Outcome, judged
+from ..harness.tolerance import TOLERANCE
 
 Case = tuple[int, int, int, float, float]  # rows, columns, bytes, alpha, beta
 

@@ -10,16 +10,16 @@ from typing import Any
 import numpy as np
 
 from ...utils.wording import plural
-from .._feedback import phrases
-from .._feedback.example import Example, Words, call_of, literal
-from .._feedback.recorder import note
-from .._feedback.repeat import capturing_prints
-from . import _steps
-from ._feedback import point_to
-from ._tolerance import TOLERANCE, close_elements, is_close
+from ..feedback import phrases
+from ..feedback.example import Example, Words, call_of, literal
+from ..feedback.recorder import note
+from ..feedback.rerun import capturing_prints
+from ..harness import step_locators
+from ..harness.attempt_reports import point_to
+from ..harness.case_checks import Answer
+from ..harness.outcome import Outcome, judged, not_written, wrong
+from ..harness.tolerance import TOLERANCE, close_elements, is_close
 from ._unused_calls import includes_even_shards, unused_calls
-from .case_checks import Answer
-from .outcome import Outcome, judged, not_written, wrong
 from .stages import simulate
 
 Calls = list[tuple[Any, list[int]]]  # the weights and the samples of each call of `gradient`
@@ -242,7 +242,7 @@ def _diagnose_shards(calls: Sequence[Calls], batches: list[list[int]]) -> str | 
     """Check that every sample goes to `gradient` once, and that the shards of a batch differ by at most one."""
     used = [[sample for _, samples in mine for sample in samples] for mine in calls]
     if not any(used):
-        point_to(locate=functools.partial(_steps.at_shard, 0))
+        point_to(locate=functools.partial(step_locators.at_shard, 0))
         return "`gradient` is never given a sample"
     for number, batch in enumerate(batches):
         shards = [[sample for sample in mine if sample in batch] for mine in used]
@@ -252,10 +252,10 @@ def _diagnose_shards(calls: Sequence[Calls], batches: list[list[int]]) -> str | 
         sizes = list(map(len, shards))
         if sorted(taken) == sorted(batch) and max(sizes) - min(sizes) <= 1:
             continue
-        point_to(locate=functools.partial(_steps.at_shard, number))
+        point_to(locate=functools.partial(step_locators.at_shard, number))
         given = [mine[number][1] for mine in calls if number < len(mine)]
         if not given:
-            point_to(locate=functools.partial(_steps.at_loop_of, "gradient"))
+            point_to(locate=functools.partial(step_locators.at_loop_of, "gradient"))
             return f"`gradient` is called for only {number} of the {len(batches)} batches"
         strangers = [sample for samples in given for sample in samples if sample not in batch]
         if any(len(mine) < len(batches) for mine in calls):  # after a skipped step, a call may be for a later batch
@@ -322,7 +322,7 @@ def _diagnose_steps(model: _Model, run: Any, batches: Any, weights: list[Any], r
         if _close(w, weights[0]):
             point_to(rank=rank, event=("gradient", step))
             return f"in step {step}, `gradient` is given the initial weights again"
-        point_to(rank=rank, locate=functools.partial(_steps.at_update, step - 1))
+        point_to(rank=rank, locate=functools.partial(step_locators.at_update, step - 1))
         shards = [calls[step - 1][1] for _, calls in run]
         index, name = _first_wrong(w, right)
         text = f"step {step - 1} takes {name} on rank {rank} from {before[index]:.6g} to {np.ravel(w)[index]:.6g}"

@@ -8,13 +8,13 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from .._feedback.example import NO_RESULT, Example, Words, literal
-from ._cases import seeded, split
-from ._failure import Diagnosis
-from ._feedback import point_to
-from ._tolerance import TOLERANCE, is_close
-from .case_checks import Answer, Case, check_cases, is_vector, returned
-from .outcome import Outcome, judged
+from ..feedback.example import NO_RESULT, Example, Words, literal
+from ..harness.attempt_reports import point_to
+from ..harness.case_checks import Answer, Case, check_cases, is_vector, returned
+from ..harness.case_lists import seeded, split
+from ..harness.failure import Diagnosis
+from ..harness.outcome import Outcome, judged
+from ..harness.tolerance import TOLERANCE, is_close
 
 Array = NDArray[np.float64]
 GRADS = [[[4, 3, 1], [2, -5, 3]], [[-1, 2, 4], [6, 1, 0]], [[3, 1, 0], [0, 2, 7]], [[1, -7, 2], [3, 0, 1]]]

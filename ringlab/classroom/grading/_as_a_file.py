@@ -10,8 +10,8 @@ from typing import Any, NoReturn
 import numpy as np
 
 from ...interop.homework.unsupported import LOADING, NeedsTopLevel, SideEffect, stop
-from ..judge import _top_level
-from ..judge.learnerfile import LearnerFunction
+from ..file_loader import top_level
+from ..file_loader.student_file import LearnerFunction
 from . import honest
 from ._restricted_modules import RestrictedModules
 from ._screened_file import FOR_PROGRAMS, REFUSAL, Module
@@ -44,7 +44,7 @@ class _Program:
         self._refused: list[NeedsTopLevel] = []
         self._names = vars(self._new_module("", main))
         self._names |= {"np": np, "rl": sys.modules["ringlab"], "display": print}
-        _top_level.execute(main.plan, self._names)
+        top_level.execute(main.plan, self._names)
 
     def call(self, *args: object, **options: object) -> object:
         """Call the function. If it reaches a refused statement it is not checked, even if it catches the error."""
@@ -76,7 +76,7 @@ class _Program:
     def _neighbour(self, name: str) -> ModuleType:
         if name not in self._loaded:
             self._loaded[name] = self._new_module(name, self._neighbours[name])
-            _top_level.execute_module(self._neighbours[name].plan, vars(self._loaded[name]))
+            top_level.execute_module(self._neighbours[name].plan, vars(self._loaded[name]))
         return self._loaded[name]
 
     def _refusal(self, text: str) -> NeedsTopLevel:

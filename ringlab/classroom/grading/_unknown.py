@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 
 from .. import exercises
-from ..judge.checking import CARDS, WHATS
+from ..checker.checking import CARDS, WHATS
 from ..lessons import rubric
 from ..lessons.rubric import Exercise, Lesson
 from ..parsing import statements

@@ -9,9 +9,9 @@ import ast
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
-from ..exercises.hand import CARDS
-from ..judge._borrowing import EXPERIMENT, SOLUTIONS, allowed_in
-from ..judge._borrowing import RUN as RUN
+from ..checker.experiment_claims import CARDS
+from ..harness.allowed_api import EXPERIMENT, SOLUTIONS, allowed_in
+from ..harness.allowed_api import RUN as RUN
 from ..lessons import rubric
 from ..parsing import statements
 from ..parsing.statements import Statement

@@ -38,7 +38,7 @@ WHEN_IDLE = (
     "ringlab.classroom.exercises.mean",
     "ringlab.classroom.exercises.pipes",
     "ringlab.classroom.exercises.training_loop",
-    "ringlab.classroom.judge._explanation",
+    "ringlab.classroom.checker.failing_case",
     "ringlab.training.loop",
 )
 

@@ -1,6 +1,6 @@
 """Wrong answers for lessons 13 to 21, as edits of their solutions, with the small case of each worked out."""
 
-from ringlab.classroom._feedback.example import NO_RESULT
+from ringlab.classroom.feedback.example import NO_RESULT
 
 IN_WORDS = object()  # the exercise has many correct results
 SUMS = [[111, 222], [[333, 444, 555], [666, 777, 888]], [999]]

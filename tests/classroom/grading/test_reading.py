@@ -9,7 +9,7 @@ from bank.handed_in import SETUP, STAR_STUB, code, lessons, released_copy, save
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from ringlab.classroom.exercises.hand import CARDS
+from ringlab.classroom.checker.experiment_claims import CARDS
 from ringlab.classroom.grading import editions, honest
 from ringlab.classroom.lessons import rubric
 from ringlab.classroom.lessons.copies import ROOT

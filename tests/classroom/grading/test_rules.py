@@ -8,8 +8,8 @@ from bank.handed_in import SETUP, save
 from ring_variants import ALGORITHMS, HEADS, START
 
 import ringlab as rl
+from ringlab.classroom.file_loader.student_file import LearnerFunction
 from ringlab.classroom.grading import judge
-from ringlab.classroom.judge.learnerfile import LearnerFunction
 from ringlab.classroom.lessons import rubric
 
 pytestmark = pytest.mark.slow

@@ -146,7 +146,7 @@ def test_typed_hints_and_claims_follow_the_imports(plain, imports):
     plain.run(*claims.typed())
     shows(claims.copy, "● depends")
     hint = plain.run(line)
-    plain.run("import ringlab\nassert _ == ringlab.classroom.judge.hinting._last[0].told[0]")
+    plain.run("import ringlab\nassert _ == ringlab.classroom.harness.hint_requests._last[0].told[0]")
     expect(hint[0].locator("pre")).not_to_be_empty()
 
 

@@ -7,7 +7,7 @@ import pytest
 from playing import Shown, opening, traced  # noqa: F401
 
 import ringlab as rl
-from ringlab.classroom.judge.status import replay
+from ringlab.classroom.harness.status_banner import replay
 from ringlab.trace.trace import Trace
 from ringlab.views.built import script
 from ringlab.views.player.encoding import encode
