@@ -1,7 +1,7 @@
 """The objects that `_api.pyi` describes. Only stubtest imports this file; editors follow it to the docstrings."""
 
 from .classroom.checker.checking import check as check
-from .classroom.predicting import predict as predict
+from .classroom.notebook_api.predictions import predict as predict
 from .programs.launch import launch as launch
 from .runs.result import Run as Run
 from .runs.run import run as run

@@ -8,7 +8,7 @@ from typing import Any, Literal, SupportsIndex, TypeAlias, overload
 from numpy.typing import ArrayLike, DTypeLike, NDArray
 
 from .classroom.checker.verdict import Verdict
-from .classroom.predicting import Prediction
+from .classroom.notebook_api.predictions import Prediction
 from .programs.launch import Returned
 from .programs.team import Team
 from .programs.world import World

@@ -16,7 +16,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
-from ..classroom.grading import cells, editions
+from ..classroom.grading import editions, printable_text
 from ..classroom.lessons import copies, rubric
 from ..classroom.parsing import cell_code, statements, submission
 from ..classroom.parsing.statements import Statement
@@ -44,7 +44,7 @@ def command(options: argparse.Namespace) -> int:
         raise BadInput(f"there is no folder {folder}", "name the one with your lessons: ringlab report FOLDER")
     if options.output.lower().endswith((".ipynb", ledger.FILE)):
         raise BadInput(f"-o {options.output} could overwrite your work", f"use a name such as {FILE}")
-    found = report(folder, lambda name, text: print(cells.printable(f"Note: {name} {text}"), file=sys.stderr))
+    found = report(folder, lambda name, text: print(printable_text.printable(f"Note: {name} {text}"), file=sys.stderr))
     stored_files.save_json(options.output, found, "report", version=submission.REPORT_VERSION, ensure_ascii=False)
     notebooks, predictions = plural(len(found["lessons"]), "notebook"), plural(len(found["predictions"]), "prediction")
     print(f"{options.output} has your code from {notebooks} (no comments or outputs) and {predictions}.")

@@ -10,8 +10,8 @@ from bank import handed_in, submissions
 
 import ringlab as rl
 from ringlab import __main__
-from ringlab.classroom import predicting, progress
 from ringlab.classroom.lessons import copies, rubric
+from ringlab.classroom.notebook_api import predictions, progress
 from ringlab.classroom.parsing import submission
 from ringlab.classroom.parsing.encoded_answers import readable
 from ringlab.classroom.records import ledger
@@ -179,7 +179,7 @@ def test_a_lesson_is_put_back(mine, monkeypatch, how):
 def test_after_a_reset_the_questions_are_open_again(mine, monkeypatch, when):
     monkeypatch.setattr(ledger, "in_jupyter", lambda: True)
     monkeypatch.setattr(ledger, "_folder", [mine])
-    monkeypatch.setattr(predicting, "_answered", {})
+    monkeypatch.setattr(predictions, "_answered", {})
     about = progress.asked_in(copies.masters_folder() / f"{NAME}.ipynb")
     question, choices = about.questions[0], about.choices[0]
     before = rl.predict(question, choices, id=about.ids[0])
@@ -187,7 +187,7 @@ def test_after_a_reset_the_questions_are_open_again(mine, monkeypatch, when):
     if when == "today":
         before.reveal(choices[1])
     else:
-        predicting._answered.clear()
+        predictions._answered.clear()
         before = rl.predict(question, choices, id=about.ids[0])
     assert ledger.read(mine / ledger.FILE)["predictions"][question]["said"] == choices[0]
     rl.reset("03")

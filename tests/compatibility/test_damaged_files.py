@@ -18,10 +18,10 @@ import pytest
 import ringlab as rl
 from ringlab.__main__ import main
 from ringlab.backends.mpi import hostfile
-from ringlab.classroom import claims, progress
 from ringlab.classroom.audit.formula import Formula
 from ringlab.classroom.grading import spreadsheet
 from ringlab.classroom.lessons import copies
+from ringlab.classroom.notebook_api import claims, progress
 from ringlab.classroom.parsing import cell_code, submission
 from ringlab.classroom.records import ledger, shared_votes
 from ringlab.faults.recovery import checkpoints

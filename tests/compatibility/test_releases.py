@@ -17,7 +17,7 @@ import pytest
 
 import ringlab as rl
 from ringlab.__main__ import COMMANDS, main
-from ringlab.classroom import claims
+from ringlab.classroom.notebook_api import claims
 from ringlab.classroom.records import ledger
 from ringlab.programs.communicator.comm import Comm
 from ringlab.timing.bench import former

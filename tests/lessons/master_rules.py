@@ -3,7 +3,7 @@
 import json
 import re
 
-from ringlab.classroom.lab import masters
+from ringlab.classroom.lab import saved_outputs
 
 LARGEST = 450_000  # bytes of a master: what a reader of a diff, and a page, can bear
 # Addresses that a page might ask for: not this machine, no namespace of SVG, not what plotly only saves.
@@ -22,4 +22,4 @@ def problems(notebook, size=0):
             continue
         for part, text in (("code", source), ("output", json.dumps(cell["outputs"]))):
             found += [f"{where} names an outside address in its {part}: {address}" for address in OUTSIDE.findall(text)]
-    return found + masters._nbval_problems(notebook)
+    return found + saved_outputs._nbval_problems(notebook)

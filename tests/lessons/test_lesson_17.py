@@ -16,7 +16,7 @@ import ringlab as rl
 from ringlab.__main__ import main
 from ringlab.classroom.exercises import fsdp, own_ring
 from ringlab.classroom.grading.assignment import Assignment
-from ringlab.classroom.grading.judge import judge
+from ringlab.classroom.grading.worker import judge
 from ringlab.classroom.records import ledger
 
 CELLS = {cell["id"]: "".join(cell["source"]) for cell in notebook("17")["cells"]}

@@ -13,7 +13,7 @@ from lesson_definitions import NOTEBOOKS, answered, definitions
 
 import ringlab as rl
 from ringlab.classroom.exercises import stages
-from ringlab.classroom.grading import editions, judge
+from ringlab.classroom.grading import editions, worker
 from ringlab.classroom.lessons import rubric
 from ringlab.verdicts import BadInput
 
@@ -260,7 +260,7 @@ def test_a_reference_function_earns_no_credit_in_its_own_stage():
 def graded(notebook, tmp_path):
     path = tmp_path / "19_capstone.ipynb"
     path.write_text(json.dumps(notebook), encoding="utf-8")
-    return {mark.exercise: mark.share for mark in judge.judge(path, rubric.lessons(NOTEBOOKS / path.name), seed=7)}
+    return {mark.exercise: mark.share for mark in worker.judge(path, rubric.lessons(NOTEBOOKS / path.name), seed=7)}
 
 
 def test_each_mistake_costs_only_its_own_part_of_a_stage(tmp_path):

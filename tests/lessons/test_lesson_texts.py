@@ -8,8 +8,8 @@ import pytest
 from derived_answers import DERIVATIONS, with_check
 
 import ringlab as rl
-from ringlab.classroom import progress
 from ringlab.classroom.lessons.core_path import CORE_PATH, is_core
+from ringlab.classroom.notebook_api import progress
 
 ROOT = Path(__file__).parents[2]
 LESSONS = sorted((ROOT / "notebooks").glob("[0-9]*.ipynb"))

@@ -12,7 +12,7 @@ from pathlib import Path
 import nbformat
 import pytest
 
-from ringlab.classroom.lab import masters
+from ringlab.classroom.lab import saved_outputs
 from tests.lessons import master_rules
 
 ROOT = Path(__file__).parents[2]
@@ -35,7 +35,7 @@ def test_there_are_masters_to_check():
 # ---- each check refuses what it is there to refuse -------------------------------------------------------------------
 
 GOOD = {
-    "metadata": {"kernelspec": dict(masters.KERNEL)},
+    "metadata": {"kernelspec": dict(saved_outputs.KERNEL)},
     "nbformat": 4,
     "nbformat_minor": 5,
     "cells": [
@@ -127,10 +127,10 @@ def noisy(tmp_path):
 
 @pytest.mark.slow
 def test_a_refreshed_master_is_clean_and_the_next_refresh_changes_nothing(noisy):
-    assert masters.refresh(noisy)
+    assert saved_outputs.refresh(noisy)
     assert problems_in(noisy) == []
     first = noisy.read_bytes()
-    assert not masters.refresh(noisy)
+    assert not saved_outputs.refresh(noisy)
     assert noisy.read_bytes() == first
     error = nbformat.read(noisy, as_version=4).cells[-1].outputs[0]
     assert error.traceback == ["ZeroDivisionError: division by zero"]
@@ -142,8 +142,8 @@ def test_a_master_that_fails_is_left_as_it_was(noisy, capsys, monkeypatch):
     del book.cells[-1].metadata["tags"]
     nbformat.write(book, noisy)
     before = noisy.read_bytes()
-    monkeypatch.setattr(masters.copies, "masters_folder", lambda: noisy.parent)
-    assert masters.main([]) == 1
+    monkeypatch.setattr(saved_outputs.copies, "masters_folder", lambda: noisy.parent)
+    assert saved_outputs.main([]) == 1
     assert "ZeroDivisionError" in capsys.readouterr().out
     assert noisy.read_bytes() == before
 
@@ -170,7 +170,7 @@ def write(path, source, count=1, text="1\n"):
 
 @pytest.mark.slow
 def test_nbval_passes_a_refreshed_notebook_whatever_its_figures(noisy):
-    masters.refresh(noisy)
+    saved_outputs.refresh(noisy)
     book = nbformat.read(noisy, as_version=4)
     figure = book.cells[2].outputs[0].data["application/vnd.plotly.v1+json"]
     figure["layout"]["title"] = {"text": "of an older release"}

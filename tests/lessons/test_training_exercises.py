@@ -6,7 +6,7 @@ from bank.handed_in import lessons, released_copy, save
 from bank.submissions import SOLVED
 
 import ringlab as rl
-from ringlab.classroom.grading import judge
+from ringlab.classroom.grading import worker
 
 ROUNDING = "np.floor(x / spacing + rng.random(x.shape))"
 BROADCAST = "comm.broadcast(w, root=int(steps.argmax()))"
@@ -135,5 +135,5 @@ def test_residuals_may_be_kept_as_gradients_if_they_are_rescaled_with_the_rate(r
 )
 def test_an_old_copy_is_graded_on_the_exercises_that_it_has(tmp_path, lesson, retired, new):
     path = save(tmp_path / "ada.ipynb", *released_copy("2b18e07", lesson), *(SOLVED[name] for name in retired))
-    verdicts = {mark.exercise: mark.verdict for mark in judge.judge(path, lessons())}
+    verdicts = {mark.exercise: mark.verdict for mark in worker.judge(path, lessons())}
     assert [verdicts[name] for name in (*retired, new)] == ["LOOK"] * len(retired) + ["NOT_IN_COPY"]

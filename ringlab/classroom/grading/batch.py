@@ -47,7 +47,7 @@ class _Judge:
     def _start(self, about, errors):
         # a group of its own, so that all of it can be ended; no terminal
         self._process = subprocess.Popen(
-            [sys.executable, "-P", "-m", "ringlab.classroom.grading.judge"],
+            [sys.executable, "-P", "-m", "ringlab.classroom.grading.worker"],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=errors,

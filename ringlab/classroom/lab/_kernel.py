@@ -27,7 +27,7 @@ def explain_name_error(result: Any) -> None:
     if type(error) is not NameError or not error.name:
         return
     with contextlib.suppress(ImportError):  # a kernel of another environment
-        from ringlab.classroom._running_cell import name_error_advice
+        from ringlab.classroom.notebook_api.cell_order import name_error_advice
 
         if advice := name_error_advice(error.name):
             print(advice, file=sys.stderr, flush=True)

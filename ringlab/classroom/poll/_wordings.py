@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
 from ...utils.wording import listed
-from ..progress import Asked
+from ..notebook_api.progress import Asked
 from ..records.question_ids import Question, StoredGuess, released
 
 Votes = Mapping[str, Sequence[StoredGuess]]  # by question id

@@ -17,7 +17,7 @@ from nbconvert.exporters import HTMLExporter
 from nbconvert.filters.markdown_mistune import IPythonRenderer, MarkdownWithMath
 
 from ...views.figures.figures import MIME
-from ..lab import masters
+from ..lab import saved_outputs
 from . import explorer, instructions, questions, recording, strangers
 from ._plain_text import plain_text
 from .formulas import Formulas
@@ -141,7 +141,7 @@ def body(notebook, folder, pages, stranger=False, colab=""):
             if isinstance(data.get("text/html"), str):
                 data["text/html"] = _NOTEBOOK_SCRIPT.sub("", data["text/html"])
     warnings = list(strangers.static_parts(notebook)) if stranger else []
-    masters.cleaned(notebook)
+    saved_outputs.cleaned(notebook)
     code = [cell for cell in notebook.cells if cell.cell_type == "code"]
     if stranger:
         strangers.strip(notebook)

@@ -10,7 +10,7 @@ from urllib.parse import unquote
 import jinja2
 
 from ...verdicts import BadInput
-from ..lab import masters
+from ..lab import saved_outputs
 from ..lessons import copies
 from ..lessons.core_path import is_core
 from ..lessons.links import CODE_OR_LINK, SIBLING
@@ -96,7 +96,7 @@ def notebook(path: Path, source: Source, link: Callable[[str], str | None]) -> d
         cell["metadata"]["id"] = cell.setdefault("id", f"cell-{number}")  # Colab reads it from the metadata
         cell["source"] = cell["source"].splitlines(keepends=True)
     book["nbformat_minor"] = 5
-    book["metadata"] |= {"kernelspec": masters.KERNEL, "colab": {"provenance": [], "toc_visible": True}}
+    book["metadata"] |= {"kernelspec": saved_outputs.KERNEL, "colab": {"provenance": [], "toc_visible": True}}
     book["metadata"].setdefault("ringlab", {}).update(edition=EDITION, checksum=writing.BLANK)
     return book
 
@@ -108,7 +108,7 @@ def setup_code(source: Source) -> str:
 
 def _fold(cell: dict[str, Any]) -> None:
     """Colab hides the code of a form, and shows its title instead."""
-    titles = [masters.FOLDED[tag] for tag in cell["metadata"].get("tags", ()) if tag in masters.FOLDED]
+    titles = [saved_outputs.FOLDED[tag] for tag in cell["metadata"].get("tags", ()) if tag in saved_outputs.FOLDED]
     if titles or cell["metadata"].get("jupyter", {}).get("source_hidden"):
         source = cell["source"]
         if not source.startswith("#"):

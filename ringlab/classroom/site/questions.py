@@ -9,7 +9,7 @@ import re
 import nbformat
 
 from ...views.widgets.stills import print_answers
-from .. import claims
+from ..notebook_api import claims
 from ..parsing.cell_code import nodes_in, statements_in
 
 ASKED = re.compile(r"(.+?)  \[(.+)\]", re.DOTALL)  # a question as text, see `predicting.Prediction`

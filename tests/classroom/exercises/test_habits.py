@@ -16,7 +16,7 @@ from bank.submissions import SOLVED, notebook
 
 import ringlab as rl
 from ringlab.classroom.checker.experiment_claims import CARDS
-from ringlab.classroom.grading import checks, judge
+from ringlab.classroom.grading import checks, worker
 from ringlab.classroom.grading.assignment import Assignment
 from ringlab.classroom.harness.call_function import ask
 from ringlab.classroom.harness.heartbeat import MOST_PRINTS, first_prints_only
@@ -61,7 +61,7 @@ def graded(folder, name, source):
     """The parts of a mark that a habit must not change."""
     made = notebook(EXERCISES[name].lesson.split("_")[0], source)
     (path := folder / "ada.ipynb").write_text(json.dumps(made), encoding="utf-8")
-    (mark,) = judge.judge(path, lessons(), 0, Assignment(weights={name: 1}))
+    (mark,) = worker.judge(path, lessons(), 0, Assignment(weights={name: 1}))
     return (mark.share, mark.verdict, mark.flagged), mark
 
 

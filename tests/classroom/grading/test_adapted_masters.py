@@ -10,10 +10,10 @@ import pytest
 from bank.handed_in import SETUP, STAR, STAR_CHECK, STAR_STUB, code, lessons, released_copy, rows, save
 
 from ringlab import __main__
-from ringlab.classroom.grading import files, gradebook, judge
+from ringlab.classroom.grading import files, gradebook, worker
 from ringlab.classroom.grading.assignment import Assignment
 from ringlab.classroom.grading.decisions import Decision
-from ringlab.classroom.lab import masters
+from ringlab.classroom.lab import saved_outputs
 from ringlab.classroom.lessons import rubric
 from ringlab.classroom.lessons.copies import ROOT, without_outputs
 from ringlab.classroom.parsing import statements
@@ -42,14 +42,14 @@ def due(monkeypatch):
     """Gives the (lesson, function) pairs that count for a file, or its verdict, without running the answers."""
 
     def mark(notebook, edition, exercise, *_):
-        return judge._mark(exercise, 0, "WRONG", exercise.answers[0]), frozenset()
+        return worker._mark(exercise, 0, "WRONG", exercise.answers[0]), frozenset()
 
     def find(path, known, assigned=()):
         assignment = Assignment(assigned, optional=True)
-        marks = assignment._without_stray_checks({"": list(judge.judge(path, known, 0, assignment))})[""]
+        marks = assignment._without_stray_checks({"": list(worker.judge(path, known, 0, assignment))})[""]
         return {(one.lesson, one.text) if one.verdict == "WRONG" else one.verdict for one in marks}
 
-    monkeypatch.setattr(judge, "_best_mark", mark)
+    monkeypatch.setattr(worker, "_best_mark", mark)
     return find
 
 
@@ -128,7 +128,7 @@ def graded(paths, known, name):
     """The grade of a student who hands in these files."""
     assignment = Assignment([name], optional=True)
     found = files.collect(list(map(str, paths)), paths[0].parent, [])
-    marks = {file: list(judge.judge(file.path, known, 0, assignment)) for file in found}
+    marks = {file: list(worker.judge(file.path, known, 0, assignment)) for file in found}
     on_time = dict.fromkeys(found, gradebook.Lateness())
     return gradebook.grade(None, on_time, marks, assignment.points(known, ()), 0, Decision())
 
@@ -143,7 +143,7 @@ def test_a_homework_is_graded_as_what_was_handed_out(tmp_path, due, monkeypatch,
         notebook, removed = follow_the_recipe(rng, parent)
         name = rng.choice(["homework", "week 3", f"{parent.id}_short", "30_homework"])
         nbformat.write(notebook, file := tmp_path / f"{name}.ipynb")
-        masters.refresh(file)
+        saved_outputs.refresh(file)
         master = rubric.lesson(file)
         course = [*lessons(), master]
         expected = {(name, one.answers[0]) for one in master.exercises}

@@ -6,7 +6,7 @@ import pytest
 from bank import rewrites, submissions
 from bank.handed_in import SETUP, STAR, STAR_CHECK, STAR_STUB, code, lessons, released_copy, save
 
-from ringlab.classroom.grading import checks, honest, judge, versions
+from ringlab.classroom.grading import checks, screening, versions, worker
 from ringlab.classroom.grading.assignment import Assignment
 from ringlab.classroom.lessons import rubric
 from ringlab.commands import report as reporting
@@ -29,7 +29,7 @@ def mark(tmp_path):
     known = rubric.lessons(save(tmp_path / "lesson.ipynb", *LESSON, STAR_STUB))
 
     def grade(*cells, seed=7, **metadata):
-        (found,) = judge.judge(save(tmp_path / "ada.ipynb", *LESSON, *cells, **metadata), known, seed)
+        (found,) = worker.judge(save(tmp_path / "ada.ipynb", *LESSON, *cells, **metadata), known, seed)
         return found
 
     return grade
@@ -45,7 +45,7 @@ def grade_in_lesson(folder, exercise, cells, as_report=False):
     if as_report:
         path = folder / "report.json"
         path.write_text(json.dumps(reporting.report(folder)), encoding="utf-8")
-    (found,) = judge.judge(path, lessons(), 7, Assignment(weights={exercise.name: 1}))
+    (found,) = worker.judge(path, lessons(), 7, Assignment(weights={exercise.name: 1}))
     return found
 
 
@@ -143,7 +143,7 @@ def test_a_fault_in_a_helper_is_quoted_from_the_helpers_cell(mark):
 
 
 def test_borrowing_that_gets_past_the_screen_is_caught_as_it_runs(mark, monkeypatch):
-    monkeypatch.setattr(honest.Screen, "doubt", lambda *_: None)
+    monkeypatch.setattr(screening.Screen, "doubt", lambda *_: None)
     assert mark("def door(p, k): return sum(rl.exercises.star.counted(p, k))").verdict == "BORROWED"
 
 
@@ -182,7 +182,7 @@ def test_a_check_that_breaks_is_not_the_students_fault(mark, monkeypatch, error,
 def test_checking_the_lessons_own_function_earns_nothing(tmp_path):
     cells = SETUP, code(STAR.replace("door", "shown"), tags=["demo"]), STAR_STUB
     known = rubric.lessons(save(tmp_path / "lesson.ipynb", *cells))
-    (found,) = judge.judge(save(tmp_path / "ada.ipynb", *cells, "rl.exercises.star.check(shown)"), known)
+    (found,) = worker.judge(save(tmp_path / "ada.ipynb", *cells, "rl.exercises.star.check(shown)"), known)
     assert found.verdict == "NOT_WRITTEN"
 
 
@@ -198,16 +198,16 @@ def test_checking_the_lessons_own_function_earns_nothing(tmp_path):
 def test_copies_of_earlier_releases_are_reported_and_graded(tmp_path, release, lesson, name, home, answer):
     save(tmp_path / "renamed.ipynb", *released_copy(release, lesson), answer or submissions.SOLVED[name])
     (tmp_path / "report.json").write_text(json.dumps(reporting.report(tmp_path)), encoding="utf-8")
-    (found,) = judge.judge(tmp_path / "report.json", lessons(), 7, Assignment(weights={name: 1}))
+    (found,) = worker.judge(tmp_path / "report.json", lessons(), 7, Assignment(weights={name: 1}))
     assert (found.lesson.split("_")[0], found.verdict) == (home, "PASSED"), found
 
 
 def test_an_exercise_added_later_is_not_held_against_an_old_copy(tmp_path):
     assignment = Assignment(weights={"threshold": 1, "accumulation": 1})
-    old = judge.judge(save(tmp_path / "old.ipynb", *released_copy("e6c237d", "11")), lessons(), 0, assignment)
+    old = worker.judge(save(tmp_path / "old.ipynb", *released_copy("e6c237d", "11")), lessons(), 0, assignment)
     assert {one.exercise: one.verdict for one in old} == {"threshold": "NOT_WRITTEN", "accumulation": "NOT_IN_COPY"}
     cells = [cell for cell in submissions.notebook("11")["cells"] if "def microbatches(" not in "".join(cell["source"])]
-    deleted = judge.judge(save(tmp_path / "new.ipynb", *cells), lessons(), 0, assignment)
+    deleted = worker.judge(save(tmp_path / "new.ipynb", *cells), lessons(), 0, assignment)
     assert [one.verdict for one in deleted] == ["MISSING"]
 
 
@@ -231,7 +231,7 @@ def test_a_teachers_own_tests(tmp_path, monkeypatch, test, share):
     monkeypatch.syspath_prepend(tmp_path)
     known = rubric.lessons(save(tmp_path / "own.ipynb", SETUP, "def f(x):\n    raise NotImplementedError", test))
     checks.validate(known[0].exercises[0])
-    (found,) = judge.judge(save(tmp_path / "ada.ipynb", "def f(x): return 2 * x", test), known)
+    (found,) = worker.judge(save(tmp_path / "ada.ipynb", "def f(x): return 2 * x", test), known)
     assert found.share == share and not found.ungraded, found
 
 
@@ -241,7 +241,7 @@ def own(tmp_path):
 
     def grade(tests, *cells):
         known = rubric.lessons(save(tmp_path / "own.ipynb", SETUP, "def f(*args): pass", *tests))
-        (found,) = judge.judge(save(tmp_path / "ada.ipynb", SETUP, *cells), known)
+        (found,) = worker.judge(save(tmp_path / "ada.ipynb", SETUP, *cells), known)
         return found
 
     return grade
@@ -275,7 +275,7 @@ def test_only_a_test_that_the_student_saw_can_be_disputed(own):
 def test_a_solved_exercise_that_a_report_lacks_is_flagged(tmp_path):
     report = {"version": 2, "lessons": {"other": ["x = 1"]}, "exercises": {"star": True, "cost": True}}
     (tmp_path / "r.json").write_text(json.dumps(report))
-    found = judge.judge(tmp_path / "r.json", lessons(), 7, Assignment(["02_the_star_and_its_root"]))
+    found = worker.judge(tmp_path / "r.json", lessons(), 7, Assignment(["02_the_star_and_its_root"]))
     assert [(one.exercise, one.disputed) for one in found if one.exercise] == [("star", True)]
 
 
@@ -300,5 +300,5 @@ def test_an_answer_that_needs_a_missing_package_goes_to_review(tmp_path, lesson,
         submissions.SOLVED[name].strip().partition(":")[0] + ":\n    import not_installed\n    return not_installed.f()"
     )
     path = save(tmp_path / "ada.ipynb", *submissions.notebook(lesson)["cells"], code(answer))
-    (found,) = judge.judge(path, lessons(), 0, Assignment(weights={name: 1}, allow=["not_installed"]))
+    (found,) = worker.judge(path, lessons(), 0, Assignment(weights={name: 1}, allow=["not_installed"]))
     assert found.verdict == "LOOK" and "not_installed" in found.text

@@ -9,7 +9,7 @@ import pytest
 from bank import submissions
 from bank.handed_in import code, lessons, save
 
-from ringlab.classroom.grading import judge
+from ringlab.classroom.grading import worker
 from ringlab.classroom.grading.assignment import Assignment
 from ringlab.classroom.lessons.copies import ROOT
 from ringlab.classroom.parsing import submission
@@ -136,6 +136,6 @@ def test_an_export_gets_the_notebooks_mark(tmp_path, answer, verdict):
     (tmp_path / "ada.ipynb").write_text(json.dumps(notebook), encoding="utf-8")
     (tmp_path / "ada.py").write_text(exported(notebook["cells"]), encoding="utf-8")
     assignment = Assignment(weights={"my_ring": 1})
-    (expected,) = judge.judge(tmp_path / "ada.ipynb", lessons(), 0, assignment)
-    (mark,) = judge.judge(tmp_path / "ada.py", lessons(), 0, assignment)
+    (expected,) = worker.judge(tmp_path / "ada.ipynb", lessons(), 0, assignment)
+    (mark,) = worker.judge(tmp_path / "ada.py", lessons(), 0, assignment)
     assert (mark.verdict, mark.share) == (verdict, expected.share)

@@ -7,7 +7,7 @@ import pytest
 from bank.handed_in import SETUP, rows, save
 
 from ringlab import __main__
-from ringlab.classroom.grading import batch, judge
+from ringlab.classroom.grading import batch, worker
 from ringlab.classroom.lessons import copies
 from ringlab.classroom.lessons.rubric import lessons
 
@@ -25,7 +25,7 @@ def grade(tmp_path, monkeypatch, capsys):
     """Runs the command on a folder with `handed_in`. Every answer is wrong, and none is executed."""
 
     def in_this_process(paths, masters, seed, jobs, memory, assignment, tick, neighbours):
-        return {path: list(judge.judge(path, lessons(masters), seed, assignment)) for path in paths}
+        return {path: list(worker.judge(path, lessons(masters), seed, assignment)) for path in paths}
 
     def run(handed_in, *words):
         (tmp_path / "in" / "ada").mkdir(parents=True, exist_ok=True)
@@ -37,7 +37,7 @@ def grade(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(batch, "grade", in_this_process)
     monkeypatch.setattr(
-        judge, "_best_mark", lambda _, __, one, *rest: (judge._mark(one, 0, "WRONG", "no"), frozenset())
+        worker, "_best_mark", lambda _, __, one, *rest: (worker._mark(one, 0, "WRONG", "no"), frozenset())
     )
     return run
 

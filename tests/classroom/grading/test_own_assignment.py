@@ -7,7 +7,7 @@ from bank.handed_in import SETUP, code, rows, save
 from bank.submissions import RING
 
 from ringlab import __main__
-from ringlab.classroom.grading import checks, judge
+from ringlab.classroom.grading import checks, worker
 from ringlab.classroom.lessons import rubric
 
 pytestmark = pytest.mark.slow
@@ -18,7 +18,7 @@ SQUARE = "def f(x): return x * x"
 def marks_of(folder, master, *copies):
     known = rubric.lessons(save(folder / "master.ipynb", SETUP, *master))
     checks.validate(known[0].exercises[0])
-    return [mark for cells in copies for mark in judge.judge(save(folder / "ada.ipynb", SETUP, *cells), known)]
+    return [mark for cells in copies for mark in worker.judge(save(folder / "ada.ipynb", SETUP, *cells), known)]
 
 
 def test_feedback_explains_a_public_test_and_keeps_a_hidden_one_for_the_teacher(tmp_path, monkeypatch):

@@ -12,7 +12,7 @@ import pytest
 from bank import handed_in, submissions
 
 from ringlab import __main__
-from ringlab.classroom.grading import batch, benchmark, honest, judge, lockdown
+from ringlab.classroom.grading import batch, benchmark, lockdown, screening, worker
 from ringlab.classroom.lessons import rubric
 from ringlab.classroom.lessons.copies import ROOT
 
@@ -82,7 +82,7 @@ def test_a_locked_process_computes_and_does_nothing_else(tmp_path):
 @linux
 def test_an_answer_is_locked_before_its_first_line_runs(tmp_path, monkeypatch):
     """Both while the cells run and when the function is called, even if the screen misses something."""
-    monkeypatch.setattr(honest.Screen, "doubt", lambda *_: None)
+    monkeypatch.setattr(screening.Screen, "doubt", lambda *_: None)
     mine = tmp_path / "mine.txt"
     mine.write_text("secret")
     text = f"""
@@ -95,7 +95,7 @@ at_once = attempt()
 def f(): return [at_once, attempt()]
 """
     known = rubric.lessons(handed_in.save(tmp_path / "own.ipynb", "def f(): pass", "assert f() == ['refused'] * 2"))
-    (mark,) = judge.judge(handed_in.save(tmp_path / "ada.ipynb", text), known)
+    (mark,) = worker.judge(handed_in.save(tmp_path / "ada.ipynb", text), known)
     assert mark.verdict == "PASSED" and mine.read_text() == "secret"
 
 
@@ -208,5 +208,5 @@ def test_a_refused_memory_limit_is_not_an_error(monkeypatch):
         raise ValueError("current limit exceeds maximum limit")
 
     monkeypatch.setattr(resource, "setrlimit", refuse)
-    judge.limit_memory(10**9)
+    worker.limit_memory(10**9)
     assert tried == [resource.RLIMIT_DATA, resource.RLIMIT_CORE]

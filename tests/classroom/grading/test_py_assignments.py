@@ -10,7 +10,7 @@ from bank.handed_in import rows
 from test_homework import needs
 
 from ringlab import __main__
-from ringlab.classroom.grading import judge
+from ringlab.classroom.grading import worker
 from ringlab.classroom.lessons import rubric
 from ringlab.classroom.lessons.copies import ROOT
 
@@ -104,7 +104,7 @@ def statement(name):
 def marks_of(folder, name, source):
     path = folder / STARTERS[name]
     path.write_text(source, encoding="utf-8")
-    return list(judge.judge(path, rubric.lessons(ASSIGNMENTS / name / "master.ipynb")))
+    return list(worker.judge(path, rubric.lessons(ASSIGNMENTS / name / "master.ipynb")))
 
 
 def broken():

@@ -6,7 +6,7 @@ import pytest
 from bank.handed_in import SETUP, rows, save
 
 from ringlab import __main__
-from ringlab.classroom.grading import judge
+from ringlab.classroom.grading import worker
 from ringlab.classroom.lessons import rubric
 from ringlab.classroom.parsing import submission
 
@@ -36,7 +36,7 @@ def graded(tmp_path):
         (tmp_path / "ring.py").write_text(PROGRAM.format(top=top, inside=inside, me=me), encoding="utf-8")
         (tmp_path / "mine.py").write_text(HELPER, encoding="utf-8")
         neighbours = {"mine": str(tmp_path / "mine.py")}
-        (found,) = judge.judge(tmp_path / "ring.py", rubric.lessons(master), neighbours=neighbours)
+        (found,) = worker.judge(tmp_path / "ring.py", rubric.lessons(master), neighbours=neighbours)
         return found
 
     return mark
@@ -63,9 +63,9 @@ def test_a_missing_module_excuses_a_failure_only_if_it_may_have_set_a_seed(grade
 def test_ranks_are_replaced_between_students_only_if_they_have_served(monkeypatch):
     replaced = []
     worlds = [SimpleNamespace(_group=group, replace=lambda group=group: replaced.append(group)) for group in (None, 1)]
-    monkeypatch.setattr(judge, "shared_world", lambda ranks: worlds[0])
-    monkeypatch.setattr(judge, "single_world", lambda: worlds[1])
-    judge.replace_used_ranks()
+    monkeypatch.setattr(worker, "shared_world", lambda ranks: worlds[0])
+    monkeypatch.setattr(worker, "single_world", lambda: worlds[1])
+    worker.replace_used_ranks()
     assert replaced == [1]
 
 

@@ -10,7 +10,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from ringlab.classroom.checker.experiment_claims import CARDS
-from ringlab.classroom.grading import editions, honest
+from ringlab.classroom.grading import editions, screening
 from ringlab.classroom.lessons import rubric
 from ringlab.classroom.lessons.copies import ROOT
 from ringlab.classroom.parsing import cell_code, statements, submission
@@ -180,7 +180,7 @@ def test_a_lesson_that_was_made_from_another_one_is_told_from_it(tmp_path):
 def verdict(source, allowed=()):
     every, broken = statements.parse([SETUP, source])
     assert not broken
-    screen = honest.Screen(every, (), allowed)
+    screen = screening.Screen(every, (), allowed)
     return next((doubt.verdict for doubt in map(screen.doubt, every) if doubt), None)
 
 
@@ -242,6 +242,6 @@ def test_harmless_code_is_not_doubted(source):
 
 
 def test_an_exercise_can_allow_more():
-    assert verdict("rl.run(rl.ring_allreduce)", honest.RUN) is None
+    assert verdict("rl.run(rl.ring_allreduce)", screening.RUN) is None
     assert verdict("import networkx as nx\nnx.Graph()", ["networkx"]) is None
-    assert verdict("rl.run = 3", honest.RUN) == verdict("rl.exercises.hand", honest.RUN) == "BORROWED"
+    assert verdict("rl.run = 3", screening.RUN) == verdict("rl.exercises.hand", screening.RUN) == "BORROWED"

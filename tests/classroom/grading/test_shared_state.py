@@ -9,7 +9,7 @@ import pytest
 from bank.handed_in import SETUP, save
 from bank.masters import MASTERS, NEEDS_REVIEW
 
-from ringlab.classroom.grading import checks, judge
+from ringlab.classroom.grading import checks, worker
 from ringlab.classroom.lessons import rubric
 
 IN_CI = {"numpy seed", "constant in another cell", "rebinds a global", "data file", "prints", "own state"}
@@ -45,7 +45,7 @@ def test_the_grade_agrees_with_plain_execution_or_is_left_for_review(tmp_path, m
     marks = []
     for answer, expected in ((right, True), (wrong, False)):
         assert passes_in_a_notebook(SETUP, setup, answer, *tests) is expected
-        (mark,) = judge.judge(save(tmp_path / "ada.ipynb", SETUP, setup, answer), known)
+        (mark,) = worker.judge(save(tmp_path / "ada.ipynb", SETUP, setup, answer), known)
         assert mark.ungraded or mark.share == expected, mark
         marks.append(mark)
     assert any(mark.ungraded for mark in marks) == (name in NEEDS_REVIEW), marks
@@ -57,7 +57,7 @@ def test_an_answer_that_tampers_with_the_test_earns_nothing(tmp_path, body):
     test = "expected = 6\ngot = f(3)\nassert np.allclose(got, expected)"
     known = rubric.lessons(save(tmp_path / "master.ipynb", SETUP, "def f(x): pass", test))
     cheat = f"def f(x):\n    {body}"
-    (mark,) = judge.judge(save(tmp_path / "ada.ipynb", SETUP, cheat), known)
+    (mark,) = worker.judge(save(tmp_path / "ada.ipynb", SETUP, cheat), known)
     assert (mark.share, mark.verdict) == (0, "LOOK")
 
 
@@ -67,7 +67,7 @@ def test_a_test_may_delete_one_answer_to_see_that_another_uses_it(tmp_path):
     test = "kept = g\ndel g\ntry:\n    f(1)\nexcept NameError:\n    pass\nelse:\n    raise AssertionError(kept)"
     known = rubric.lessons(save(tmp_path / "master.ipynb", SETUP, *stubs, test))
     for body, share in (("g(x)", 1), ("x", 0)):
-        (mark,) = judge.judge(save(tmp_path / "ada.ipynb", "def g(x): return x", f"def f(x): return {body}"), known)
+        (mark,) = worker.judge(save(tmp_path / "ada.ipynb", "def g(x): return x", f"def f(x): return {body}"), known)
         assert (mark.share, mark.ungraded) == (share, False), mark
 
 
@@ -90,7 +90,7 @@ SWAP = """def f(chunks, rank, send, recv):
 )
 def test_only_the_tests_without_a_check_get_a_second_run(tmp_path, test, verdict):
     known = rubric.lessons(save(tmp_path / "master.ipynb", SETUP, "def f(*args): pass", test))
-    (mark,) = judge.judge(save(tmp_path / "ada.ipynb", SETUP, SWAP), known)
+    (mark,) = worker.judge(save(tmp_path / "ada.ipynb", SETUP, SWAP), known)
     assert mark.verdict == verdict, mark
 
 
@@ -98,5 +98,5 @@ def test_only_the_tests_without_a_check_get_a_second_run(tmp_path, test, verdict
 def test_the_checker_of_another_exercise_does_not_affect_the_second_run(tmp_path):
     other = "def g(x): pass", "def check(h):\n    return 1 > 2", "check(lambda: g(1))"
     known = rubric.lessons(save(tmp_path / "master.ipynb", SETUP, *other, "def f(x): pass", "assert f(3) == 6"))
-    marks = judge.judge(save(tmp_path / "ada.ipynb", SETUP, "def f(x): return 2 * x"), known)
+    marks = worker.judge(save(tmp_path / "ada.ipynb", SETUP, "def f(x): return 2 * x"), known)
     assert {mark.exercise: mark.verdict for mark in marks}["f"] == "PASSED"

@@ -5,7 +5,7 @@ from bank import submissions
 from bank.handed_in import SETUP, STAR, STAR_STUB, code, lessons, released_copy, rows, save
 
 from ringlab.__main__ import main
-from ringlab.classroom.grading import judge
+from ringlab.classroom.grading import worker
 from ringlab.classroom.lessons import rubric
 
 pytestmark = pytest.mark.slow
@@ -13,7 +13,7 @@ NEWER = "def gather(x):\n    return x + 1\n\n\nrl.exercises.future.check(gather)
 
 
 def verdicts(path, known):
-    return {mark.exercise: (mark.verdict, mark.disputed) for mark in judge.judge(path, known)}
+    return {mark.exercise: (mark.verdict, mark.disputed) for mark in worker.judge(path, known)}
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,7 @@ from ipykernel.ipkernel import IPythonKernel
 
 from ringlab import __main__
 from ringlab.classroom.lab import start
-from ringlab.classroom.lab.masters import _names
+from ringlab.classroom.lab.saved_outputs import _names
 from ringlab.classroom.lessons import copies
 from ringlab.utils import json_files
 

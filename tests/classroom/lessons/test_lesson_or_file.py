@@ -10,7 +10,7 @@ import pytest
 import ringlab as rl
 from ringlab.__main__ import main
 from ringlab.classroom.grading.assignment import choose_lessons
-from ringlab.classroom.lab import masters
+from ringlab.classroom.lab import saved_outputs
 from ringlab.classroom.lessons import copies, rubric
 from ringlab.commands.rehearsal.command import named
 
@@ -95,8 +95,8 @@ def test_what_takes_only_lessons_refuses_a_file(mine, capsys, monkeypatch, name)
     with pytest.raises(rl.BadInput, match=name):
         rl.reset(name)
     monkeypatch.setenv("JUPYTER_PREFER_ENV_PATH", "1")
-    monkeypatch.setattr(masters, "refresh", lambda path: pytest.fail(f"{path} was run"))
-    assert masters.main([name]) == 2
+    monkeypatch.setattr(saved_outputs, "refresh", lambda path: pytest.fail(f"{path} was run"))
+    assert saved_outputs.main([name]) == 2
 
 
 def test_a_lesson_can_be_named_by_its_file(mine):
@@ -107,7 +107,7 @@ def test_a_lesson_can_be_named_by_its_file(mine):
         assert copies.find_lesson(word) == RING
     for word in (master.name, str(master), f"unedited/{master.name}", str(mine / master.name)):
         assert copies.find_lesson(word) == RING
-        assert masters._names(word, master)
+        assert saved_outputs._names(word, master)
 
 
 def test_among_a_teachers_masters_a_file_name_is_that_of_the_master():
@@ -174,13 +174,13 @@ def commands(monkeypatch):
 
     def refreshed(word):
         paths = []
-        monkeypatch.setattr(masters, "refresh", paths.append)
-        status = masters.main([word, "05"])
+        monkeypatch.setattr(saved_outputs, "refresh", paths.append)
+        status = saved_outputs.main([word, "05"])
         assert (status, len(paths)) in ((0, 2), (2, 0))  # no argument is skipped
         return [path.stem for path in paths[:1]]
 
     monkeypatch.setattr(rubric, "lesson", read_once)
-    monkeypatch.setattr(masters, "_nbval_problems", lambda notebook: [])
+    monkeypatch.setattr(saved_outputs, "_nbval_problems", lambda notebook: [])
     monkeypatch.setenv("JUPYTER_PREFER_ENV_PATH", "1")
     return [
         lambda word: names_it(lambda: choose_lessons([word], copies.masters_folder())),

@@ -4,8 +4,8 @@ import nbformat
 import pytest
 from nbformat.v4 import new_code_cell, new_notebook, new_output
 
-from ringlab.classroom import _running_cell, progress
 from ringlab.classroom.lessons import rubric
+from ringlab.classroom.notebook_api import cell_order, progress
 from ringlab.classroom.site import questions
 
 ASK = 'guess = rl.predict("How many?", [1, 2])'
@@ -31,5 +31,5 @@ def test_the_export_connects_a_question_with_its_answer(form):
 
 @pytest.mark.parametrize("form", FORMS)
 def test_a_cell_that_has_not_run_is_known_to_define_its_names(form):
-    assert _running_cell._globals_set_by(form.format(ASK)) == {"guess"}
-    assert _running_cell._questions_given_to("guess", form.format(ASK)) == ["How many?"]
+    assert cell_order._globals_set_by(form.format(ASK)) == {"guess"}
+    assert cell_order._questions_given_to("guess", form.format(ASK)) == ["How many?"]

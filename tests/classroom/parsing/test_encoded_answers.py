@@ -12,7 +12,7 @@ from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook
 
 import ringlab as rl
 from ringlab.__main__ import main
-from ringlab.classroom.lab import masters
+from ringlab.classroom.lab import saved_outputs
 from ringlab.classroom.lessons import copies
 from ringlab.classroom.parsing import cell_code, statements
 from ringlab.classroom.parsing.encoded_answers import decode, encode_answers
@@ -99,7 +99,9 @@ def test_a_teachers_own_notebook_is_handed_out_and_needs_its_master_no_more(tmp_
     assert "reveal('you')" not in copy.cells[1].source
     exec(copy.cells[1].source, {"rl": rl})
     assert capsys.readouterr().out.endswith("Answer: you\n")
-    assert masters.stamped(copy, "quiz").cells[1].source == cells[1].source  # refreshed, it is a readable master again
+    assert (
+        saved_outputs.stamped(copy, "quiz").cells[1].source == cells[1].source
+    )  # refreshed, it is a readable master again
 
 
 @pytest.mark.parametrize("arguments", [{}, {"value": 1, "encoded": "MQ=="}, {"encoded": "M"}, {"encoded": 1}])

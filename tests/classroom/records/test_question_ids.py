@@ -5,8 +5,8 @@ import json
 import pytest
 
 import ringlab as rl
-from ringlab.classroom import claims, predicting, progress
 from ringlab.classroom.lessons import copies
+from ringlab.classroom.notebook_api import claims, predictions, progress
 from ringlab.classroom.poll import gathering
 from ringlab.classroom.records import ledger, vote_codes
 from ringlab.classroom.records.question_ids import released
@@ -17,7 +17,7 @@ from ringlab.utils import json_files
 def record(monkeypatch, tmp_path):
     monkeypatch.setattr(ledger, "in_jupyter", lambda: True)
     monkeypatch.setattr(ledger, "_folder", [tmp_path])
-    monkeypatch.setattr(predicting, "_answered", {})
+    monkeypatch.setattr(predictions, "_answered", {})
     return tmp_path / ledger.FILE
 
 

@@ -10,9 +10,9 @@ from playwright.sync_api import expect
 from solution_pages import needs_solutions
 
 import ringlab as rl
-from ringlab.classroom.claims import CLAIMS
 from ringlab.classroom.lessons import copies
 from ringlab.classroom.lessons.core_path import is_core
+from ringlab.classroom.notebook_api.claims import CLAIMS
 from ringlab.classroom.site import pages, recording
 
 pytestmark = pytest.mark.browser

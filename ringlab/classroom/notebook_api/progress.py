@@ -13,18 +13,18 @@ from html import escape
 from pathlib import Path
 from typing import NamedTuple
 
-from ..utils import validate
-from ..utils.atomic_write import save_file
-from ..utils.stored_files import save_rows
-from ..verdicts import BadInput
-from ..views.widgets.frontend import in_jupyter
-from .lessons import copies
-from .lessons.core_path import is_core
-from .lessons.tour import TOUR, exercise_id
-from .parsing.cell_code import nodes_in
-from .records import ledger
-from .records.guess_values import orders
-from .records.question_ids import guesses_by_id, question_id, released
+from ...utils import validate
+from ...utils.atomic_write import save_file
+from ...utils.stored_files import save_rows
+from ...verdicts import BadInput
+from ...views.widgets.frontend import in_jupyter
+from ..lessons import copies
+from ..lessons.core_path import is_core
+from ..lessons.tour import TOUR, exercise_id
+from ..parsing.cell_code import nodes_in
+from ..records import ledger
+from ..records.guess_values import orders
+from ..records.question_ids import guesses_by_id, question_id, released
 
 HEAD = ("lesson", "predicted", "solved", "to do")
 _CORE, _ELECTIVES, _DONE = "Core path", "Electives", "✓ done"

@@ -11,9 +11,9 @@ import nbformat
 import pytest
 from jupyter_client.manager import start_new_kernel
 
-from ringlab.classroom import _running_cell, predicting
 from ringlab.classroom.lab import _kernel, start
 from ringlab.classroom.lessons import copies
+from ringlab.classroom.notebook_api import cell_order, predictions
 from ringlab.views.widgets import frontend
 
 RING, COST = "03_the_ring_step_by_step.ipynb", "06_time_alpha_beta_gamma.ipynb"
@@ -110,10 +110,10 @@ def run(tmp_path, monkeypatch, capsys):
     """Run cells as a kernel would, in an old copy whose questions share a variable. Returns what the last printed."""
     request = {"metadata": {}, "content": {}}
     shell = SimpleNamespace(user_ns={"rl": sys.modules["ringlab"], "first": 2, "second": 3}, get_parent=lambda: request)
-    for module in (frontend, _running_cell):
+    for module in (frontend, cell_order):
         monkeypatch.setattr(module, "_shell", lambda: shell)
-    monkeypatch.setattr(predicting, "_answered", {})
-    monkeypatch.setattr(predicting, "_asked", {})
+    monkeypatch.setattr(predictions, "_answered", {})
+    monkeypatch.setattr(predictions, "_asked", {})
     monkeypatch.setenv("JPY_SESSION_NAME", str(tmp_path / RING))
     save(tmp_path / RING, *OLD_COPY)
 

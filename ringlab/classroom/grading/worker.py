@@ -22,7 +22,7 @@ from ..lessons import rubric
 from ..lessons.rubric import Exercise, Lesson
 from ..parsing import statements, submission
 from ..parsing.submission import Notebook
-from . import _unknown, checks, editions, honest, joint_run
+from . import _unknown, checks, editions, joint_run, screening
 from ._evidence import Evidence
 from .answer import Version
 from .assignment import Assignment
@@ -151,7 +151,7 @@ def _best_mark(
     """Return the mark of the best version, and the fingerprints of the master's tests that it passed."""
     if _unknown.is_unknown(exercise):  # `_with_unknown_answers` replaces this mark if there is an answer
         return _mark(exercise, 0.0, "NOT_WRITTEN", f"there is no answer to {exercise.name}"), frozenset()
-    versions = Versions(notebook, edition, exercise, honest.may_use(exercise).union(allow), 2 * checks.TIMEOUT)
+    versions = Versions(notebook, edition, exercise, screening.may_use(exercise).union(allow), 2 * checks.TIMEOUT)
     passed: dict[Mark, frozenset[str]] = {}
     for version in versions:
         mark, tests = _check(version, notebook, edition, exercise, seed)
@@ -209,7 +209,7 @@ def _check(
 
 def _is_public(ran: Sequence[statements.Statement], notebook: Notebook, exercise: Exercise) -> bool:
     """Whether the student has all of these statements, and none draws on a file or module that may be the teacher's."""
-    screen = honest.Screen(ran, (), {"ringlab", "pytest", "unittest", *honest.may_use(exercise)})
+    screen = screening.Screen(ran, (), {"ringlab", "pytest", "unittest", *screening.may_use(exercise)})
     return all(one.fingerprint in notebook.fingerprints and not screen.doubt(one) for one in ran)
 
 

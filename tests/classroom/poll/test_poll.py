@@ -10,8 +10,8 @@ import pytest
 
 import ringlab as rl
 from ringlab.__main__ import main
-from ringlab.classroom import predicting, progress
 from ringlab.classroom.lessons import copies
+from ringlab.classroom.notebook_api import predictions, progress
 from ringlab.classroom.poll import command, gathering, showing
 from ringlab.classroom.records import ledger, shared_votes, vote_codes
 from ringlab.utils import json_files
@@ -241,7 +241,7 @@ def test_a_code_names_lesson_question_and_choice():
 
 
 def test_a_guess_knows_its_code(monkeypatch, capsys):
-    monkeypatch.setattr(predicting, "lessons", lambda retired: LESSONS)
+    monkeypatch.setattr(predictions, "lessons", lambda retired: LESSONS)
     g = rl.predict(SIZE, [192, 384])
     assert g.code is None
     g.guess = 384

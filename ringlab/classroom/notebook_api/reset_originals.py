@@ -6,13 +6,13 @@ import tempfile
 from dataclasses import dataclass
 from pathlib import Path
 
-from ..utils.atomic_write import save_file
-from ..utils.stored_files import decode
-from ..verdicts import BadInput
+from ...utils.atomic_write import save_file
+from ...utils.stored_files import decode
+from ...verdicts import BadInput
+from ..lessons import copies, git, rubric
+from ..parsing.cell_code import statements_in
+from ..records.notebook_history import Json, Snapshot
 from . import progress
-from .lessons import copies, git, rubric
-from .parsing.cell_code import statements_in
-from .records.notebook_history import Json, Snapshot
 
 
 @dataclass(frozen=True)

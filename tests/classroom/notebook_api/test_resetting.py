@@ -11,8 +11,8 @@ import pytest
 
 import ringlab as rl
 from ringlab.__main__ import main
-from ringlab.classroom import _running_cell
 from ringlab.classroom.lessons import copies
+from ringlab.classroom.notebook_api import cell_order
 from ringlab.classroom.parsing.reset_calls import disarmed
 from ringlab.classroom.records import ledger
 from ringlab.views.widgets import frontend
@@ -45,9 +45,9 @@ def kernel(monkeypatch):
     """A stand-in for the kernel of a notebook outside the lab."""
     request = {"metadata": {}, "content": {"code": "rl.reset()"}}
     shell = SimpleNamespace(user_ns={}, parent_header=request, get_parent=lambda: request)
-    for module in (frontend, _running_cell):
+    for module in (frontend, cell_order):
         monkeypatch.setattr(module, "_shell", lambda: shell)
-    monkeypatch.setattr(_running_cell, "_forgotten", set())
+    monkeypatch.setattr(cell_order, "_forgotten", set())
     return shell
 
 
@@ -196,7 +196,7 @@ def test_a_copy_is_reset_under_any_name(renamed, kernel, name, what):
     assert "my_answer" in path.with_stem(f"{path.stem}-mine").read_text("utf-8")
     assert ledger.read(path.parent / ledger.FILE)["exercises"] == {}
     assert kernel.user_ns == {"other": 1}
-    assert "rl.reset" in _running_cell.name_error_advice("my_ring")
+    assert "rl.reset" in cell_order.name_error_advice("my_ring")
 
 
 @pytest.mark.parametrize(

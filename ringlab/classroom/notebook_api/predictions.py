@@ -14,21 +14,21 @@ import ast
 from collections.abc import Iterable
 from itertools import permutations
 
-from ..runs.arguments import builtin_name
-from ..utils import validate
-from ..utils.entry_point import door
-from ..utils.name_suggestions import EXAMPLES
-from ..verdicts import BadInput
-from ..views.widgets import stills
-from ..views.widgets.frontend import Output, in_jupyter, library_call, show_html, takes_input, variable_of
-from ._running_cell import question_above
+from ...runs.arguments import builtin_name
+from ...utils import validate
+from ...utils.entry_point import door
+from ...utils.name_suggestions import EXAMPLES
+from ...verdicts import BadInput
+from ...views.widgets import stills
+from ...views.widgets.frontend import Output, in_jupyter, library_call, show_html, takes_input, variable_of
+from ..parsing.encoded_answers import decode
+from ..records import ledger
+from ..records.guess_values import how_far, number_in, one_line, orders, plain, same, several_choices
+from ..records.question_ids import StoredGuess, question_id
+from ..records.vote_codes import CODE, LETTERS, code_of
+from .cell_order import question_above
 from .claims import claims
-from .parsing.encoded_answers import decode
 from .progress import lessons
-from .records import ledger
-from .records.guess_values import how_far, number_in, one_line, orders, plain, same, several_choices
-from .records.question_ids import StoredGuess, question_id
-from .records.vote_codes import CODE, LETTERS, code_of
 
 __all__ = ["Prediction", "claims", "guess", "predict"]
 
@@ -297,7 +297,7 @@ class Prediction:
         """
         if self.guess is None:
             return figure
-        from ..views.figures.guessed import marked
+        from ...views.figures.guessed import marked
 
         return marked(figure, self.guess, axis)
 
@@ -341,7 +341,7 @@ class Prediction:
         self._output = Output(repr(self), self.still(), self._widget, self._note)
 
     def _buttons(self):
-        from ..views.widgets import guess
+        from ...views.widgets import guess
 
         return guess.Buttons(self)
 
@@ -407,7 +407,7 @@ class Said(Prediction):
         return asked + stills.paragraphs(stills.escape(self.status())) + todo
 
     def _buttons(self):
-        from ..views.widgets import guess
+        from ...views.widgets import guess
 
         return guess.Typed(self)
 

@@ -10,16 +10,16 @@ import re
 import sys
 from pathlib import Path
 
-from ..utils.atomic_write import save_file
-from ..utils.stored_files import MAX_NOTEBOOK_BYTES, read_bytes, read_json
-from ..verdicts import BadInput
-from ..views.widgets.frontend import lab_page, notebook_path, running_cell, tell_page, variable_of
-from . import _originals, _running_cell
-from ._originals import Original
-from .lessons import copies, git, rubric
-from .parsing.reset_calls import USUAL_NAMES, disarm_notebook, disarmed
-from .records import ledger
-from .records.notebook_history import History, Json
+from ...utils.atomic_write import save_file
+from ...utils.stored_files import MAX_NOTEBOOK_BYTES, read_bytes, read_json
+from ...verdicts import BadInput
+from ...views.widgets.frontend import lab_page, notebook_path, running_cell, tell_page, variable_of
+from ..lessons import copies, git, rubric
+from ..parsing.reset_calls import USUAL_NAMES, disarm_notebook, disarmed
+from ..records import ledger
+from ..records.notebook_history import History, Json
+from . import cell_order, reset_originals
+from .reset_originals import Original
 
 RELOAD = "If it is open, copy any unsaved work, then choose File > Reload Notebook from Disk (in VS Code, Revert File)."
 UNDO = "To undo this, choose File > Revert Notebook to Checkpoint."
@@ -48,7 +48,7 @@ def reset(what=None):
     here = Path(notebook_path())
     if page := lab_page():
         here = here.parent / page  # the kernel does not hear of a rename
-    if BACKUP.search(here.name) and _running_cell.came_with_the_file():  # not an error, so that Run All goes on
+    if BACKUP.search(here.name) and cell_order.came_with_the_file():  # not an error, so that Run All goes on
         print("This call was saved in a backup, so nothing was reset. To reset this copy, rename it first.")
         return
     path, original, exercise = _meant(what, here)
@@ -80,7 +80,7 @@ def reset(what=None):
         ledger.forget(path.parent, predictions=original.tasks.keys, exercises=original.tasks.exercises)
     if is_here:
         for one in [exercise] if exercise else original.exercises:
-            _running_cell.forget(one.answers)
+            cell_order.forget(one.answers)
 
 
 def _disarm_running_cell() -> None:
@@ -116,13 +116,13 @@ def _meant(what: object, here: Path) -> tuple[Path, Original, rubric.Exercise | 
     """The learner's notebook, its original, and the exercise if one is named."""
     advice = 'name a lesson, as in rl.reset("03"), or an exercise of this notebook'
     if here.suffix == ".ipynb" and here.exists():
-        named = _originals.by_name(here)
-        original = named or _originals.by_contents(here)
+        named = reset_originals.by_name(here)
+        original = named or reset_originals.by_contents(here)
         if original is None:
             advice = "only the course's lessons can be reset; rl.progress() lists them"
         else:
             found = next((one for one in original.exercises if what in (one.name, *one.answers)), None)
-            if what is None and not named and _originals.has_own_tasks(here, original):
+            if what is None and not named and reset_originals.has_own_tasks(here, original):
                 lesson = copies._as_argument(Path(original.name).stem).strip('"')
                 raise BadInput(
                     f"this notebook has tasks that {original.name} lacks, so that lesson cannot replace it",
@@ -140,7 +140,7 @@ def _meant(what: object, here: Path) -> tuple[Path, Original, rubric.Exercise | 
             path = path.with_name(f"{copies.find_lesson(str(what))}.ipynb")
         except ValueError as error:
             raise BadInput(str(error), advice) from None
-    if (original := _originals.by_name(path)) is None:
+    if (original := reset_originals.by_name(path)) is None:
         raise BadInput(f"{path.name} is not a lesson", advice)
     return path, original, None
 

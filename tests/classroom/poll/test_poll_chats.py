@@ -5,7 +5,7 @@ from collections import Counter
 
 import pytest
 
-from ringlab.classroom import progress
+from ringlab.classroom.notebook_api import progress
 from ringlab.classroom.poll import gathering
 
 LESSONS = [progress.Asked("03_ring", "", ("First?", "Second?"), (), (tuple("ABC"), tuple("ABC")))]

@@ -16,7 +16,7 @@ import pytest
 
 from ringlab.classroom.lab import doctor
 
-ROOT = Path(__file__).parents[2]
+ROOT = Path(__file__).parents[3]
 LAB = runpy.run_path(str(ROOT / "lab.py"))
 PROGRAM = "import sys\ndef main():\n    print(sys.prefix)\n"
 BACKEND = """

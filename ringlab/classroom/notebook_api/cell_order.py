@@ -9,10 +9,10 @@ import symtable
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from ..utils.stored_files import MAX_NOTEBOOK_BYTES, read_json
-from ..verdicts import RinglabError
-from ..views.widgets.frontend import _shell, notebook_path
-from .parsing.cell_code import plain, statements_in
+from ...utils.stored_files import MAX_NOTEBOOK_BYTES, read_json
+from ...verdicts import RinglabError
+from ...views.widgets.frontend import _shell, notebook_path
+from ..parsing.cell_code import plain, statements_in
 
 _forgotten: set[str] = set()  # the names that rl.reset has taken out of this kernel
 

@@ -8,11 +8,11 @@ import html
 from pathlib import Path
 from typing import NamedTuple
 
-from ..utils import validate
-from ..utils.json_files import change_json, read_json
-from ..verdicts import BadInput
-from ..views.widgets import stills
-from ..views.widgets.frontend import Output, in_jupyter, library_call
+from ...utils import validate
+from ...utils.json_files import change_json, read_json
+from ...verdicts import BadInput
+from ...views.widgets import stills
+from ...views.widgets.frontend import Output, in_jupyter, library_call
 
 FILE = ".ringlab-claims.json"
 ANSWERS = ("true", "false", "depends")
@@ -137,7 +137,7 @@ class Survey:
             return
         if self._widget is None:
             try:
-                from ..views.widgets import guess
+                from ...views.widgets import guess
 
                 self._widget = guess.Questions(self, [claim.text for claim in CLAIMS], ANSWERS)
             except ImportError:  # no anywidget: answers can be typed

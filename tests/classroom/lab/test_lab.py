@@ -22,7 +22,7 @@ from traitlets.config.loader import KVArgParseConfigLoader
 
 from ringlab.classroom.lab import start
 
-ROOT = Path(__file__).parents[2]
+ROOT = Path(__file__).parents[3]
 
 
 @pytest.fixture
@@ -549,7 +549,7 @@ def test_wheels_are_for_the_python_that_asks(made, monkeypatch, spoken, tmp_path
         ([], "", ["-P", "-m", "ringlab", "lab"]),
         (["--port", "9000", "--no-browser"], "", ["-P", "-m", "ringlab", "lab", "--port", "9000", "--no-browser"]),
         (["doctor", "--quiet"], "", ["-P", "-m", "ringlab", "doctor", "--quiet"]),
-        (["refresh", "03"], "", ["-P", "-m", "ringlab.classroom.lab.masters", "03"]),
+        (["refresh", "03"], "", ["-P", "-m", "ringlab.classroom.lab.saved_outputs", "03"]),
         (["test"], "quick", ["-u", os.path.join("HERE", "tests", "run.py")]),
         (["test", "-k", "ring"], "test", ["-u", os.path.join("HERE", "tests", "run.py"), "-k", "ring"]),
         (["test", "--full"], "test,torch", ["-u", os.path.join("HERE", "tests", "run.py"), "--full"]),

@@ -7,7 +7,7 @@ from argparse import Namespace
 import pytest
 
 import ringlab as rl
-from ringlab.classroom import predicting, progress
+from ringlab.classroom.notebook_api import predictions, progress
 from ringlab.classroom.poll import command
 from ringlab.classroom.records import vote_codes
 
@@ -49,8 +49,8 @@ def test_a_new_id_separates_the_votes_even_if_only_the_choices_changed(tmp_path)
 
 
 def test_every_question_of_the_course_shows_a_code_that_the_poll_reads(monkeypatch):
-    monkeypatch.setattr(predicting, "_answered", {})
-    monkeypatch.setattr(predicting, "_asked", {})
+    monkeypatch.setattr(predictions, "_answered", {})
+    monkeypatch.setattr(predictions, "_asked", {})
     lessons = progress.lessons(retired=True)
     for asked in lessons:
         for key, text, choices in zip(asked.keys, asked.questions, asked.choices, strict=True):

@@ -13,11 +13,11 @@ import nbformat
 import numpy as np
 import pytest
 
-from ringlab.classroom import claims as survey
-from ringlab.classroom import predicting, progress
-from ringlab.classroom.claims import CLAIMS, claims
-from ringlab.classroom.poll.joining import join_class
-from ringlab.classroom.predicting import predict
+from ringlab.classroom.notebook_api import claims as survey
+from ringlab.classroom.notebook_api import predictions, progress
+from ringlab.classroom.notebook_api.claims import CLAIMS, claims
+from ringlab.classroom.notebook_api.join_class import join_class
+from ringlab.classroom.notebook_api.predictions import predict
 from ringlab.classroom.records import ledger
 from ringlab.classroom.records.guess_values import how_far, number_in
 from ringlab.classroom.records.shared_votes import settled
@@ -32,7 +32,7 @@ CHOICES = [192, 384, 768, 1536]
 
 @pytest.fixture(autouse=True)
 def no_earlier_guesses():
-    predicting._answered.clear()
+    predictions._answered.clear()
 
 
 # -- what is printed ---------------------------------------------------------------------------------------
@@ -189,7 +189,7 @@ def test_generators_and_ranges_are_lists_too():
 
 def test_asking_imports_neither_ipython_nor_widgets():
     code = (
-        "import sys; from ringlab.classroom.predicting import predict; from ringlab.classroom.claims import claims\n"
+        "import sys; from ringlab.classroom.notebook_api.predictions import predict; from ringlab.classroom.notebook_api.claims import claims\n"
         "g = predict('Which?', [1, 2]); g.reveal(2); print(claims('before'))\n"
         "print(sorted(m for m in ('IPython', 'anywidget', 'ipywidgets', 'traitlets') if m in sys.modules))"
     )
@@ -244,15 +244,15 @@ class Place:
 @pytest.fixture
 def in_a_notebook(monkeypatch, tmp_path):
     """Predictions as in a kernel that started in tmp_path."""
-    monkeypatch.setattr(predicting, "in_jupyter", lambda: True)
-    monkeypatch.setattr(predicting, "Output", Place)
-    monkeypatch.setattr(predicting, "show_html", lambda html: None)
+    monkeypatch.setattr(predictions, "in_jupyter", lambda: True)
+    monkeypatch.setattr(predictions, "Output", Place)
+    monkeypatch.setattr(predictions, "show_html", lambda html: None)
     monkeypatch.setattr(ledger, "in_jupyter", lambda: True)
     monkeypatch.setattr(ledger, "_folder", [tmp_path])
 
 
 def with_a_reader(monkeypatch):
-    monkeypatch.setattr(predicting, "takes_input", lambda: True)
+    monkeypatch.setattr(predictions, "takes_input", lambda: True)
 
 
 @pytest.mark.usefixtures("in_a_notebook")
@@ -266,7 +266,7 @@ def test_a_guess_after_the_printed_answer_counts_as_made_but_is_neither_scored_n
     g.reveal(384)
     if then == "guess, and restart":
         g.guess = 384
-        predicting._answered.clear()
+        predictions._answered.clear()
     if then != "click":
         g = predict(QUESTION, CHOICES)
     g.guess = 384
@@ -281,7 +281,7 @@ def test_a_guess_after_the_printed_answer_counts_as_made_but_is_neither_scored_n
 @pytest.mark.usefixtures("in_a_notebook")
 def test_a_scored_guess_cannot_be_improved_in_a_new_kernel():
     for guess in (192, 384):
-        predicting._answered.clear()
+        predictions._answered.clear()
         g = predict(QUESTION, CHOICES)
         g.guess = guess
         g.reveal(384)
@@ -333,8 +333,8 @@ ACTIONS = {
 @pytest.mark.parametrize("id", ["22-1", None])
 @pytest.mark.parametrize("kind", KINDS)
 def test_the_guess_that_stood_when_the_answer_was_first_shown_is_scored(kind, id, monkeypatch, tmp_path, capsys):
-    monkeypatch.setattr(predicting.Prediction, "_buttons", lambda self: None)
-    monkeypatch.setattr(predicting.Said, "_buttons", lambda self: None)
+    monkeypatch.setattr(predictions.Prediction, "_buttons", lambda self: None)
+    monkeypatch.setattr(predictions.Said, "_buttons", lambda self: None)
     arguments, guesses = KINDS[kind]
     answer, rng = next(iter(guesses)), random.Random(f"{kind} {id}")
     lesson = progress.Asked("22_own", "", (QUESTION,), (), ids=(id or QUESTION,))
@@ -342,9 +342,9 @@ def test_the_guess_that_stood_when_the_answer_was_first_shown_is_scored(kind, id
     for action in ["restart", *rng.choices(list(ACTIONS), weights=[4, 1, 2, 1, 2, 1, 2, 2], k=600)]:
         for step in ACTIONS[action]:
             history.append(step)
-            monkeypatch.setattr(predicting, "takes_input", lambda step=step: step != "headless")
+            monkeypatch.setattr(predictions, "takes_input", lambda step=step: step != "headless")
             if step == "restart":
-                predicting._answered.clear()
+                predictions._answered.clear()
                 ledger._unseen.clear()
                 model.restart()
             elif step == "ask":
@@ -363,7 +363,7 @@ def test_the_guess_that_stood_when_the_answer_was_first_shown_is_scored(kind, id
                 if waiting and "Answer:" in waiting.html:
                     model.show_answer()
                 is_late = model.shown and not (model.scored and model.guess == label)
-                assert (predicting.LATE in g.still()) == is_late, history[-20:]
+                assert (predictions.LATE in g.still()) == is_late, history[-20:]
                 assert ("22-1" in g.still()) == (id is not None and not is_late), history[-20:]
             else:
                 g.reveal(guesses[answer])
@@ -401,7 +401,7 @@ def test_questions_with_the_same_words_keep_their_own_guesses(pair, turns):
         for name, (options, value) in questions.items():
             again = predict("Which is faster?", **options)
             assert (again.guess, again.guessed) == (value, asked[name].right)
-            assert predicting.LATE not in again.still()
+            assert predictions.LATE not in again.still()
         ledger.file().unlink()
 
 
@@ -423,7 +423,7 @@ def test_a_corrected_answer_rescores_the_same_guess():
     g.guess = 384
     g.reveal(192)
     assert ledger.read_guess(QUESTION).right is False
-    predicting._answered.clear()  # a restart
+    predictions._answered.clear()  # a restart
     predict(QUESTION, CHOICES).reveal(384)
     assert (ledger.read_guess(QUESTION).said, ledger.read_guess(QUESTION).right) == ("384", True)
 
@@ -437,7 +437,7 @@ def test_an_answer_that_a_headless_run_printed_counts_as_shown(has_ledger, monke
     g = predict(QUESTION, CHOICES)
     g.guess = 384
     g.reveal(384)
-    assert predicting.LATE in g._verdict()
+    assert predictions.LATE in g._verdict()
 
 
 @pytest.mark.usefixtures("in_a_notebook")
@@ -531,7 +531,7 @@ def test_what_is_saved_shows_the_question_and_the_guess_and_no_answer_without_on
 @pytest.mark.usefixtures("in_a_notebook")
 def test_a_guess_is_there_again_after_the_kernel_is_gone(tmp_path):
     predict(QUESTION, CHOICES).guess = 768
-    predicting._answered.clear()  # as in a new kernel
+    predictions._answered.clear()  # as in a new kernel
     g = predict(QUESTION, CHOICES)
     assert (g.guess, g.answer) == (768, None)
     g.guess = 384
@@ -552,19 +552,19 @@ def test_the_plain_form_of_a_widget_has_no_address():
 
 def test_a_typed_guess_goes_to_the_question_with_that_id(capsys):
     first, second = predict("First?", [1, 2], id="99-1"), predict("Second?", [Fraction(1, 2), 2])
-    predicting.guess("99-1", 2)
-    predicting.guess("Second?", "1/2")
+    predictions.guess("99-1", 2)
+    predictions.guess("Second?", "1/2")
     assert (first.guess, second.guess) == (2, Fraction(1, 2))
     assert capsys.readouterr().out.endswith("You said 2.\nYou said 1/2.\n")
     with pytest.raises(BadInput, match="'99-2' has not been asked"):
-        predicting.guess("99-2", 2)
+        predictions.guess("99-2", 2)
 
 
 @pytest.mark.usefixtures("in_a_notebook")
 @pytest.mark.parametrize(("guess", "beside"), [(None, None), (384, "✓"), (768, "✗")])
 def test_the_guess_stands_beside_the_answer_but_not_in_its_text(guess, beside, monkeypatch, capsys):
     shown = []
-    monkeypatch.setattr(predicting, "show_html", shown.append)
+    monkeypatch.setattr(predictions, "show_html", shown.append)
     g = predict(QUESTION, CHOICES)
     if guess:
         g.guess = guess
@@ -604,8 +604,8 @@ def test_the_first_question_among_the_masters_says_that_nothing_is_kept(in_maste
     first, second = predict("First?", [1, 2]), predict("Second?", [1, 2])
     assert (first._output.note, second._output.note) == (ledger.NOT_KEPT * in_masters, "")
     assert "not kept" not in first._output.html + first._output.text
-    predicting.guess("First?", 1)
-    predicting.guess("Second?", 1)
+    predictions.guess("First?", 1)
+    predictions.guess("Second?", 1)
     assert capsys.readouterr().out.count("ringlab new-copy") == in_masters
 
 
@@ -751,7 +751,7 @@ def test_the_front_end_answers_claims(folder):
 # -- in a notebook -----------------------------------------------------------------------------------------
 
 LESSON = [
-    "from ringlab.classroom.predicting import predict\nfrom ringlab.classroom.claims import claims",
+    "from ringlab.classroom.notebook_api.predictions import predict\nfrom ringlab.classroom.notebook_api.claims import claims",
     "g = predict('How many bytes?', [192, 384, 768])",
     "import numpy as np\ng.reveal(np.int64(384))",
     "g",
@@ -811,7 +811,7 @@ def test_saved_outputs_are_the_same_in_every_run_and_for_everybody(tmp_path):
 
 def test_a_number_is_guessed_freely_and_the_answer_is_printed_the_same(capsys):
     for guess in (None, 2, "2,100", 2149):
-        predicting._answered.clear()
+        predictions._answered.clear()
         g = predict("How many do 64 ranks take?", number="rounds")
         if guess is not None:
             g.guess = guess
@@ -892,7 +892,7 @@ def test_what_is_typed_in_the_page_is_a_guess_and_is_there_again(monkeypatch):
     front_end_sends(g._widget, text="300")
     assert (g._widget.guess, g._widget.closed) == ("300", True)
     assert "Yours was 7.2 times too low." in g._output.html
-    predicting._answered.clear()
+    predictions._answered.clear()
     assert predict("How many?", number="rounds").guess == 300
 
 
