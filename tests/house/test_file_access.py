@@ -15,7 +15,7 @@ DIRECT_WRITERS = (
     "ranks/",
     "backends/",
     "timing/bench/peer",
-    "interop/pytorch/torchrun.py",
+    "commands/torchrun.py",
     "interop/homework/confirmation.py",
     "interop/homework/real_rank.py",
     "__main__.py",

@@ -14,7 +14,8 @@ from processes import in_a_small_container, nothing_left_in_shared_memory
 import ringlab as rl
 from ringlab import verdicts
 from ringlab.__main__ import main
-from ringlab.timing.bench import former, interaction, ours, peers, rows, stopwatch
+from ringlab.commands.bench import interaction
+from ringlab.timing.bench import former, ours, peers, rows, stopwatch
 from ringlab.timing.bench import table as tables
 from ringlab.utils import format_units, machine
 from ringlab.wires.transfer import COPY, allowed_by

@@ -14,9 +14,9 @@ from hypothesis import strategies as st
 import ringlab as rl
 from ringlab import verdicts
 from ringlab.__main__ import main
+from ringlab.commands.bench import virtual as bench_virtual
 from ringlab.ranks import progress
 from ringlab.runs import sandbox
-from ringlab.timing.bench import virtual as bench_virtual
 from ringlab.wires.network import ROUNDS
 from ringlab.wires.virtual.rounds import rounds_of
 from ringlab.wires.virtual.wire import RankFailed, VirtualWire

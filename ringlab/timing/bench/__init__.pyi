@@ -1,5 +1,5 @@
-from .cli import add_arguments as add_arguments
-from .cli import command as command
+from ...commands.bench.command import add_arguments as add_arguments
+from ...commands.bench.command import command as command
 from .rows import Contender as Contender
 from .rows import Row as Row
 from .rows import Table as Table

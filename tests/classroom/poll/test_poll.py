@@ -12,8 +12,9 @@ import ringlab as rl
 from ringlab.__main__ import main
 from ringlab.classroom.lessons import copies
 from ringlab.classroom.notebook_api import predictions, progress
-from ringlab.classroom.poll import command, gathering, showing
+from ringlab.classroom.poll import gathering, showing
 from ringlab.classroom.records import ledger, shared_votes, vote_codes
+from ringlab.commands import class_poll
 from ringlab.utils import json_files
 from ringlab.verdicts import BadInput
 
@@ -556,7 +557,7 @@ def test_a_folder_that_is_emptied_starts_a_new_count(tmp_path, capsys, monkeypat
             raise KeyboardInterrupt
         path.unlink()
 
-    monkeypatch.setattr(command.time, "sleep", meanwhile)
+    monkeypatch.setattr(class_poll.time, "sleep", meanwhile)
     assert main(["class", str(tmp_path), "--watch"]) == 130
     shown = capsys.readouterr().out
     assert "1 guess, 1 in the class" in shown and "0 guesses, 0 in the class" in shown and "stale" not in shown
@@ -593,7 +594,7 @@ def test_a_folder_that_is_gone_for_a_moment_does_not_end_the_watch(tmp_path, cap
             raise KeyboardInterrupt
         step()
 
-    monkeypatch.setattr(command.time, "sleep", meanwhile)
+    monkeypatch.setattr(class_poll.time, "sleep", meanwhile)
     assert main(["class", str(folder), "--watch", "--page", str(page)]) == 130
     shown = capsys.readouterr().out
     assert shown.count("1 guess, 1 in the class") == 2

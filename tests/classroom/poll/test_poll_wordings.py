@@ -8,8 +8,8 @@ import pytest
 
 import ringlab as rl
 from ringlab.classroom.notebook_api import predictions, progress
-from ringlab.classroom.poll import command
 from ringlab.classroom.records import vote_codes
+from ringlab.commands import class_poll
 
 ORIGINAL = progress.Asked("03_ring", "", ("With 4 ranks?",), (), (("3", "6"),), ("03-1",))
 ADAPTED = progress.Asked("homework", "", ("With 5 ranks?",), (), (("4", "8", "10"),), ("03-1",))
@@ -22,7 +22,7 @@ def poll(folder, lessons, voters, question=None):
         entry = {"said": choices[-1], "id": asked.ids[0], "choice": len(choices) - 1}
         stored = {"seat": str(seat), "last": ["predictions", text], "predictions": {text: entry}}
         (folder / f"seat-{seat}.json").write_text(json.dumps(stored), encoding="utf-8")
-    return command.look(Namespace(folder=folder, codes=[], question=question), lessons)
+    return class_poll.look(Namespace(folder=folder, codes=[], question=question), lessons)
 
 
 @pytest.mark.parametrize("adapted", [ADAPTED, ADAPTED._replace(questions=ORIGINAL.questions)])
@@ -76,8 +76,8 @@ def test_votes_count_however_a_teachers_question_is_written(tmp_path, monkeypatc
     setup = 'P = 8\nTEXT = "Rounds?"\nPAIR = (7, 14)\nID = "22-1"'
     cells = [{"cell_type": "code", "source": source} for source in (setup, call.format(text, choices))]
     (tmp_path / "homework.ipynb").write_text(json.dumps({"cells": cells}), encoding="utf-8")
-    lessons = command._with_own_questions([ORIGINAL])
-    shown = command.look(Namespace(folder=None, codes=["22-1B", "22-1b", "22-1A"], question=None), lessons)
+    lessons = class_poll._with_own_questions([ORIGINAL])
+    shown = class_poll.look(Namespace(folder=None, codes=["22-1B", "22-1b", "22-1A"], question=None), lessons)
     assert [(bar.letter or bar.label, bar.votes) for bar in shown.bars] == [("A", 1), ("B", 2)]
     assert (shown.question, shown.left_out) == (TEXTS[text], [])
     seen = progress.Asked("homework", "", (eval(text, {"P": 8, "TEXT": "Rounds?"}),), (), (("7", "14"),), ("22-1",))

@@ -10,8 +10,8 @@ from typing import NamedTuple
 
 import numpy as np
 
+from ...timing.bench.table import Status, save
 from ...utils.format_units import time_text
-from .table import Status, save
 
 RANKS = (4, 16, 64, 256, 1024)
 

@@ -10,9 +10,9 @@ from typing import NamedTuple
 
 import numpy as np
 
+from ...timing.bench.table import Status, save
 from ...utils.debugger import without_debugger
 from ...utils.format_units import time_text
-from .table import Status, save
 
 IMPORT = "import numpy, time; t = time.perf_counter(); import ringlab; print(time.perf_counter() - t)"
 FIRST = """

@@ -4,11 +4,11 @@ import argparse
 import time
 
 from ...algorithms import ALGORITHMS
+from ...timing.bench import former
+from ...timing.bench import table as table_words
+from ...timing.bench.rows import OWN_RING, RANKS, SIZES, WIRES, compare
 from ...verdicts import BadInput
 from ...wires.choice import AUTO
-from . import former
-from . import table as table_words
-from .rows import OWN_RING, RANKS, SIZES, WIRES, compare
 
 QUICK = {"ranks": [2], "sizes": ["4KiB", "1MiB", "16MiB"], "wires": ["shm"], "turns": 3}  # where nothing else is asked
 USUAL = {"ranks": list(RANKS), "sizes": list(SIZES), "wires": list(WIRES), "turns": None}

@@ -16,16 +16,16 @@ from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 
-from ...algorithms import ALGORITHMS
-from ...ranks.launching import forked
-from ...ranks.supervision.reports import UNCHANGED
-from ...trace.trace import Trace
-from ...utils import validate
-from ...utils.wording import plural
-from ...verdicts import BadInput, RinglabError
-from ...wires.choice import AUTO
-from .config import OWN_RANKS, TorchConfig
-from .launcher import WIRES, start
+from ..algorithms import ALGORITHMS
+from ..interop.pytorch.config import OWN_RANKS, TorchConfig
+from ..interop.pytorch.launcher import WIRES, start
+from ..ranks.launching import forked
+from ..ranks.supervision.reports import UNCHANGED
+from ..trace.trace import Trace
+from ..utils import validate
+from ..utils.wording import plural
+from ..verdicts import BadInput, RinglabError
+from ..wires.choice import AUTO
 
 TIMEOUT = 1800.0  # seconds, as for Gloo
 USE_LAUNCH = "pass its worker function to rl.interop.launch_torch, or call it with RANK and WORLD_SIZE from os.environ"

@@ -13,9 +13,9 @@ import numpy as np
 import psutil
 
 from ...interop.pytorch.launcher import BACKENDS, launch_torch, require_torch
+from ...timing.bench.table import Status
 from ...utils import validate
 from ...utils.atomic_write import save_file
-from .table import Status
 
 WIDTH, LAYERS, BATCH = 1024, 24, 8  # 25.2 million parameters
 WARM_UP = 3  # steps; DDP rebuilds its buckets in the second

@@ -3,11 +3,11 @@
 import filecmp
 from pathlib import Path
 
-from ...utils.format_units import in_bytes
-from ...utils.wording import plural
-from ...verdicts import BadInput
-from ..lessons import copies
-from . import writing
+from ..classroom.lessons import copies
+from ..classroom.site import writing
+from ..utils.format_units import in_bytes
+from ..utils.wording import plural
+from ..verdicts import BadInput
 
 
 def add_arguments(parser):
@@ -33,7 +33,7 @@ def command(options):
 
 
 def _pages(lesson, output, published=None, repository=""):
-    from . import pages  # loads nbconvert, which takes a second
+    from ..classroom.site import pages  # loads nbconvert, which takes a second
 
     if lesson is None:
         return _site(pages, Path(output or "site"), published, repository)
@@ -62,7 +62,7 @@ def _site(pages, folder, published, repository):
 
 
 def _colab(options):
-    from . import addresses, colab
+    from ..classroom.site import addresses, colab
 
     source, folder = addresses.source(options.colab, options.branch or ""), Path(options.output or "colab")
     if folder.suffix.lower() in (".ipynb", ".html", ".htm"):

@@ -7,14 +7,14 @@ import time
 from pathlib import Path
 from typing import NamedTuple
 
-from ...utils.json_files import write_whole
-from ...verdicts import BadInput
-from ..lessons.copies import copies_folder
-from ..notebook_api import progress
-from ..records.vote_codes import question_called
-from . import showing
-from ._wordings import unify
-from .gathering import _stored_votes, gather, read_plain, vote_files
+from ..classroom.lessons.copies import copies_folder
+from ..classroom.notebook_api import progress
+from ..classroom.poll import showing
+from ..classroom.poll._wordings import unify
+from ..classroom.poll.gathering import _stored_votes, gather, read_plain, vote_files
+from ..classroom.records.vote_codes import question_called
+from ..utils.json_files import write_whole
+from ..verdicts import BadInput
 
 EVERY = 2  # seconds between two looks
 

@@ -12,16 +12,27 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
-from ...utils import machine, validate
-from ...utils.wording import listed, plural
-from ...verdicts import BadInput
-from ..lessons import copies, rubric
-from . import _split_work, batch, checks, files, gradebook, identity, lockdown, neighbours, spreadsheet, tables
-from .assignment import SEVERAL, Assignment, choose_exercises, choose_lessons, labels
-from .decisions import Decision, Decisions, lasting_names
-from .gradebook import Grade, Lateness
-from .marks import Mark
-from .roster import CANVAS, CANVAS_COLUMNS, LAYOUTS, MOODLE, MOODLE_COLUMNS, Roster, Student
+from ..classroom.grading import (
+    _split_work,
+    batch,
+    checks,
+    files,
+    gradebook,
+    identity,
+    lockdown,
+    neighbours,
+    spreadsheet,
+    tables,
+)
+from ..classroom.grading.assignment import SEVERAL, Assignment, choose_exercises, choose_lessons, labels
+from ..classroom.grading.decisions import Decision, Decisions, lasting_names
+from ..classroom.grading.gradebook import Grade, Lateness
+from ..classroom.grading.marks import Mark
+from ..classroom.grading.roster import CANVAS, CANVAS_COLUMNS, LAYOUTS, MOODLE, MOODLE_COLUMNS, Roster, Student
+from ..classroom.lessons import copies, rubric
+from ..utils import machine, validate
+from ..utils.wording import listed, plural
+from ..verdicts import BadInput
 
 OUTPUTS = ("csv", "moodle", "canvas", "decisions")
 MIN_ATTEMPTS = 3  # failures of everyone that cast doubt on a test
