@@ -100,7 +100,7 @@ def main(argv):
             return 0
         if command == "refresh":
             ensure("", wheels)
-            return run_module("ringlab.classroom.lab.saved_outputs", *argv[1:])
+            return run_module("ringlab.commands.refresh", *argv[1:])
         if command in NOTEBOOKS:
             ensure("", wheels)
             return run_module("ringlab", "lab", "--LabApp.default_url=/lab/tree/" + NOTEBOOKS[command], *argv[1:])

@@ -1,6 +1,6 @@
 """The command line: `ringlab <command>`, or `python -m ringlab <command>`.
 
-Each command lives in the module of its subject, as `add_arguments(parser)` and `command(options)`, which returns the
+Each command is a module in `commands`, with `add_arguments(parser)` and `command(options)`, which returns the
 exit code. Nothing but the chosen module is imported.
 """
 
@@ -20,9 +20,9 @@ from .verdicts import Interrupted, NoResource, RinglabError, StartupFailed
 
 GROUPS = {
     "learners": {
-        "lab": ("classroom.lab.start", "start JupyterLab with your copies of the lessons"),
-        "doctor": ("classroom.lab.doctor", "check that this machine is ready"),
-        "new-copy": ("classroom.lessons.copies", "make a fresh copy of a lesson beside your own"),
+        "lab": ("commands.lab", "start JupyterLab with your copies of the lessons"),
+        "doctor": ("commands.doctor", "check that this machine is ready"),
+        "new-copy": ("commands.new_copy", "make a fresh copy of a lesson beside your own"),
         "run": ("commands.run", "run an all-reduce and print its rounds"),
         "check": ("commands.check", "test an all-reduce in a file and locate its first mistake"),
         "torchrun": ("commands.torchrun", "run an unchanged CPU torchrun script and save its trace"),

@@ -43,7 +43,7 @@ class Part(NamedTuple):
 NBVAL = [*PYTEST, *TWO, "--nbval", "--nbval-cell-timeout=60", "-p", "tests.lessons.derived_answers"]
 NBVAL += ["-p", "tests.house.hidden_errors"]
 CORE = sorted(f"notebooks/{path.name}" for path in ROOT.glob("notebooks/*.ipynb") if is_core(path.name))
-ENGINE = [f"tests/{name}" for name in ("algorithms", "verdicts", "trace", "wires", "ranks", "runs", "faults")]
+ENGINE = [f"tests/{name}" for name in ("algorithms", "verdicts", "utils", "trace", "wires", "ranks", "runs", "faults")]
 FIGURES = ["tests/views", "tests/timing", "tests/numerics"]
 ONLY_IN_FULL = (  # these take long, and most start many processes
     "ranks/test_forkserver.py ranks/test_loans.py ranks/test_team.py ranks/test_user_modules.py ranks/test_waits.py "

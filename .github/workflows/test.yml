@@ -44,7 +44,7 @@ jobs:
         if: ${{ !cancelled() && steps.install.outcome == 'success' }}
         run: >-
           .venv/bin/python tests/run.py -n 2 --dist loadfile -m "not browser and not night"
-          tests/house tests/compatibility tests/classroom/grading tests/classroom/test_judge*.py
+          tests/house tests/compatibility tests/classroom/grading tests/classroom/checker
           --junitxml=build/test-reports/checks.xml
       - name: Keep the tests' durations
         if: ${{ !cancelled() }}

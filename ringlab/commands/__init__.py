@@ -1,5 +1,4 @@
-"""The `ringlab` commands, which `__main__.py` lists.
+"""All command-line code: a module or package for each `ringlab` command.
 
-Five more share code with the course and live beside it: `classroom/grading`, `classroom/lab`, `classroom/poll`,
-`classroom/site` and `timing/bench`.
+A command may import any other part of ringlab. Only `ringlab/__main__.py`, which lists them, imports from here.
 """

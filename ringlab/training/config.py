@@ -73,7 +73,8 @@ def configure(*first: Any, **settings: Any) -> TrainConfig:
     raw = TrainConfig(*first, **settings)
     if isinstance(raw.accumulate, str):
         raise BadInput(
-            f"accumulate={validate.shown(raw.accumulate)} is not an integer: here it counts the gradients per all-reduce",
+            f"accumulate={validate.shown(raw.accumulate)} is not an integer: "
+            "here it counts the gradients per all-reduce",
             'to add in another format, use algorithm=rl.numerics.in_precision("fp16")',
         )
     model, params, seed = raw.model, raw.params, validate.whole("seed", raw.seed, 0)

@@ -13,6 +13,7 @@ import nbformat
 import pytest
 
 from ringlab.classroom.lab import saved_outputs
+from ringlab.commands import refresh
 from tests.lessons import master_rules
 
 ROOT = Path(__file__).parents[2]
@@ -143,7 +144,7 @@ def test_a_master_that_fails_is_left_as_it_was(noisy, capsys, monkeypatch):
     nbformat.write(book, noisy)
     before = noisy.read_bytes()
     monkeypatch.setattr(saved_outputs.copies, "masters_folder", lambda: noisy.parent)
-    assert saved_outputs.main([]) == 1
+    assert refresh.main([]) == 1
     assert "ZeroDivisionError" in capsys.readouterr().out
     assert noisy.read_bytes() == before
 

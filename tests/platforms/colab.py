@@ -51,7 +51,7 @@ def passes(python, lesson):
     options = ["-q", "--disable-warnings", "--nbval", "-p", "ringlab.classroom.lab.outputs"]
     nbval = [python, "-m", "pytest", *options, lesson.name]
     with tempfile.TemporaryDirectory() as folder:
-        (packaged,) = python.parents[1].glob(f"lib/*/site-packages/ringlab/classroom/lab/lessons/{lesson.name}")
+        (packaged,) = python.parents[1].glob(f"lib/*/site-packages/ringlab/classroom/lessons/notebooks/{lesson.name}")
         shutil.copy(packaged, folder)
         done = subprocess.run(nbval, cwd=folder, env=ENVIRONMENT, capture_output=True, text=True)
     report = done.stdout + done.stderr if done.returncode else done.stdout.splitlines()[-1]

@@ -38,7 +38,7 @@ def check_pages(wheel: Path) -> None:
     """The wheel has the pages that the lessons link to, and not the capstone's code."""
     with zipfile.ZipFile(wheel) as archive:
         names = archive.namelist()
-    assert {f"ringlab/classroom/lab/lessons/{page}.md" for page in ("claims", "solutions")} <= set(names)
+    assert {f"ringlab/classroom/lessons/notebooks/{page}.md" for page in ("claims", "solutions")} <= set(names)
     assert not [name for name in names if "capstone-solutions" in name]
 
 

@@ -13,6 +13,7 @@ import pytest
 import ringlab as rl
 from ringlab import verdicts
 from ringlab.ranks.launching.portable import send_signal
+from ringlab.utils import validate
 
 
 @pytest.fixture(autouse=True)
@@ -104,7 +105,7 @@ def test_receive_before_send_is_a_deadlock_with_its_cycle():
         return chunks
 
     with pytest.raises(verdicts.Deadlock) as caught:
-        rl.run(waits_first, timeout=verdicts.given.LONGEST)  # only the ranks' states can end it
+        rl.run(waits_first, timeout=validate.LONGEST)  # only the ranks' states can end it
     assert caught.value.lines[0] == "0 waits for 3, 3 waits for 2, 2 waits for 1, 1 waits for 0"
     assert caught.value.cycle == ((0, 3), (3, 2), (2, 1), (1, 0))
 

@@ -103,7 +103,7 @@ def test_ctrl_c_is_one_line(monkeypatch, capsys):
     def interrupted(options):
         raise KeyboardInterrupt
 
-    monkeypatch.setattr("ringlab.classroom.lab.doctor.command", interrupted)
+    monkeypatch.setattr("ringlab.commands.doctor.command", interrupted)
     assert main(["doctor"]) == 130
     assert capsys.readouterr().err == "ringlab: stopped\n"
 

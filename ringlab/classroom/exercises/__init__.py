@@ -7,5 +7,7 @@ a stub is "not written yet", so that a lesson runs from top to bottom. (All-redu
 """
 
 from ...utils import lazy_exports
+from ..harness.outcome import Outcome as Outcome
 
 __getattr__, __dir__, __all__ = lazy_exports.attach(__name__, __file__)  # the names are in __init__.pyi
+__all__.append("Outcome")

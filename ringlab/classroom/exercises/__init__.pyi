@@ -1,4 +1,5 @@
-from ..harness.outcome import Outcome as Outcome
+import ringlab.classroom.harness.outcome
+
 from . import accumulation as accumulation
 from . import async_checkpoint as async_checkpoint
 from . import best_batch as best_batch
@@ -46,3 +47,6 @@ from . import top_k_experts as top_k_experts
 from . import torus as torus
 from . import training_loop as training_loop
 from . import two_stage as two_stage
+
+# The lazy loader takes imports only from this package, so __init__.py imports this name itself.
+Outcome = ringlab.classroom.harness.outcome.Outcome

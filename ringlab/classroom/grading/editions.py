@@ -4,7 +4,6 @@
 They apply to unedited lessons only. The closest of those competes with a teacher's own masters in `_recognition`.
 """
 
-import argparse
 import dataclasses
 import functools
 import json
@@ -144,24 +143,3 @@ def record(release: str, lessons: Sequence[Lesson]) -> None:
     ]
     atomic_write(RELEASED, "[\n" + ",\n".join(map(json.dumps, entries)) + "\n]\n")
     released.cache_clear()
-
-
-def _main() -> None:
-    parser = argparse.ArgumentParser(
-        prog="python -m ringlab.classroom.grading.editions",
-        description="Record the lessons of a release, so that students' copies of them can be graded after a change.",
-    )
-    parser.add_argument("release", metavar="RELEASE", help="the name to record them under, such as a version number")
-    parser.add_argument("folder", metavar="FOLDER", help="the folder with the lessons, usually notebooks")
-    args = parser.parse_args()
-    try:
-        lessons = rubric.lessons(args.folder)
-    except BadInput as error:
-        parser.error(str(error))
-    if not lessons:  # recording none would erase this release
-        parser.error(f"there are no lessons in {args.folder}")
-    record(args.release, lessons)
-
-
-if __name__ == "__main__":
-    _main()

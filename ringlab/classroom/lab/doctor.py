@@ -4,7 +4,6 @@ Each finding is "ok", a "note" (the lab works, and behaves so or so) or "bad" (i
 said). The self-test runs in a process of its own with a deadline, so the doctor ends whatever happens.
 """
 
-import contextlib
 import importlib.metadata
 import os
 import re
@@ -241,18 +240,3 @@ def report(findings, quiet=False):
     if not quiet:
         lines.append(f"Not ready: {', '.join(finding.name for finding in bad)}." if bad else "This machine is ready.")
     return "\n".join(lines)
-
-
-def add_arguments(parser):
-    parser.add_argument("--quiet", action="store_true", help="print only problems")
-
-
-def command(options):
-    """Examine this machine and print what was found. Gives 0 when it is ready, 1 when not."""
-    if options.quiet:  # it runs while the first page loads: let that go first
-        with contextlib.suppress(OSError, AttributeError):
-            os.nice(5)
-    findings = examine()
-    if text := report(findings, options.quiet):
-        print(text, flush=True)
-    return int(any(finding.level == "bad" for finding in findings))

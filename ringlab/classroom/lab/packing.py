@@ -15,5 +15,5 @@ class WithLessons(build_py):
         package = Path(self.build_lib, "ringlab")
         shutil.rmtree(package, ignore_errors=True)  # an earlier build's, with modules that are gone since
         super().run()
-        lessons = package / "classroom" / "lab" / "lessons"
+        lessons = package / "classroom" / "lessons" / "notebooks"
         shutil.copytree("notebooks", lessons, ignore=shutil.ignore_patterns(".*"))

@@ -1,19 +1,12 @@
-"""The committed notebooks, the teacher's masters: run again as they stand, kept clean, checked.
+"""Run a master notebook from top to bottom, and save its outputs.
 
-`python3 lab.py refresh` runs every master (or those named) from top to bottom and saves the outputs, in a
-form that does not change unless an output does: no times, no widget state, the same kernel name everywhere. Before that
-it brings the page of claims up to date; `refresh claims` does no more.
+The saved form does not change unless an output does: it has no times, no widget state, and the same kernel name.
 """
 
-import json
 import os
 import re
-import sys
-import time
 from pathlib import Path
 
-from ringlab.classroom.audit import page
-from ringlab.classroom.lessons import copies
 from ringlab.classroom.lessons.tour import TOUR
 from ringlab.classroom.parsing.encoded_answers import readable
 from ringlab.utils.atomic_write import atomic_write
@@ -139,50 +132,3 @@ def refresh(path):
         return False
     atomic_write(path, after)
     return True
-
-
-def _names(word: str, path: Path) -> bool:
-    """Whether `word` is this lesson's number, or part of its name. "03" names neither 03b nor a title with 03 in it."""
-    name = Path(word).name.removesuffix(".ipynb")
-    matches = copies._has_number(path.stem, name) if name.isdigit() else name in path.stem
-    return matches and not copies._is_own_notebook(word, path)
-
-
-def main(argv=None):
-    """Refresh the masters named (all without a name) and check them. Gives the exit code."""
-    os.environ.setdefault("JUPYTER_PREFER_ENV_PATH", "1")  # the kernel of this environment
-    from nbclient.exceptions import CellExecutionError
-
-    words = sys.argv[1:] if argv is None else list(argv)
-    try:
-        folder = copies.masters_folder()
-    except FileNotFoundError as error:
-        print(f"ringlab: {error}", file=sys.stderr)
-        return 2
-    if "claims" in words or (not words and (folder / page.PAGE).exists()):
-        for path in page.write():
-            print(f"{path.name:<45} saved")
-    if words == ["claims"]:
-        return 0
-    chosen = [path for path in copies._notebooks(folder) if not words or any(_names(word, path) for word in words)]
-    unknown = [word for word in words if word != "claims" and not any(_names(word, path) for path in chosen)]
-    if unknown:
-        print(f"ringlab: no master is called {' or '.join(unknown)}", file=sys.stderr)
-        return 2
-    failed = 0
-    for path in chosen:
-        started = time.monotonic()
-        try:
-            state = "saved" if refresh(path) else "unchanged"
-            wrong = _nbval_problems(json.loads(path.read_bytes()))
-        except CellExecutionError as error:
-            state, wrong = "FAILED", [str(error).strip(), _EXPECTED_ERROR]
-        print(f"{path.name:<45} {state:<10} {time.monotonic() - started:5.1f} s", flush=True)
-        for sentence in wrong:
-            print(f"    {sentence}")
-        failed += bool(wrong)
-    return int(failed > 0)
-
-
-if __name__ == "__main__":
-    sys.exit(main())

@@ -32,7 +32,7 @@ HAS_RUN = re.compile(rb'"execution_count": *\d')  # in a notebook's file
 BLANK = r"[ (=,]\.\.\.|\w\[\.\.\.\]|\b___+\b|NotImplemented|\bpass *(#|$)|^ {4}return None"
 GAP = re.compile(rf"""(?m)^[^#"'\n]*({BLANK})|#.*(?i:\btodo\b|your code|code here|fill in)""")  # of a skeleton
 ROOT = Path(__file__).resolve().parents[3]
-PACKED = Path(__file__).resolve().with_name("lessons")  # where a wheel has them, see `packing.py`
+PACKED = Path(__file__).resolve().with_name("notebooks")  # where a wheel has them, see `lab/packing.py`
 
 
 def masters_folder():
@@ -394,11 +394,6 @@ def numbered(folder, name, number):
     return folder / f"{name}{f'-{number}' if number > 1 else ''}.ipynb"
 
 
-def add_arguments(parser):
-    about = "number or name, such as 03, or your own notebook's file; by default, all missing lessons"
-    parser.add_argument("lesson", nargs="*", help=about)
-
-
 def _master_of(word: str) -> Path:
     """The teacher's own notebook at that path, or else the lesson that the word names."""
     path = Path(word if Path(word).name == word else f"{word.removesuffix('.ipynb')}.ipynb")
@@ -419,23 +414,3 @@ def _master_of(word: str) -> Path:
     except (ValueError, LookupError, TypeError, AttributeError, RecursionError):
         raise ValueError(f"{word} is not a valid notebook: open it in JupyterLab, save it, and try again") from None
     return path
-
-
-def command(options):
-    """Make the missing copies, or a fresh one of each lesson named, and say so. Gives the exit code."""
-    try:
-        names = [_master_of(lesson) for lesson in options.lesson]  # all of them, before anything is written
-        for name in names:
-            refuse_marked(name)
-        new = [new_copy(name.stem, name.parent) for name in names] if names else make()
-    except (OSError, ValueError) as error:
-        print(f"ringlab: {error}", file=sys.stderr)
-        return 1
-    for path in new:
-        print(path)
-    if not new:
-        example = _as_argument(_notebooks(masters_folder())[0].stem)
-        print(f"{copies_folder()} needs no new copies; for a fresh one, name the lesson: ringlab new-copy {example}")
-    if not names and (notice := update_notice(copies_folder())):
-        print(notice)
-    return 0

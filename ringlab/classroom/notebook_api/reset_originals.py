@@ -10,6 +10,7 @@ from ...utils.atomic_write import save_file
 from ...utils.stored_files import decode
 from ...verdicts import BadInput
 from ..lessons import copies, git, rubric
+from ..lessons.solution_marks import refuse_marked
 from ..parsing.cell_code import statements_in
 from ..records.notebook_history import Json, Snapshot
 from . import progress
@@ -78,7 +79,7 @@ def has_own_tasks(path: Path, original: Original) -> bool:
 
 def _from_master(master: Path) -> Original:
     try:
-        copies.refuse_marked(master)
+        refuse_marked(master)
     except ValueError:
         raise BadInput(f"{master.name} has solutions in it", "ask your teacher for a fresh copy") from None
     known = (one for one in progress.lessons(retired=True) if one.lesson == master.stem)

@@ -1,4 +1,4 @@
-"""`ringlab bench`: compare ringlab's all-reduce with MPI and Gloo in one run."""
+"""Compare ringlab's all-reduce with MPI and Gloo in one run. Its command line is in `commands/bench`."""
 
 from ...utils import lazy_exports
 

@@ -1,5 +1,3 @@
-from ...commands.bench.command import add_arguments as add_arguments
-from ...commands.bench.command import command as command
 from .rows import Contender as Contender
 from .rows import Row as Row
 from .rows import Table as Table

@@ -128,7 +128,7 @@ def test_an_exception_shows_the_learners_own_lines():
     assert "raised `ZeroDivisionError: rank 2 cannot` on rank 2" in text
     assert "def one_round(" in text
     assert 'raise ZeroDivisionError("rank 2 cannot")' in text
-    assert "ringlab/classroom/judge" not in verdict.full()
+    assert "ringlab/classroom/checker" not in verdict.full()
 
 
 def test_the_earliest_of_several_exceptions_is_told():

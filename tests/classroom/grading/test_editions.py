@@ -4,14 +4,14 @@ import pytest
 from bank.handed_in import lessons
 
 from ringlab.classroom.grading import editions
-from ringlab.classroom.lessons import shipped as _shipped
+from ringlab.classroom.lessons import shipped
 from ringlab.classroom.parsing.submission import Cell, Notebook
 
 
 def test_the_record_of_the_shipped_lessons_is_current():
     """Otherwise a lesson counts as a teacher's own, and older copies of it are held to today's exercises."""
     advice = "run python -m ringlab.classroom.lessons.shipped, unless you are adapting the course for your class"
-    assert _shipped.recorded() == _shipped.present(), advice
+    assert shipped.recorded() == shipped.present(), advice
 
 
 @pytest.mark.parametrize(
@@ -26,8 +26,8 @@ def test_the_record_of_the_shipped_lessons_is_current():
     ],
 )
 def test_only_code_and_grading_tags_make_a_lesson_a_teachers_own(cells, same):
-    shipped = Notebook((Cell('for k in range(2):\n    x = f"{k:>{2}}"\n    y = 0'),))
-    assert (_shipped.digest(Notebook(tuple(cells))) == _shipped.digest(shipped)) is same
+    original = Notebook((Cell('for k in range(2):\n    x = f"{k:>{2}}"\n    y = 0'),))
+    assert (shipped.digest(Notebook(tuple(cells))) == shipped.digest(original)) is same
 
 
 def test_an_old_copy_is_not_held_to_exercises_that_were_added_later():

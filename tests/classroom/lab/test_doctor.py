@@ -22,13 +22,13 @@ def test_this_machine_is_ready(capsys):
 
 def test_quiet_says_nothing_on_a_machine_that_is_ready(capsys, monkeypatch):
     monkeypatch.setattr(doctor, "self_tested", lambda: doctor.Finding("ok", "self-test", "fine"))
-    assert doctor.command(argparse.Namespace(quiet=True)) == 0
+    assert main(["doctor", "--quiet"]) == 0
     assert capsys.readouterr().out == ""
 
 
 def test_quiet_speaks_when_something_is_wrong(capsys, monkeypatch):
     monkeypatch.setattr(doctor, "self_tested", lambda: doctor.Finding("bad", "self-test", "rank 2 died", "look"))
-    assert doctor.command(argparse.Namespace(quiet=True)) == 1
+    assert main(["doctor", "--quiet"]) == 1
     assert capsys.readouterr().out.splitlines() == [
         "This machine is not ready for the lab:",
         "! self-test       rank 2 died",

@@ -21,6 +21,7 @@ import pytest
 from traitlets.config.loader import KVArgParseConfigLoader
 
 from ringlab.classroom.lab import start
+from ringlab.commands import lab as lab_command
 
 ROOT = Path(__file__).parents[3]
 
@@ -549,7 +550,7 @@ def test_wheels_are_for_the_python_that_asks(made, monkeypatch, spoken, tmp_path
         ([], "", ["-P", "-m", "ringlab", "lab"]),
         (["--port", "9000", "--no-browser"], "", ["-P", "-m", "ringlab", "lab", "--port", "9000", "--no-browser"]),
         (["doctor", "--quiet"], "", ["-P", "-m", "ringlab", "doctor", "--quiet"]),
-        (["refresh", "03"], "", ["-P", "-m", "ringlab.classroom.lab.saved_outputs", "03"]),
+        (["refresh", "03"], "", ["-P", "-m", "ringlab.commands.refresh", "03"]),
         (["test"], "quick", ["-u", os.path.join("HERE", "tests", "run.py")]),
         (["test", "-k", "ring"], "test", ["-u", os.path.join("HERE", "tests", "run.py"), "-k", "ring"]),
         (["test", "--full"], "test,torch", ["-u", os.path.join("HERE", "tests", "run.py"), "--full"]),
@@ -659,29 +660,29 @@ def test_the_lab_opens_the_tour_on_request(monkeypatch, tmp_path, words, opened)
 
     monkeypatch.setenv("RINGLAB_LESSONS", str(tmp_path))
     monkeypatch.setattr(start, "serve", serve)
-    assert start.command(types.SimpleNamespace(jupyterlab=[*words, "--port=0"])) == f"/lab/tree/{opened}"
+    assert lab_command.command(types.SimpleNamespace(jupyterlab=[*words, "--port=0"])) == f"/lab/tree/{opened}"
 
 
 def test_a_busy_port(taken, spoken, monkeypatch, tmp_path):
     monkeypatch.setenv("RINGLAB_LESSONS", str(tmp_path))
     monkeypatch.setattr(start.copies, "make", lambda folder: [])
     monkeypatch.setattr(start, "serve", lambda argv, folder: pytest.fail("started on a busy port"))
-    assert start.command(types.SimpleNamespace(jupyterlab=["--port", str(taken), "--no-browser"])) == 1
+    assert lab_command.command(types.SimpleNamespace(jupyterlab=["--port", str(taken), "--no-browser"])) == 1
     what, todo = spoken()
     assert what == f"Port {taken} is taken, perhaps by a lab that runs already."
     other = int(todo.rsplit(" ", 1)[1])
-    command = start.typed().replace("py lab.py", "python3 lab.py")  # as `spoken` does
+    command = lab_command.typed().replace("py lab.py", "python3 lab.py")  # as `spoken` does
     assert f"another port: {command} --port" in todo
     assert other != taken
-    assert not start.is_busy(other)
+    assert not lab_command.is_busy(other)
 
 
 def test_who_has_no_lab_py_is_not_sent_to_it(monkeypatch, tmp_path):
     monkeypatch.setattr(start.copies, "ROOT", tmp_path)
     monkeypatch.setattr(sys, "prefix", str(tmp_path / ".venv"))
-    assert start.typed() == ("py lab.py" if os.name == "nt" else "python3 lab.py")
+    assert lab_command.typed() == ("py lab.py" if os.name == "nt" else "python3 lab.py")
     monkeypatch.setattr(sys, "prefix", str(tmp_path / "conda"))
-    assert start.typed() == "ringlab lab"
+    assert lab_command.typed() == "ringlab lab"
 
 
 @pytest.mark.parametrize(("number", "said"), [(errno.ENOSPC, "the disk is full"), (errno.EACCES, "Permission denied")])
@@ -691,7 +692,7 @@ def test_copies_that_cannot_be_made(spoken, monkeypatch, tmp_path, number, said)
 
     monkeypatch.setenv("RINGLAB_LESSONS", str(tmp_path))
     monkeypatch.setattr(start.copies, "make", fails)
-    assert start.command(types.SimpleNamespace(jupyterlab=[])) == 1
+    assert lab_command.command(types.SimpleNamespace(jupyterlab=[])) == 1
     what, todo = spoken()
     assert what == f"Your copies of the lessons cannot be made in {tmp_path}: {said}."
     assert "set RINGLAB_LESSONS to another folder" in todo
@@ -708,7 +709,7 @@ def test_copies_that_cannot_be_made(spoken, monkeypatch, tmp_path, number, said)
     ],
 )
 def test_the_port_that_is_asked_for(words, port):
-    assert start.port_of(words) == port
+    assert lab_command.port_of(words) == port
 
 
 def test_in_the_labs_terminals_the_command_is_ours(tmp_path, monkeypatch):

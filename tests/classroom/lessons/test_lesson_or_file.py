@@ -12,6 +12,7 @@ from ringlab.__main__ import main
 from ringlab.classroom.grading.assignment import choose_lessons
 from ringlab.classroom.lab import saved_outputs
 from ringlab.classroom.lessons import copies, rubric
+from ringlab.commands import refresh
 from ringlab.commands.rehearsal.command import named
 
 RING = "03_the_ring_step_by_step"
@@ -96,7 +97,7 @@ def test_what_takes_only_lessons_refuses_a_file(mine, capsys, monkeypatch, name)
         rl.reset(name)
     monkeypatch.setenv("JUPYTER_PREFER_ENV_PATH", "1")
     monkeypatch.setattr(saved_outputs, "refresh", lambda path: pytest.fail(f"{path} was run"))
-    assert saved_outputs.main([name]) == 2
+    assert refresh.main([name]) == 2
 
 
 def test_a_lesson_can_be_named_by_its_file(mine):
@@ -107,7 +108,7 @@ def test_a_lesson_can_be_named_by_its_file(mine):
         assert copies.find_lesson(word) == RING
     for word in (master.name, str(master), f"unedited/{master.name}", str(mine / master.name)):
         assert copies.find_lesson(word) == RING
-        assert saved_outputs._names(word, master)
+        assert refresh._names(word, master)
 
 
 def test_among_a_teachers_masters_a_file_name_is_that_of_the_master():
@@ -175,7 +176,7 @@ def commands(monkeypatch):
     def refreshed(word):
         paths = []
         monkeypatch.setattr(saved_outputs, "refresh", paths.append)
-        status = saved_outputs.main([word, "05"])
+        status = refresh.main([word, "05"])
         assert (status, len(paths)) in ((0, 2), (2, 0))  # no argument is skipped
         return [path.stem for path in paths[:1]]
 

@@ -11,11 +11,12 @@ import pytest
 
 from ringlab import __main__
 from ringlab.classroom.grading import files
-from ringlab.classroom.lab import saved_outputs, start
+from ringlab.classroom.lab import start
 from ringlab.classroom.lessons import copies
 from ringlab.classroom.notebook_api import progress, resetting
 from ringlab.classroom.records import ledger
 from ringlab.classroom.records.vote_codes import read_code
+from ringlab.commands import refresh
 from tests.lessons import master_rules
 
 SHIPPED = copies.ROOT / "notebooks"
@@ -159,7 +160,7 @@ def test_refresh_does_not_hold_a_teacher_to_the_rules_on_size_and_addresses(cour
     ]
     path = course / "lab 1.5.ipynb"
     nbformat.write(nbformat.v4.new_notebook(cells=cells, metadata={"ringlab": {"lesson": "03"}}), path)
-    assert saved_outputs.main(["claims", "lab 1.5"]) == 0
+    assert refresh.main(["claims", "lab 1.5"]) == 0
     assert len(master_rules.problems(json.loads(path.read_bytes()), path.stat().st_size)) == 2
     assert json.loads(path.read_bytes())["metadata"]["ringlab"] == {"lesson": "lab 1.5"}
     assert "06_time" not in (course / "claims.md").read_text(encoding="utf-8")

@@ -189,7 +189,8 @@ def test_generators_and_ranges_are_lists_too():
 
 def test_asking_imports_neither_ipython_nor_widgets():
     code = (
-        "import sys; from ringlab.classroom.notebook_api.predictions import predict; from ringlab.classroom.notebook_api.claims import claims\n"
+        "import sys; from ringlab.classroom.notebook_api.predictions import predict\n"
+        "from ringlab.classroom.notebook_api.claims import claims\n"
         "g = predict('Which?', [1, 2]); g.reveal(2); print(claims('before'))\n"
         "print(sorted(m for m in ('IPython', 'anywidget', 'ipywidgets', 'traitlets') if m in sys.modules))"
     )
@@ -751,7 +752,10 @@ def test_the_front_end_answers_claims(folder):
 # -- in a notebook -----------------------------------------------------------------------------------------
 
 LESSON = [
-    "from ringlab.classroom.notebook_api.predictions import predict\nfrom ringlab.classroom.notebook_api.claims import claims",
+    (
+        "from ringlab.classroom.notebook_api.predictions import predict\n"
+        "from ringlab.classroom.notebook_api.claims import claims"
+    ),
     "g = predict('How many bytes?', [192, 384, 768])",
     "import numpy as np\ng.reveal(np.int64(384))",
     "g",
