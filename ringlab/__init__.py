@@ -32,12 +32,13 @@ is the reference, and docs/architecture.md explains the source. Each name is imp
 PYTEST_DONT_REWRITE (this marker lets a program import ringlab before it starts pytest)
 """
 
-from .utils import lazy_exports  # first, because it reports a learner's file that hides a standard module
+# This comes first, because it reports a learner's file that hides a standard module.
+from .utils import shadowed_modules  # noqa: F401
 
 # isort: split
 from . import algorithms, verdicts
 from .algorithms import bugs as bugs
-from .utils import import_aliases
+from .utils import import_aliases, lazy_exports
 from .verdicts import tracebacks
 
 __version__ = "0.20.0"

@@ -6,20 +6,9 @@ because lessons commit it and nbval compares it: those are fields (`err.seconds`
 
 When several things went wrong at once, the first in PRECEDENCE is reported.
 
-    given.py, wording.py         what callers give, checked in one place; counts and lists in words
-    waits.py, interrupts.py      who waits for whom; interrupts that wait for a moment
-    exports.py                   lazy loading of public names
-    tracebacks.py                how an uncaught error is printed in a script
-    atomic_write.py              how every file is saved
-    stored_files.py              size and nesting limits, encodings and format versions of the files we read
-    machine.py, shadows.py       what this machine lets a process have; learners' files that hide Python's own
-
 Who finds out what went wrong is in `ranks` and `runs`.
 """
 
-from ..utils import shadowed_modules  # noqa: F401  (first: a learner's html.py would be met in the next lines)
-
-# isort: split
 import functools
 import html
 from collections.abc import Callable

@@ -7,13 +7,14 @@ ROOT = Path(__file__).resolve().parents[2] / "ringlab"
 
 # A part imports only from itself and the parts before it. The longest matching prefix decides.
 PARTS = {
-    "library": "algorithms verdicts trace wires ranks runs views.built views.palette views.player "
+    "library": "algorithms verdicts utils trace wires ranks runs views.built views.palette views.player "
     "views.saving views.saving_formats views.saving_raster views._heading views._plotly views._renderer "
     "views._repaint views._showing",
     "backends": "backends",
     "programs": "programs interop",
     "course": "classroom compression faults numerics timing training views views.player.agree views.player.live",
-    "commands": "__main__ _api commands classroom.grading classroom.lab classroom.poll classroom.site timing.bench",
+    "teaching": "classroom.grading classroom.lab classroom.poll classroom.site",
+    "commands": "__main__ _api commands",
 }
 _PREFIXES = {prefix: part for part, prefixes in PARTS.items() for prefix in prefixes.split()}
 LAZY_PACKAGES = ("", "views")  # their `__init__` only lists names, and the library is reached through them

@@ -4,9 +4,10 @@ They are stored under the function's name. If that is the name of an exercise, a
 that the lesson's own check would.
 """
 
+import os
+from pathlib import Path
 from typing import Any
 
-from .. import exercises
 from ..records import ledger
 from .experiment_claims import CARDS
 from .verdict import Verdict
@@ -19,12 +20,13 @@ ALLREDUCES: dict[str, tuple[tuple[int, ...], Any]] = {
     "tour_ring": (RANKS, "ring"),
 }
 COMPRESSOR, COMPRESSED_SHARE = "compress", 0.25
+CATALOGUE = Path(__file__).parents[1] / "exercises"  # each other exercise is stored under the name of its file here
 
 
 def record(name: str, verdict: Verdict, timeout: float, as_in_lesson: bool) -> None:
     """Store the result, unless it would be taken for that of an exercise that demands more, or something else."""
     if verdict.borrowed or verdict.verdict == "NOT_WRITTEN":
         return
-    is_exercise = name in (*ALLREDUCES, COMPRESSOR, *CARDS) or hasattr(exercises, name)
+    is_exercise = name in (*ALLREDUCES, COMPRESSOR, *CARDS) or os.path.isfile(CATALOGUE / f"{name}.py")
     if not is_exercise or (as_in_lesson and timeout <= TIMEOUT):
         ledger.keep("exercises", name, verdict.passed)

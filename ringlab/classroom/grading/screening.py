@@ -9,6 +9,7 @@ import ast
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
+from .. import exercises
 from ..checker.experiment_claims import CARDS
 from ..harness.allowed_api import EXPERIMENT, SOLUTIONS, allowed_in
 from ..harness.allowed_api import RUN as RUN
@@ -60,7 +61,7 @@ def may_use(exercise: rubric.Exercise) -> frozenset[str]:
     for checker in exercise.checkers:
         names.update(MAY_USE.get(checker, ()))
         if checker.startswith(rubric.EXERCISES):
-            names.update(allowed_in(checker.split(".")[2]))
+            names.update(allowed_in(getattr(exercises, checker.split(".")[2])))
     return frozenset(names)
 
 

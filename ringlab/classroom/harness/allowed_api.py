@@ -9,7 +9,6 @@ from types import CodeType, FunctionType, ModuleType
 
 from ... import algorithms
 from ...trace.source import is_builtin
-from .. import exercises
 
 RUN = frozenset(f"ringlab.{name}" for name in ("run", "Network", "ALGORITHMS", *algorithms.__all__))
 EXPERIMENT = RUN | {f"ringlab.{name}" for name in "launch numerics buckets compression cost scaling".split()}
@@ -21,9 +20,9 @@ SOLUTIONS = (EXPERIMENT - {"ringlab.Network", "ringlab.Chunks"}) | {
 COLLECTIVES = (RUN & SOLUTIONS) - {"ringlab.run"} | {"ringlab.algorithms", "ringlab.bugs"}
 
 
-def allowed_in(exercise: str) -> frozenset[str]:
-    """Return the dotted names that the exercise of this module allows. The module may list them in ``MAY_USE``."""
-    return RUN if exercise == "precision" else frozenset(getattr(getattr(exercises, exercise), "MAY_USE", ()))
+def allowed_in(exercise: ModuleType) -> frozenset[str]:
+    """Return the dotted names that an exercise allows. Its module may list them in ``MAY_USE``."""
+    return frozenset(getattr(exercise, "MAY_USE", ()))
 
 
 def warning(names: Collection[str]) -> list[str]:
@@ -31,11 +30,11 @@ def warning(names: Collection[str]) -> list[str]:
     return [f"This answer earns no credit, because it uses ringlab's own `{min(names)}`."] if names else []
 
 
-def warning_for(exercise: str, answers: Collection[object]) -> list[str]:
-    """Return the `warning` for the answers to one of `rl.exercises`."""
-    if not hasattr(exercises, exercise):
+def warning_for(exercise: ModuleType | None, answers: Collection[object]) -> list[str]:
+    """Return the `warning` for the answers to one of `rl.exercises`, and nothing for a teacher's own exercise."""
+    if exercise is None or not exercise.__name__.startswith("ringlab."):
         return []
-    earlier = getattr(getattr(exercises, exercise), "EARLIER", ())  # the check replaces these if they are borrowed
+    earlier = getattr(exercise, "EARLIER", ())  # the check replaces these if they are borrowed
     found = {name for answer in answers for name in collectives_in(answer, earlier)}
     return warning([name for name in found if f"ringlab.{name}" not in allowed_in(exercise)])
 

@@ -139,7 +139,7 @@ def judged(check: Function) -> Function:
             if isinstance(outcome, Outcome) and not is_grading():
                 report = _report(outcome, attempts, printed, run)
                 if outcome._failure.verdict != "BORROWED":  # which says so itself
-                    no_credit = allowed_api.warning_for(exercise, [*answer, *options.values()])
+                    no_credit = allowed_api.warning_for(inspect.getmodule(check), [*answer, *options.values()])
                     report = replace(report, lines=[*report.lines, *no_credit])
                 outcome._report = report
         if isinstance(outcome, Outcome):

@@ -15,7 +15,6 @@ from pathlib import Path
 from ...utils.atomic_write import atomic_write
 from ...utils.json_files import change_json, read_json
 from ...utils.wording import listed
-from ..lab._kernel import LAST_RUN
 from ..parsing import statements
 from ..parsing.encoded_answers import encode_answers
 from . import git, rubric
@@ -27,6 +26,7 @@ FOLDER, AT_HOME = "my-lessons", "ringlab-lessons"
 FIRST = "00_start_here.ipynb"  # of the course as it is shipped; a teacher may drop or rename any notebook
 _TOOLS = ("explorer.ipynb", "recipes.ipynb")  # these ask nothing, and are not lessons
 WRITTEN = ".ringlab-copies.json"  # in the learner's folder: file -> what its copy was when we wrote it
+LAST_RUN = Path(".jupyter", "last-run")  # as in lab/_kernel.py, which fills it without importing ringlab
 PYTHON_VERSION = re.compile(rb'"version": "3\.[\w.+]+"')  # in a notebook's language_info
 HAS_RUN = re.compile(rb'"execution_count": *\d')  # in a notebook's file
 BLANK = r"[ (=,]\.\.\.|\w\[\.\.\.\]|\b___+\b|NotImplemented|\bpass *(#|$)|^ {4}return None"

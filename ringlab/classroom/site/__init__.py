@@ -1,6 +1,5 @@
 """`ringlab export`: lessons as web pages that play without a kernel and without a network, or as notebooks for Colab.
 
-command.py       what the command line may ask for
 pages.py         a page, and the site: all lessons, an index, the guides beside the lessons
 cells.py         nbconvert with our template: a notebook's cells as HTML
 formulas.py      macros, equation numbers and references

@@ -6,7 +6,6 @@ Its files:
     worker.py    plays them, in a process of its own, and writes a history
     watch.py     the watchdog outside: what hangs, and what is left behind
     history.py   the rules, and the check of a history against them
-    leftovers.py what is left: processes, shared memory, files, listening sockets
     figures.py   how often, how long, how evenly
     command.py   the command line
 """

@@ -78,7 +78,7 @@ def test_a_kernel_of_the_lab_explains_a_name_from_a_cell_that_has_not_run(tmp_pa
     finally:
         client.stop_channels()
         manager.shutdown_kernel(now=True)
-    assert [path.name + ".ipynb" for path in (tmp_path / _kernel.LAST_RUN).iterdir()] == [RING]
+    assert [path.name + ".ipynb" for path in (tmp_path / copies.LAST_RUN).iterdir()] == [RING]
 
 
 @pytest.mark.slow
