@@ -119,7 +119,7 @@ def shipped_lessons_are_parsed_once():
         return lambda path: remembered(path) if Path(path).parent == COURSE else parse(path)
 
     with pytest.MonkeyPatch.context() as patch:
-        for name, function in (("lessons.rubric", "lesson"), ("notebook_api.progress", "asked_in")):
+        for name, function in (("lessons.exercise_finder", "lesson"), ("notebook_api.progress", "asked_in")):
             if module := sys.modules.get(f"ringlab.classroom.{name}"):
                 patch.setattr(module, function, once(getattr(module, function)))
         yield

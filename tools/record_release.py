@@ -14,7 +14,7 @@ from pathlib import Path
 
 from ringlab import __version__
 from ringlab.classroom.grading import editions
-from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons import exercise_finder
 
 ROOT = Path(__file__).resolve().parents[1]
 ANSWERS = ROOT / "tests" / "compatibility" / "answers.toml"
@@ -38,7 +38,7 @@ def with_release(answers: str, release: str, exercises: Collection[str]) -> str:
 
 
 def main() -> None:
-    lessons = rubric.lessons(ROOT / "notebooks")
+    lessons = exercise_finder.lessons(ROOT / "notebooks")
     exercises = {exercise.name for lesson in lessons for exercise in lesson.exercises}
     answers = with_release(ANSWERS.read_text(encoding="utf-8"), __version__, exercises)
     editions.record(__version__, lessons)

@@ -20,7 +20,7 @@ from ..classroom.grading import (
     gradebook,
     identity,
     lockdown,
-    neighbours,
+    sibling_modules,
     spreadsheet,
     tables,
 )
@@ -29,7 +29,7 @@ from ..classroom.grading.decisions import Decision, Decisions, lasting_names
 from ..classroom.grading.gradebook import Grade, Lateness
 from ..classroom.grading.marks import Mark
 from ..classroom.grading.roster import CANVAS, CANVAS_COLUMNS, LAYOUTS, MOODLE, MOODLE_COLUMNS, Roster, Student
-from ..classroom.lessons import copies, rubric
+from ..classroom.lessons import copies, exercise_finder
 from ..utils import machine, validate
 from ..utils.wording import listed, plural
 from ..verdicts import BadInput
@@ -111,7 +111,7 @@ class _Job:
         if len(set(options.masters or ())) > 1:
             raise BadInput("--masters was given more than once", SEVERAL)
         self.masters = Path(options.masters[0]) if any(options.masters or ()) else copies.masters_folder()
-        self.known = rubric.lessons(self.masters)
+        self.known = exercise_finder.lessons(self.masters)
         self.assignment = _assignment(options, self.masters, self.known)
         self.roster = _roster(options)
         self.maximum = _maximum(options.out_of, self.roster, self.assignment)
@@ -126,10 +126,12 @@ class _Job:
         seed = seed if options.seed is None else validate.whole("--seed", options.seed, 0)
         self.seed = secrets.randbelow(10**6) if seed is None else seed  # short, or spreadsheets write 4.2E+08
         self.decisions = Decisions(options.decisions)
-        file_names = {one.name for one in (*self.known, *rubric.released())}  # a dropped lesson is not a student
+        file_names = {
+            one.name for one in (*self.known, *exercise_finder.released())
+        }  # a dropped lesson is not a student
         owners = identity.identify(found, sorted(file_names), self.roster, bool(options.canvas))
         self.owners = self.decisions.reassign(owners, self.roster)
-        self.imports = neighbours.imported(self.owners)
+        self.imports = sibling_modules.imported(self.owners)
         self.handed_in: dict[Student, dict[files.File, Lateness]] = {}
         self.undated: set[Student] = set()
         for file, owner in self.owners.items():
@@ -137,7 +139,7 @@ class _Job:
                 late = gradebook.lateness(student, owner, self.roster, due)
                 self.handed_in.setdefault(student, {})[file] = late or Lateness()
                 self.undated.update([student] if late is None else [])
-        every = [one for lesson in (*self.known, *rubric.released()) for one in lesson.exercises]
+        every = [one for lesson in (*self.known, *exercise_finder.released()) for one in lesson.exercises]
         counted = [one for one in reversed(every) if self.assignment.counts(one)]
         names = {one.name: one.name for one in every} | {one.answers[0]: one.name for one in counted}
         names |= {one.name: one.name for one in counted}  # my_ring is an exercise of 03, and the function of one in 17
@@ -336,7 +338,7 @@ def _deadline(text: str | None) -> datetime.datetime | None:
     return moment
 
 
-def _assignment(options: argparse.Namespace, masters: Path, known: Sequence[rubric.Lesson]) -> Assignment:
+def _assignment(options: argparse.Namespace, masters: Path, known: Sequence[exercise_finder.Lesson]) -> Assignment:
     lessons = choose_lessons(options.lesson or (), masters) or ([known[0].name] if len(known) == 1 else [])
     for lesson in known:
         if lesson.errors and (lesson.name in lessons or not lessons):  # its tests would be left out

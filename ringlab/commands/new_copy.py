@@ -4,7 +4,7 @@ import argparse
 import sys
 
 from ..classroom.lessons import copies
-from ..classroom.lessons.solution_marks import refuse_marked
+from ..classroom.lessons.solution_markers import refuse_marked
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

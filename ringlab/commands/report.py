@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any
 
 from ..classroom.grading import editions, printable_text
-from ..classroom.lessons import copies, rubric
+from ..classroom.lessons import copies, exercise_finder
 from ..classroom.parsing import cell_code, statements, submission
 from ..classroom.parsing.statements import Statement
 from ..classroom.records import ledger
@@ -60,7 +60,7 @@ def report(folder: str | Path, note: Note = lambda name, text: None) -> dict[str
 
     ``note(file name, text)`` is called for each problem that the student should know about.
     """
-    known = rubric.lessons(copies.masters_folder())
+    known = exercise_finder.lessons(copies.masters_folder())
     lessons: dict[str, list[str]] = {}
     details = {}
     pending, modules = list(_notebooks(Path(folder), note)), set[str]()

@@ -11,7 +11,7 @@ import pytest
 from ringlab.__main__ import main
 from ringlab.commands.rehearsal import command, memory, students
 from ringlab.commands.rehearsal.students import Ran, odd, rehearse
-from ringlab.utils import leftovers
+from ringlab.utils import leaked_resources
 
 
 def cell(source, *outputs, tags=()):
@@ -76,7 +76,7 @@ def test_two_students_work_apart_and_leave_nothing(tmp_path, monkeypatch):
     (row,) = asyncio.run(rehearse(lesson[2:], 1, tmp_path / "more", 0.5))
     assert row[0].odd == "no end after 0.5 s"
     assert lesson == before
-    assert leftovers.wait_for_none("RINGLAB_REHEARSAL_TEST", str(students.os.getpid()), 10) == []
+    assert leaked_resources.wait_for_none("RINGLAB_REHEARSAL_TEST", str(students.os.getpid()), 10) == []
 
 
 @pytest.mark.slow

@@ -10,7 +10,7 @@ from bank import handed_in, submissions
 
 import ringlab as rl
 from ringlab import __main__
-from ringlab.classroom.lessons import copies, rubric
+from ringlab.classroom.lessons import copies, exercise_finder
 from ringlab.classroom.notebook_api import predictions, progress
 from ringlab.classroom.parsing import submission
 from ringlab.classroom.parsing.encoded_answers import readable
@@ -230,7 +230,9 @@ def test_an_exercise_whose_cell_is_gone_comes_back(mine, monkeypatch):
     path.write_text('{"cells": [], "metadata": {}, "nbformat": 4, "nbformat_minor": 5}', encoding="utf-8")
     monkeypatch.setenv("JPY_SESSION_NAME", str(path))
     rl.reset("my_ring")
-    (exercise,) = (one for one in rubric.lesson(copies.masters_folder() / path.name).exercises if one.name == "my_ring")
+    (exercise,) = (
+        one for one in exercise_finder.lesson(copies.masters_folder() / path.name).exercises if one.name == "my_ring"
+    )
     assert text_of(path) == exercise.stub
 
 

@@ -16,7 +16,7 @@ from pathlib import Path
 
 import nbformat
 
-from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons import exercise_finder
 from ringlab.classroom.lessons.core_path import CORE_PATH
 from ringlab.commands.rehearsal.command import named
 from ringlab.commands.rehearsal.memory import Peak
@@ -31,7 +31,7 @@ IMPORTS = "import itertools, math, threading\nimport ml_dtypes, numpy as np"
 def solved_cells(master: Path) -> list[nbformat.NotebookNode]:
     """The code cells. Each exercise's cell ends with a correct answer, and asserts that it passes its check."""
     cells = [cell for cell in nbformat.read(master, 4).cells if cell.cell_type == "code"]
-    for exercise in rubric.lesson(master).exercises:
+    for exercise in exercise_finder.lesson(master).exercises:
         entry = ANSWERS[exercise.name][-1]
         stubs = [cell for cell in cells if f"def {exercise.answers[0]}(" in cell.source]
         stubs[-1].source = "\n".join([stubs[-1].source, IMPORTS, entry["answer"], entry["check"]])

@@ -12,9 +12,9 @@ from bank.capstone import STAGES
 from lesson_definitions import NOTEBOOKS, answered, definitions
 
 import ringlab as rl
-from ringlab.classroom.exercises import stages
+from ringlab.classroom.exercises import _capstone
 from ringlab.classroom.grading import editions, worker
-from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons import exercise_finder
 from ringlab.verdicts import BadInput
 
 pytestmark = pytest.mark.slow
@@ -212,7 +212,7 @@ def test_unusual_right_answers_pass(stage, edits):
 @pytest.mark.filterwarnings("ignore")
 @pytest.mark.parametrize(("stage", "edits", "hint"), WRONG)
 def test_a_natural_mistake_gets_its_own_hint(monkeypatch, stage, edits, hint):
-    monkeypatch.setattr(stages, "replacements", lambda *_: {})  # the earlier stages are correct: save checking them
+    monkeypatch.setattr(_capstone, "replacements", lambda *_: {})  # the earlier stages are correct: save checking them
     outcome = check(stage, solved(*edits))
     assert not outcome and hint in getattr(outcome, "text", repr(outcome)), outcome
 
@@ -228,7 +228,7 @@ def test_a_natural_mistake_gets_its_own_hint(monkeypatch, stage, edits, hint):
     ],
 )  # fmt: skip
 def test_what_is_right_only_for_identical_ranks_fails(monkeypatch, stage, edits):
-    monkeypatch.setattr(stages, "replacements", lambda *_: {})
+    monkeypatch.setattr(_capstone, "replacements", lambda *_: {})
     outcome = check(stage, solved(*edits))
     assert not outcome and "raised" not in outcome.text, outcome
 
@@ -252,7 +252,7 @@ def test_later_stages_pass_although_the_earlier_ones_are_wrong():
 
 def test_a_reference_function_earns_no_credit_in_its_own_stage():
     lesson = solved()
-    vars(lesson).update({name: getattr(rl.exercises.reference, name) for name in stages.FUNCTIONS})
+    vars(lesson).update({name: getattr(rl.exercises.reference, name) for name in _capstone.FUNCTIONS})
     assert all("no credit" in repr(check(stage, lesson)) for stage in list(STAGES)[:4])
     assert check("resume", lesson)
 
@@ -260,7 +260,9 @@ def test_a_reference_function_earns_no_credit_in_its_own_stage():
 def graded(notebook, tmp_path):
     path = tmp_path / "19_capstone.ipynb"
     path.write_text(json.dumps(notebook), encoding="utf-8")
-    return {mark.exercise: mark.share for mark in worker.judge(path, rubric.lessons(NOTEBOOKS / path.name), seed=7)}
+    return {
+        mark.exercise: mark.share for mark in worker.judge(path, exercise_finder.lessons(NOTEBOOKS / path.name), seed=7)
+    }
 
 
 def test_each_mistake_costs_only_its_own_part_of_a_stage(tmp_path):

@@ -16,7 +16,7 @@ from ...programs.communicator.comm import Comm
 from ..feedback.rerun import capturing_prints
 from ..harness.attempt_reports import collecting
 from ..harness.outcome import Outcome
-from .stages import simulate
+from ._capstone import simulate
 
 Vector = NDArray[np.float64]
 TAG = 1e-20  # below the absolute tolerance of `np.allclose`, and well within the range of float32

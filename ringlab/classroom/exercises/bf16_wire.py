@@ -12,11 +12,11 @@ from ..harness.attempt_reports import choose, collecting, point_to
 from ..harness.case_checks import _example_of, _known_mistake, results_of
 from ..harness.outcome import Outcome, judged, not_written, wrong
 from ..harness.rank_problems import Problem, as_array, as_data, call_on_ranks, is_stub
-from . import reference, ring_sum, stages
-from .stages import Answer
+from . import _capstone, reference, ring_sum
+from ._capstone import Answer
 
-EARLIER = stages.FUNCTIONS[:4]
-MAY_USE = stages.may_use(EARLIER)
+EARLIER = _capstone.FUNCTIONS[:4]
+MAY_USE = _capstone.may_use(EARLIER)
 U = 2.0**-8  # the unit roundoff of bf16
 RANKS = (4, 2, 3, 8)
 BOUND_RANKS = (4, 8, 2, 3, *range(5, 8), *range(9, 201))  # the textbook's p u / (1 - p u) ends at 256
@@ -37,7 +37,7 @@ MILESTONES: dict[str, tuple[int | None, bool]] = {"ring_bf16": (0, False), "erro
 @judged
 def check(ring_bf16: Answer, error_bound: Answer, questions: tuple[int | None, bool] = (0, True)) -> Outcome:
     """Check the bytes, the accuracy and the replicas, and then that the bound holds and is nearly attained."""
-    stages.require_own(ring_bf16)
+    _capstone.require_own(ring_bf16)
     seed, with_bound = questions
     if seed is not None and not (outcome := _examine_with_a_ring(ring_bf16, seed)):
         return outcome
@@ -56,7 +56,7 @@ def check(ring_bf16: Answer, error_bound: Answer, questions: tuple[int | None, b
 
 
 def _examine_with_a_ring(ring_bf16: Answer, seed: int) -> Outcome:
-    if not stages.replacements(ring_bf16, {"ring_sum": ring_sum.examine}):
+    if not _capstone.replacements(ring_bf16, {"ring_sum": ring_sum.examine}):
         return _examine(ring_bf16, {}, seed)
     # The answer may rely on which chunk a rank completes, and a broken ring does not show which was meant.
     rings = ({"ring_sum": functools.partial(reference.ring_sum, shift=shift)} for shift in range(3))
@@ -70,13 +70,13 @@ def _examine_with_a_ring(ring_bf16: Answer, seed: int) -> Outcome:
 def _examine(ring_bf16: Answer, replaced: dict[str, Any], seed: int) -> Outcome:
     small = [np.array(x, np.float32) for x in _SMALL]
     for x in choose([], small) + [_inputs(p, np.random.default_rng(seed)) for p in RANKS]:
-        run = stages.simulate(_reduce, len(x), stages.using(ring_bf16, replaced), x)
+        run = _capstone.simulate(_reduce, len(x), _capstone.using(ring_bf16, replaced), x)
         if isinstance(run, Outcome):
             point_to(example=Example(_describe(x), x.sum(axis=0), what="sums"))
             return run
         if not any(run.sent) and is_stub(ring_bf16):
             return not_written("ring_bf16(chunks, rank, send, recv) sends nothing")
-        if problem := _diagnose_ring(run, x, _data_bytes(stages.using(ring_bf16, replaced), x, sum(run.sent))):
+        if problem := _diagnose_ring(run, x, _data_bytes(_capstone.using(ring_bf16, replaced), x, sum(run.sent))):
             return problem.outcome(_describe(x), f"with {len(x)} ranks, ")
     return Outcome(True, PASSED)
 
@@ -107,7 +107,7 @@ def _data_bytes(ring_bf16: Answer, x: Any, sent: int) -> int:
     if sent <= allowed:
         return sent
     with collecting():  # this run is not the one to report
-        longer = stages.simulate(_reduce, len(x), ring_bf16, np.tile(x, 2))
+        longer = _capstone.simulate(_reduce, len(x), ring_bf16, np.tile(x, 2))
     return allowed if not isinstance(longer, Outcome) and sum(longer.sent) - sent == allowed else sent
 
 

@@ -13,13 +13,13 @@ from ..harness.case_checks import check_cases, returned
 from ..harness.list_answers import listed
 from ..harness.outcome import Outcome, judged, not_written
 from ..harness.rank_problems import Problem, as_data
-from . import reference, stages
-from .stages import Answer
+from . import _capstone, reference
+from ._capstone import Answer
 
 Questions = tuple[Sequence[tuple[list[int], int]], Sequence[tuple[int, ...]]]  # (sizes, cap) pairs, and shapes
 
-EARLIER = stages.FUNCTIONS[:1]
-MAY_USE = stages.may_use(EARLIER)
+EARLIER = _capstone.FUNCTIONS[:1]
+MAY_USE = _capstone.may_use(EARLIER)
 GROUPINGS = (
     *(([3, 4, 5, 2], 8), ([4, 4, 4], 8), ([20, 1, 1, 30, 2], 8), ([5], 8), ([2, 3, 1], 100), ([6, 6, 1, 1], 7)),
     *(([9], 8), ([1, 1, 2], 1), ([8, 1, 9, 9], 8), ([1] * 25, 12), ([10, 1280, 128, 16384, 128, 16384], 18_000)),
@@ -45,7 +45,7 @@ def check(
     questions: Questions = (GROUPINGS, SHAPES),
 ) -> Outcome:
     """Check the grouping, and that each bucket is summed by one nonblocking call. `ring_sum` is not needed."""
-    stages.require_own(make_buckets, start_bucket)
+    _capstone.require_own(make_buckets, start_bucket)
     groupings, shapes = questions
     if groupings and not (outcome := examine_grouping(make_buckets, groupings)):
         return outcome
@@ -73,7 +73,7 @@ def _cases(shapes: Sequence[Any]) -> list[_Case]:
 
 def _examine_start(start_bucket: Answer, cases: Sequence[_Case]) -> Outcome:
     for case in cases:
-        run = stages.simulate(_start_and_finish, case[0], start_bucket, *case[1:])
+        run = _capstone.simulate(_start_and_finish, case[0], start_bucket, *case[1:])
         if isinstance(run, Outcome):
             fix = "The gradients differ in shape. They travel as one flat array, and get their shapes back in `finish`."
             point_to(example=_example(*case), fix=fix)
@@ -82,7 +82,7 @@ def _examine_start(start_bucket: Answer, cases: Sequence[_Case]) -> Outcome:
         waited = max(one.end - one.start for one in run.trace.regions if one.name == "starting buckets")
         if waited and not problem:
             text = "the call blocks\nOnly `finish` may wait for the all-reduce."
-            problem = Problem(text, 0, round(waited / stages.NETWORK.alpha), "rounds waited before `finish`", call=0)
+            problem = Problem(text, 0, round(waited / _capstone.NETWORK.alpha), "rounds waited before `finish`", call=0)
         if problem:
             outcome = problem.outcome(_example(*case).call, f"in `start_bucket` on {case[0]} ranks, ")
             stub = "start_bucket(comm, grads, algorithm) gives None"
@@ -91,14 +91,14 @@ def _examine_start(start_bucket: Answer, cases: Sequence[_Case]) -> Outcome:
 
 
 def _in_buckets(buckets: Sequence[Sequence[Any]], ranks: Sequence[int], small: bool) -> list[list[Any]]:
-    grads = iter(stages._gradients_of([shape for bucket in buckets for shape in bucket], ranks, small))
+    grads = iter(_capstone._gradients_of([shape for bucket in buckets for shape in bucket], ranks, small))
     return [[next(grads) for _ in bucket] for bucket in buckets]
 
 
 def _example(ranks: int, buckets: Sequence[Sequence[Any]], small: bool) -> Example:
     inputs = _in_buckets(buckets, [0], small)
     grads = ", then ".join(f"`grads={literal(one)}`" for one in inputs) if small else f"buckets of shapes {buckets}"
-    call = f"`start_bucket` with {stages._describe_gradients(grads, ranks, small)}"
+    call = f"`start_bucket` with {_capstone._describe_gradients(grads, ranks, small)}"
     call += f" All are started, and then finished{' in reverse order' * (ranks == 2)}." * (len(buckets) > 1)
     return Example(call, [one for sums in _in_buckets(buckets, range(ranks), small) for one in sums], what="sums")
 
@@ -131,7 +131,7 @@ def _start_and_finish(comm: Any, *case: Any) -> tuple[Any, ...]:
 def _first_problem(comm: Any, start_bucket: Answer, buckets: Sequence[Sequence[Any]], small: bool) -> Problem | None:
     """Start all buckets, and then finish them. On 2 ranks, finish them in reverse order."""
     calls: list[int] = []
-    algorithm, count, problem = stages.counted(calls), len(buckets), functools.partial(Problem, rank=comm.rank)
+    algorithm, count, problem = _capstone.counted(calls), len(buckets), functools.partial(Problem, rank=comm.rank)
     with comm.region("starting buckets"):
         finishes = [start_bucket(comm, grads, algorithm) for grads in _in_buckets(buckets, [comm.rank], small)]
     if others := [one for one in finishes if not callable(one)]:
@@ -156,4 +156,4 @@ def _first_problem(comm: Any, start_bucket: Answer, buckets: Sequence[Sequence[A
             sums = _in_buckets(buckets, range(comm.size), small)[number]
             return problem(text, as_data(sums), as_data(result), "result of `finish()`")
     shapes, totals = [shape for one in buckets for shape in one], [sum(map(math.prod, one)) for one in buckets]
-    return stages._compare_sums([one for result in results for one in result], shapes, comm, totals, small)
+    return _capstone._compare_sums([one for result in results for one in result], shapes, comm, totals, small)

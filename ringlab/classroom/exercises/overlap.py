@@ -11,11 +11,11 @@ from ..feedback.example import Example, literal
 from ..harness.attempt_reports import choose, point_to
 from ..harness.outcome import Outcome, judged, not_written
 from ..harness.rank_problems import Problem
-from . import bucketing, reference, stages
-from .stages import Answer
+from . import _capstone, bucketing, reference
+from ._capstone import Answer
 
-EARLIER = stages.FUNCTIONS[:3]
-MAY_USE = stages.may_use(EARLIER)
+EARLIER = _capstone.FUNCTIONS[:3]
+MAY_USE = _capstone.may_use(EARLIER)
 BUILDS_ON = {"make_buckets": bucketing.examine_grouping, "start_bucket": bucketing.examine_start}
 SECONDS = 0.010  # per gradient
 FAST, SLOW = 1e-4, 0.1  # latencies at which no bucket has to queue, and at which all do
@@ -39,8 +39,8 @@ MILESTONES: dict[str, tuple[int, int]] = {"overlap": (4, 3)}
 @judged
 def check(ring_sum: Answer | None = None, sum_gradients: Any = None, questions: tuple[int, int] = (4, 3)) -> Outcome:
     """Check the sums, when each bucket starts, and that the backward pass never waits. `ring_sum` is not needed."""
-    stages.require_own(sum_gradients)
-    answer = stages.using(sum_gradients, stages.replacements(sum_gradients, BUILDS_ON))
+    _capstone.require_own(sum_gradients)
+    answer = _capstone.using(sum_gradients, _capstone.replacements(sum_gradients, BUILDS_ON))
     outcome = _examine(answer, choose(_cases(*questions), _SMALL))
     if not outcome._attempted:
         return not_written("sum_gradients(comm, grads, sizes, cap, algorithm) gives None", sum_gradients)
@@ -62,9 +62,9 @@ def _cases(ranks: int, width: int) -> list[_Case]:
 def _examine(sum_gradients: Answer, cases: Sequence[_Case]) -> Outcome:
     for case in cases:
         ranks, shapes, cap, latency, small = case
-        run = stages.simulate(_step, ranks, sum_gradients, shapes, cap, small, network=Network(latency, 0.0))
+        run = _capstone.simulate(_step, ranks, sum_gradients, shapes, cap, small, network=Network(latency, 0.0))
         if isinstance(run, Outcome):
-            example = Example(_describe(*case), stages._gradients_of(shapes, range(ranks), small), what="sums")
+            example = Example(_describe(*case), _capstone._gradients_of(shapes, range(ranks), small), what="sums")
             point_to(example=example, fix="`grads` is an iterator: it gives each gradient once, and has no indices.")
             return run
         buckets = reference.make_buckets([math.prod(shape) for shape in shapes], cap)
@@ -75,7 +75,7 @@ def _examine(sum_gradients: Answer, cases: Sequence[_Case]) -> Outcome:
 
 
 def _describe(ranks: int, shapes: Sequence[Any], cap: int, latency: float, small: bool) -> str:
-    grads = stages._describe_gradients(f"`{literal(stages._gradients_of(shapes, [0], small))}`", ranks, small)
+    grads = _capstone._describe_gradients(f"`{literal(_capstone._gradients_of(shapes, [0], small))}`", ranks, small)
     return (
         f"`sum_gradients` with `sizes={[math.prod(shape) for shape in shapes]}` and `cap={cap}`. `grads` yields "
         f"{grads} A gradient takes {1e3 * SECONDS:g} ms, and a message {1e3 * latency:g} ms."
@@ -85,10 +85,10 @@ def _describe(ranks: int, shapes: Sequence[Any], cap: int, latency: float, small
 def _step(comm: Any, sum_gradients: Answer, shapes: Sequence[Any], cap: int, small: bool) -> tuple[Any, ...]:
     calls: list[int] = []
     sizes = [math.prod(shape) for shape in shapes]
-    grads = stages.backward(comm, stages._gradients_of(shapes, [comm.rank], small), [SECONDS] * len(shapes))
-    sums = sum_gradients(comm, grads, list(sizes), cap, stages.counted(calls))
-    buckets = stages.bucket_sizes(sizes, cap)
-    problem = stages._compare_sums(sums, shapes, comm, buckets, small)
+    grads = _capstone.backward(comm, _capstone._gradients_of(shapes, [comm.rank], small), [SECONDS] * len(shapes))
+    sums = sum_gradients(comm, grads, list(sizes), cap, _capstone.counted(calls))
+    buckets = _capstone.bucket_sizes(sizes, cap)
+    problem = _capstone._compare_sums(sums, shapes, comm, buckets, small)
     if not problem and calls != buckets:
         text = f"`algorithm` got {calls} elements, but sizes {sizes} and a cap of {cap} make buckets of {buckets}"
         text = text if calls else "the sums are correct, but `algorithm` never ran"
@@ -98,7 +98,7 @@ def _step(comm: Any, sum_gradients: Answer, shapes: Sequence[Any], cap: int, sma
 
 def _diagnose_times(run: Any, buckets: Sequence[Sequence[int]], latency: float) -> Problem | None:
     for rank in range(len(run)):
-        ready = 1e3 * np.array(stages.ready_times(run, rank))
+        ready = 1e3 * np.array(_capstone.ready_times(run, rank))
         due = 1e3 * SECONDS * np.arange(1, len(ready) + 1)
         if (late := ready - due > 1e-3).any():
             where = "on a slow network, " * (latency == SLOW)

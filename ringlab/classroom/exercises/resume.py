@@ -21,11 +21,11 @@ from ..harness.attempt_reports import choose, point_to
 from ..harness.failure import NOT_RIGHT
 from ..harness.outcome import Failed, Outcome, judged, not_written
 from ..harness.rank_problems import Mistakes, Problem, as_data
-from . import overlap, stages
-from .stages import Answer
+from . import _capstone, overlap
+from ._capstone import Answer
 
-EARLIER = stages.FUNCTIONS
-MAY_USE = stages.may_use(EARLIER)
+EARLIER = _capstone.FUNCTIONS
+MAY_USE = _capstone.may_use(EARLIER)
 SECONDS = 0.010  # per gradient
 
 
@@ -57,7 +57,7 @@ class Job:
     def weights(self, means: Any = None, scale: float = 1.0, forgets: Any = ()) -> list[Any]:
         """Return the weights after SGD on these mean targets, with the velocity reset before the steps `forgets`."""
         batches, targets = self.data()
-        params = [param.astype(float) for param in stages._gradients_of(self.shapes, [0], self.small)]
+        params = [param.astype(float) for param in _capstone._gradients_of(self.shapes, [0], self.small)]
         for number, w in enumerate(params, 1):
             velocity = 0
             for step, mean in enumerate(targets[batches].mean(axis=1) if means is None else means):
@@ -79,10 +79,12 @@ MILESTONES: dict[str, tuple[int, bool]] = {"training": (0, False), "resuming": (
 def check(ring_sum: Answer | None = None, train: Any = None, questions: tuple[int, bool] = (0, True)) -> Outcome:
     """Train three small jobs, and resume each from its checkpoints on fewer ranks. `ring_sum` is not needed."""
     seed, resuming = questions
-    trainer = stages.using(train, stages.replacements(train, overlap.BUILDS_ON | {"sum_gradients": overlap.examine}))
+    trainer = _capstone.using(
+        train, _capstone.replacements(train, overlap.BUILDS_ON | {"sum_gradients": overlap.examine})
+    )
     runs, mistakes = {}, Mistakes()
     for job in (replace(job, seed=seed) for job in choose(JOBS, _SMALL)):
-        run = runs[job] = stages.simulate(_train, job.ranks, trainer, job, None)
+        run = runs[job] = _capstone.simulate(_train, job.ranks, trainer, job, None)
         if isinstance(run, Outcome):
             fix = "This job has its own model. `job.backward` yields one gradient per array of `job.params`, "
             point_to(example=Example(_describe(job), job.weights(), what="weights"), fix=fix + "the last one first.")
@@ -112,7 +114,7 @@ def _train(comm: Any, train: Answer, job: Job, checkpoint: Any) -> dict[str, Any
         this = {"number": len(log["passes"]), "shard": shard, "gradients": []}
         log["passes"].append(this)
         grads = [param - number * targets[shard].mean() for number, param in enumerate(params, 1)]
-        return numbered(stages.backward(comm, grads[::-1], [SECONDS] * len(grads)), this)
+        return numbered(_capstone.backward(comm, grads[::-1], [SECONDS] * len(grads)), this)
 
     def numbered(grads: Iterator[Any], this: dict[str, Any]) -> Iterator[Any]:
         this["first_call"] = len(log["calls"])
@@ -124,9 +126,9 @@ def _train(comm: Any, train: Answer, job: Job, checkpoint: Any) -> dict[str, Any
         recorder.note("save")
         log["saves"].append((len(_steps(log)), copy.deepcopy(state)))
 
-    given = SimpleNamespace(batches=batches, backward=backward, cap=job.cap, algorithm=stages.counted(log["calls"]))
+    given = SimpleNamespace(batches=batches, backward=backward, cap=job.cap, algorithm=_capstone.counted(log["calls"]))
     vars(given).update(learning_rate=job.learning_rate, momentum=job.momentum, save_every=job.save_every)
-    given.params = stages._gradients_of(job.shapes, [0], job.small)
+    given.params = _capstone._gradients_of(job.shapes, [0], job.small)
     return log | {"params": train(comm, given, copy.deepcopy(checkpoint), save)}
 
 
@@ -150,7 +152,9 @@ def _describe(job: Job, ranks: int = 0, checkpoint: Any = None) -> str:
     text = f"`train` on {plural(ranks or job.ranks, 'rank')}, for a job with {settings}, "
     if not job.small:
         return f"{text}parameters of shapes {list(job.shapes)} and {job.steps} batches of {job.batch_size} samples."
-    text += f"`params={literal(stages._gradients_of(job.shapes, [0], True))}` and `batches={literal(job.data()[0])}`. "
+    text += (
+        f"`params={literal(_capstone._gradients_of(job.shapes, [0], True))}` and `batches={literal(job.data()[0])}`. "
+    )
     text += "The gradient of `params[i]` is `params[i] - (i + 1) * mean(samples)`."
     if isinstance(checkpoint, dict):
         items = ", ".join(f"{literal(key)}: {literal(value)}" for key, value in checkpoint.items())
@@ -230,7 +234,7 @@ def _mistakes(job: Job, steps: list[Any]) -> dict[str, Any]:
 def _diagnose_communication(run: Any, job: Job) -> Problem | None:
     steps, sizes = _steps(run[0])[-job.steps :], [math.prod(shape) for shape in reversed(job.shapes)]
     with_count = (sizes, [1, *sizes], [*sizes, 1])  # the number of samples may travel with the gradients
-    allowed = [[n for n in stages.bucket_sizes(one, job.cap) if n > 1] for one in with_count]
+    allowed = [[n for n in _capstone.bucket_sizes(one, job.cap) if n > 1] for one in with_count]
     lead, calls = "the weights are correct, but", steps[0]["buckets"] if len(steps) == job.steps else run[0]["calls"]
     if len(steps) < job.steps or not any(_includes(calls, buckets) for buckets in allowed):
         text = f"gets {calls} elements{' in a step' * (len(steps) == job.steps)}" if calls else "never ran"
@@ -242,7 +246,7 @@ def _diagnose_communication(run: Any, job: Job) -> Problem | None:
             "elements per run of `job.algorithm`",
         )
     numbers = steps[0]["gradients"]
-    ready, starts = 1e3 * np.array(stages.ready_times(run, 0))[numbers], _starts_on_rank_0(run)
+    ready, starts = 1e3 * np.array(_capstone.ready_times(run, 0))[numbers], _starts_on_rank_0(run)
     if (start := min((one for one in starts if one > ready[0] - 1e-3), default=math.inf)) > ready[-1] - 1e-3:
         text = f"{lead} no all-reduce overlaps with the backward pass"
         fix = "`job.backward` is lazy: a gradient is computed when it is first asked for, also by a list or a loop."
@@ -282,7 +286,7 @@ def _check_checkpoints(run: Any, train: Answer, job: Job, warm_up: int, start: i
     lead, ranks, positions, again = "this job trains correctly, but ", len(run) - 1, [], []
 
     def wrong_saves(problem: Problem) -> Failed:
-        stages.simulate(_train, len(run), train, job, origin)  # the report shows the latest run
+        _capstone.simulate(_train, len(run), train, job, origin)  # the report shows the latest run
         return Failed(problem.outcome(_describe(job, len(run), origin), lead))
 
     if any(savers := [rank for rank, log in enumerate(run) if log["saves"]]):
@@ -290,7 +294,7 @@ def _check_checkpoints(run: Any, train: Answer, job: Job, warm_up: int, start: i
         raise wrong_saves(Problem(text, [0], savers, "ranks that save", savers[-1], event=("save", 0)))
     for taken, checkpoint in run[0]["saves"]:
         done = start + max(0, taken - warm_up)
-        resumed = stages.simulate(_train, ranks, train, job, checkpoint)
+        resumed = _capstone.simulate(_train, ranks, train, job, checkpoint)
         first, problem = _diagnose_resumed(resumed, job, done, warm_up)
         if problem:
             when = f"after the backward pass of batch {done - 1}" if done else "before batch 0"

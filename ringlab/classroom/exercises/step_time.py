@@ -10,11 +10,11 @@ from ..harness.attempt_reports import choose, point_to
 from ..harness.case_checks import _example_of, check_cases
 from ..harness.failure import Diagnosis
 from ..harness.outcome import Outcome, judged
-from . import bucketing, reference, stages
-from .stages import Answer
+from . import _capstone, bucketing, reference
+from ._capstone import Answer
 
-EARLIER = stages.FUNCTIONS
-MAY_USE = stages.may_use(EARLIER)
+EARLIER = _capstone.FUNCTIONS
+MAY_USE = _capstone.may_use(EARLIER)
 SIGNATURE = "step_time(sizes, seconds, cap, p, alpha, beta, itemsize)"
 TOLERANCE = 0.01
 _SMALL: list[tuple[Any, ...]] = [  # each adds one effect to those before it
@@ -67,7 +67,7 @@ def check(
 ) -> Outcome:
     """Compare each prediction with a simulated step of a correct trainer. Only `step_time` is needed."""
     cases = choose(_cases(*questions), _SMALL)
-    model = stages.using(step_time, stages.replacements(step_time, {"make_buckets": bucketing.examine_grouping}))
+    model = _capstone.using(step_time, _capstone.replacements(step_time, {"make_buckets": bucketing.examine_grouping}))
 
     def predict(sizes: list[int], seconds: list[float], *others: Any) -> Any:
         return model(list(sizes), list(seconds), *others)
@@ -87,7 +87,7 @@ def _diagnose(predicted: Any, *case: Any) -> str | None:
     point_to(needs=[position for position, used in enumerate((beta, any(seconds), 0, p, alpha, beta, beta)) if used])
     spans = "; ".join(
         f"from {call.start:.4g} to {call.end:.4g} s, in {2 * (p - 1)} rounds of {itemsize * size / p:g} bytes"
-        for size, call in zip(stages.bucket_sizes(sizes, cap), run.trace.collectives)
+        for size, call in zip(_capstone.bucket_sizes(sizes, cap), run.trace.collectives)
     )
     text = f"predicts {predicted:.6g} s, but the step takes {run.seconds:.6g} s"
     schedule = f"The simulation reduces the buckets {reference.make_buckets(sizes, cap)}: {spans}."
@@ -101,5 +101,5 @@ def _simulate(
 
 
 def _step(comm: Any, sizes: list[int], seconds: list[float], cap: int, itemsize: int) -> None:
-    grads = stages.backward(comm, [np.ones(size, np.float32) for size in sizes], seconds)
+    grads = _capstone.backward(comm, [np.ones(size, np.float32) for size in sizes], seconds)
     reference.sum_gradients(comm, grads, sizes, cap, reference.ring_sum if itemsize == 4 else reference.ring_bf16)

@@ -19,8 +19,8 @@ from ..harness.attempt_reports import point_to
 from ..harness.case_checks import Answer
 from ..harness.outcome import Outcome, judged, not_written, wrong
 from ..harness.tolerance import TOLERANCE, close_elements, is_close
+from ._capstone import simulate
 from ._unused_calls import includes_even_shards, unused_calls
-from .stages import simulate
 
 Calls = list[tuple[Any, list[int]]]  # the weights and the samples of each call of `gradient`
 

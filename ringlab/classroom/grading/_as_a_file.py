@@ -12,13 +12,13 @@ import numpy as np
 from ...interop.homework.unsupported import LOADING, NeedsTopLevel, SideEffect, stop
 from ..file_loader import top_level
 from ..file_loader.student_file import LearnerFunction
-from . import screening
-from ._restricted_modules import RestrictedModules
+from . import allowlist
+from ._module_proxies import RestrictedModules
 from ._screened_file import FOR_PROGRAMS, REFUSAL, Module
 from .replay import HOOK
 
 # The submission itself gets views only of these. Its other imports may be the master's, which need more.
-ALWAYS_RESTRICTED = {name.partition(".")[0] for name in FOR_PROGRAMS} - screening.LIBRARIES
+ALWAYS_RESTRICTED = {name.partition(".")[0] for name in FOR_PROGRAMS} - allowlist.LIBRARIES
 
 
 class FileFunction(LearnerFunction):

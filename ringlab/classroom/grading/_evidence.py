@@ -5,8 +5,8 @@ import functools
 import re
 from collections.abc import Sequence
 
-from ..lessons import rubric
-from ..lessons.rubric import Exercise, Lesson
+from ..lessons import exercise_finder
+from ..lessons.exercise_finder import Exercise, Lesson
 from ..parsing import statements
 from ..parsing.submission import Notebook
 
@@ -36,7 +36,7 @@ class Evidence:
         every = notebook.parsed[0]
         aliases = statements.aliases(every)
         for statement in every:
-            self._checkers.update(rubric.checkers_in(statement, aliases))
+            self._checkers.update(exercise_finder.checkers_in(statement, aliases))
             match statement.node:
                 case ast.Import() | ast.ImportFrom():
                     self._imports.add(statement.fingerprint)

@@ -1,6 +1,6 @@
 """Tell a copy of a teacher's adaptation from a copy of the lesson that it was made from."""
 
-from ..lessons.rubric import Lesson
+from ..lessons.exercise_finder import Lesson
 from ._evidence import MIN_MATCHES, Evidence
 
 NEARLY_ALL = 0.9

@@ -13,7 +13,7 @@ cut cells pasted back in their places is the lesson again, unless it has the han
 
 from collections.abc import Collection, Sequence, Set
 
-from ..lessons.rubric import Lesson
+from ..lessons.exercise_finder import Lesson
 from ._evidence import MIN_MATCHES, Evidence
 from ._original import functions, is_original
 

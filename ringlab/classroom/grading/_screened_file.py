@@ -7,11 +7,11 @@ from dataclasses import dataclass
 
 from ..parsing import dependencies, submission
 from ..parsing.statements import Statement
-from . import screening
-from .screening import Doubt
+from . import allowlist
+from .allowlist import Doubt
 
 REFUSAL = "<refusal>"  # what is called before a statement that must not run; no file can spell this name
-# What a program needs in order to start. Only a file may use these, because only it gets `_restricted_modules`.
+# What a program needs in order to start. Only a file may use these, because only it gets `_module_proxies`.
 FOR_PROGRAMS = frozenset(
     "argparse.ArgumentParser argparse.ArgumentDefaultsHelpFormatter argparse.ArgumentTypeError "
     "argparse.BooleanOptionalAction argparse.Namespace argparse.RawDescriptionHelpFormatter "
@@ -53,7 +53,7 @@ class ScreenedFile:
         self, every: Sequence[Statement], trusted: Collection[str], allowed: Collection[str], paths: Mapping[str, str]
     ) -> None:
         customary = [name for library in allowed for name in CUSTOMARY.get(library, ())]
-        self.allowed = screening.ALLOWED.union(allowed, FOR_PROGRAMS, customary)
+        self.allowed = allowlist.ALLOWED.union(allowed, FOR_PROGRAMS, customary)
         libraries = {name.partition(".")[0] for name in self.allowed} | {"ringlab"}
         neighbours = {name: _statements_in(path) for name, path in paths.items() if name not in libraries}
         neighbours = {name: found for name, found in neighbours.items() if found}
@@ -61,7 +61,7 @@ class ScreenedFile:
         for name, found in neighbours.items():
             usable.update(f"{name}.{bound}" for bound in _bound_in(found) if not bound.startswith("__"))
         self._every, self._trusted = every, trusted
-        self._screen = screening.Screen(every, trusted, usable)
+        self._screen = allowlist.Screen(every, trusted, usable)
         self.modules = {name: _neighbour(name, found, usable) for name, found in neighbours.items()}
 
     def main(
@@ -78,7 +78,7 @@ class ScreenedFile:
             sources.append(source)
             if source.refusal and (doubt := self._screen.doubt(one)):
                 refused[one] = doubt
-        return Module(dependencies.plan(sources, function), screening.CALLS & _bound_in(self._every)), refused
+        return Module(dependencies.plan(sources, function), allowlist.CALLS & _bound_in(self._every)), refused
 
 
 def _statements_in(path: str) -> list[Statement]:
@@ -95,12 +95,12 @@ def _bound_in(every: Sequence[Statement]) -> set[str]:
 
 
 def _neighbour(name: str, every: Sequence[Statement], usable: Collection[str]) -> Module:
-    screen = screening.Screen(every, (), usable)
+    screen = allowlist.Screen(every, (), usable)
     sources = [_source(one, screen, f"<{name}.py>", f" of {name}.py") for one in every]
-    return Module(dependencies.module_plan(sources), screening.CALLS & _bound_in(every))
+    return Module(dependencies.module_plan(sources), allowlist.CALLS & _bound_in(every))
 
 
-def _source(statement: Statement, screen: screening.Screen, file: str, where: str) -> dependencies.Source:
+def _source(statement: Statement, screen: allowlist.Screen, file: str, where: str) -> dependencies.Source:
     """Refuse a statement that the screen objects to. In a function, only the offending statement is cut off."""
     place = f"line {statement.node.lineno}{where}"
     objections = screen.objections(statement)

@@ -7,18 +7,18 @@ from collections.abc import Iterator
 
 from .. import exercises
 from ..checker.checking import CARDS, WHATS
-from ..lessons import rubric
-from ..lessons.rubric import Exercise, Lesson
+from ..lessons import exercise_finder
+from ..lessons.exercise_finder import Exercise, Lesson
 from ..parsing import statements
 from ..parsing.submission import Notebook
 
 
 def name_of(checker: str) -> str:
     """Return the name of the exercise that a checker belongs to if it is unknown here, and otherwise ""."""
-    if checker.startswith(rubric.EXERCISES):
+    if checker.startswith(exercise_finder.EXERCISES):
         name = checker.split(".")[2]
         return "" if name in dir(exercises) else name
-    _, _, what = checker.partition(f"{rubric.ALLREDUCE_CHECK}:")
+    _, _, what = checker.partition(f"{exercise_finder.ALLREDUCE_CHECK}:")
     return "" if what in (*WHATS, *CARDS) else what
 
 
@@ -36,7 +36,7 @@ def exercises_in(notebook: Notebook, edition: Lesson) -> Iterator[Exercise]:
     known = statements.aliases(every)
     for statement in every:
         for node in statements.executed_nodes(statement.node):
-            name = name_of(rubric.checker(node, known))
+            name = name_of(exercise_finder.checker(node, known))
             if not name or not isinstance(node, ast.Call):
                 continue
             if name in _retired() and all(one.name != name for one in edition.exercises):
@@ -48,7 +48,9 @@ def exercises_in(notebook: Notebook, edition: Lesson) -> Iterator[Exercise]:
 
 @functools.cache
 def _retired() -> frozenset[str]:
-    return frozenset(one.name for lesson in rubric.released() for one in lesson.exercises).difference(dir(exercises))
+    return frozenset(one.name for lesson in exercise_finder.released() for one in lesson.exercises).difference(
+        dir(exercises)
+    )
 
 
 def is_answered(exercise: Exercise, notebook: Notebook, edition: Lesson) -> bool:
@@ -57,7 +59,7 @@ def is_answered(exercise: Exercise, notebook: Notebook, edition: Lesson) -> bool
     for statement in every:
         if statement.binds.isdisjoint(exercise.answers):
             continue
-        if statement.fingerprint not in edition.fingerprints and not rubric.is_stub(statement.node):
+        if statement.fingerprint not in edition.fingerprints and not exercise_finder.is_stub(statement.node):
             return True
     defined = {name for cell in broken for name in re.findall(r"\bdef +(\w+)", notebook.cells[cell - 1].source)}
     return not defined.isdisjoint(exercise.answers)

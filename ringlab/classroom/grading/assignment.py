@@ -7,7 +7,7 @@ from pathlib import Path
 from ...utils import validate
 from ...verdicts import BadInput
 from ..lessons import copies, shipped
-from ..lessons.rubric import Exercise, Lesson
+from ..lessons.exercise_finder import Exercise, Lesson
 from ..lessons.tour import TOUR
 from .marks import Mark
 

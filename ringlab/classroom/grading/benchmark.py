@@ -18,7 +18,7 @@ from pathlib import Path
 
 import psutil
 
-from ..lessons import copies, rubric
+from ..lessons import copies, exercise_finder
 from .roster import CANVAS, MOODLE
 
 HEAD = "def my_ring(chunks, rank, send, recv):\n"
@@ -46,7 +46,7 @@ FLAGS = ["--exercise", "my_ring", "--lesson", "03", "--due", DUE, "--late", "20"
 def _submissions() -> list[tuple[dict[str, bytes], float | None]]:
     """The kinds of submission, each with the grade out of 10 that it deserves. None is an empty grade."""
     master = copies.masters_folder() / f"{copies.find_lesson('03')}.ipynb"
-    exercise = next(one for one in rubric.lesson(master).exercises if one.name == "my_ring")
+    exercise = next(one for one in exercise_finder.lesson(master).exercises if one.name == "my_ring")
 
     def copy(*sources: str) -> bytes:
         book = json.loads(master.read_text(encoding="utf-8"))

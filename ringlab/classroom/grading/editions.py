@@ -11,8 +11,8 @@ from collections.abc import Collection, Sequence
 
 from ...utils.atomic_write import atomic_write
 from ...verdicts import BadInput
-from ..lessons import copies, rubric
-from ..lessons.rubric import RELEASED, Exercise, Lesson, released
+from ..lessons import copies, exercise_finder
+from ..lessons.exercise_finder import RELEASED, Exercise, Lesson, released
 from ..parsing.submission import Notebook
 from . import _recognition
 from ._evidence import Evidence
@@ -49,7 +49,7 @@ def _closest_shipped(evidence: Evidence) -> Lesson:
 def _installed(name: str) -> list[Lesson]:
     """Return today's edition of a lesson, if this installation has it unedited."""
     try:
-        found = map(rubric.lesson, copies.masters_folder().glob(f"{name}.ipynb"))
+        found = map(exercise_finder.lesson, copies.masters_folder().glob(f"{name}.ipynb"))
         return [one for one in found if one.shipped_as]
     except (FileNotFoundError, BadInput):
         return []

@@ -20,10 +20,10 @@ import numpy as np
 from ...programs.launch import launch
 from ...verdicts import BadInput, NoResource, RinglabError, StartupFailed
 from ...verdicts._reasons import NESTED_RANKS
-from ..lessons import rubric
-from ..lessons.rubric import Exercise
+from ..lessons import exercise_finder
+from ..lessons.exercise_finder import Exercise
 from ..parsing import statements
-from . import checks, lockdown, master_files, scope
+from . import checks, lockdown, master_dependencies, scope
 from .answer import Parcel, Version
 from .checks import Result
 
@@ -69,7 +69,7 @@ def evaluate(exercise: Exercise, version: Version, seed: int) -> Result:
 
 def _starts_ranks(step: statements.Statement, known: statements.Aliases) -> bool:
     return any(
-        rubric.checker(node, known).startswith("ringlab.") or statements.resolve(node, known) & START_RANKS
+        exercise_finder.checker(node, known).startswith("ringlab.") or statements.resolve(node, known) & START_RANKS
         for node in ast.walk(step.node)
     )
 
@@ -87,7 +87,14 @@ def _without_ranks(exercise: Exercise) -> str:
 
 def _joint_share(exercise: Exercise, whole: str, version: Version, start: list[Any]) -> float | None:
     """The credit that the joint run gives, or None if it cannot be done."""
-    args = dataclasses.replace(exercise), whole, version.first.parcel, start, master_files.read_so_far(), os.getcwd()
+    args = (
+        dataclasses.replace(exercise),
+        whole,
+        version.first.parcel,
+        start,
+        master_dependencies.read_so_far(),
+        os.getcwd(),
+    )
     try:
         (share,) = launch(_run, 1, args=args, timeout=2 * checks.TIMEOUT, progress=False)
     except (NoResource, StartupFailed):

@@ -23,7 +23,7 @@ from ...runs.run import run
 from ...trace.source import signature_of
 from ...verdicts import BadInput, RinglabError
 from . import lockdown
-from .screening import CALLS, Doubt
+from .allowlist import CALLS, Doubt
 
 HOOK = "<check>"  # what check calls are rewritten to call; no notebook can spell this name
 MAX_CAPTURED_BYTES = 64 * 2**20

@@ -18,11 +18,11 @@ from ... import __version__
 from ...runs.warm import shared_world, single_world
 from ...utils.best_effort import log_error
 from ...verdicts import NoResource, StartupFailed
-from ..lessons import rubric
-from ..lessons.rubric import Exercise, Lesson
+from ..lessons import exercise_finder
+from ..lessons.exercise_finder import Exercise, Lesson
 from ..parsing import statements, submission
 from ..parsing.submission import Notebook
-from . import _unknown, checks, editions, joint_run, screening
+from . import _unknown, allowlist, checks, editions, joint_run
 from ._evidence import Evidence
 from .answer import Version
 from .assignment import Assignment
@@ -151,7 +151,7 @@ def _best_mark(
     """Return the mark of the best version, and the fingerprints of the master's tests that it passed."""
     if _unknown.is_unknown(exercise):  # `_with_unknown_answers` replaces this mark if there is an answer
         return _mark(exercise, 0.0, "NOT_WRITTEN", f"there is no answer to {exercise.name}"), frozenset()
-    versions = Versions(notebook, edition, exercise, screening.may_use(exercise).union(allow), 2 * checks.TIMEOUT)
+    versions = Versions(notebook, edition, exercise, allowlist.may_use(exercise).union(allow), 2 * checks.TIMEOUT)
     passed: dict[Mark, frozenset[str]] = {}
     for version in versions:
         mark, tests = _check(version, notebook, edition, exercise, seed)
@@ -184,12 +184,12 @@ def _check(
 ) -> tuple[Mark, frozenset[str]]:
     definition = version.definition(notebook)
     stub = _mark(exercise, 0.0, "NOT_WRITTEN", f"{version.first.__name__} is still the stub")
-    if definition and definition.fingerprint in edition.fingerprints and rubric.is_stub(definition.node):
+    if definition and definition.fingerprint in edition.fingerprints and exercise_finder.is_stub(definition.node):
         return stub, frozenset()
     for _ in range(2):
         try:
             result = joint_run.evaluate(exercise, version, seed)
-            if not result.share and definition and rubric.is_left_blank(definition.node, exercise.stub):
+            if not result.share and definition and exercise_finder.is_left_blank(definition.node, exercise.stub):
                 return stub, result.passed
             line = _line(notebook, version.first.cell, result.line)
             mark = _mark(exercise, result.share, result.verdict, result.text, line)
@@ -209,7 +209,7 @@ def _check(
 
 def _is_public(ran: Sequence[statements.Statement], notebook: Notebook, exercise: Exercise) -> bool:
     """Whether the student has all of these statements, and none draws on a file or module that may be the teacher's."""
-    screen = screening.Screen(ran, (), {"ringlab", "pytest", "unittest", *screening.may_use(exercise)})
+    screen = allowlist.Screen(ran, (), {"ringlab", "pytest", "unittest", *allowlist.may_use(exercise)})
     return all(one.fingerprint in notebook.fingerprints and not screen.doubt(one) for one in ran)
 
 
@@ -254,7 +254,9 @@ def _compare_with_saved_check(
     names = {name for one in written if not isinstance(one.node, statements.IMPORTS) for name in one.binds} - others
     names.update(exercise.answers)
     similar = {
-        one.cell for one in written if one.uses & names and exercise.checkers & {*rubric.checkers_in(one, known)}
+        one.cell
+        for one in written
+        if one.uses & names and exercise.checkers & {*exercise_finder.checkers_in(one, known)}
     }
     failed = any(notebook.cells[cell - 1].passed is False for cell in own & {one.cell for one in written})
     if agreed or (mark.share and failed):
@@ -263,7 +265,7 @@ def _compare_with_saved_check(
     passed = [f"the saved check in cell {cell} passed" for cell, state in saved.items() if state]
     if exercise.name in notebook.solved and False not in saved.values() and not agreed:
         passed.append(SOLVED)
-    silent = {one.cell: notebook.cells[one.cell - 1] for one in visible if not rubric.checkers_in(one, known)}
+    silent = {one.cell: notebook.cells[one.cell - 1] for one in visible if not exercise_finder.checkers_in(one, known)}
     if silent and mark.verdict != "NOT_WRITTEN" and all(one.count and not one.raised for one in silent.values()):
         passed.append(f"the test in cell {min(silent)} ran without an error in the notebook")  # as assertions pass
     if passed and mark.verdict not in ("PASSED", "BORROWED"):
@@ -332,7 +334,7 @@ def _prepare(masters: Path, memory: int, assignment: Assignment) -> list[Lesson]
     folder = masters if masters.is_dir() else masters.parent
     os.chdir(folder)  # a master's code finds its modules and data as it does in a kernel
     sys.path.append(str(folder))
-    known = rubric.lessons(masters)
+    known = exercise_finder.lessons(masters)
     for lesson in known:
         for exercise in filter(assignment.counts, lesson.exercises):
             checks.validate(exercise)

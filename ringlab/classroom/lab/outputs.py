@@ -12,7 +12,7 @@ import sys
 
 import pytest
 
-from ...utils import leftovers
+from ...utils import leaked_resources
 from ._nbval import apply_rules
 
 MARK = "RINGLAB_NBVAL"  # kernels inherit it, and so does all that they start
@@ -36,7 +36,7 @@ def pytest_configure(config):
 def pytest_sessionfinish(session):
     if _is_worker(session.config) or not _uses_nbval(session.config):
         return
-    left = leftovers.commands(leftovers.wait_for_none(MARK, os.environ[MARK], PATIENCE))
+    left = leaked_resources.commands(leaked_resources.wait_for_none(MARK, os.environ[MARK], PATIENCE))
     if left:
         print(f"\n\nthe notebooks have ended and left {len(left)} behind:", *left, sep="\n    ")
         session.exitstatus = session.exitstatus or 1

@@ -17,9 +17,9 @@ from ...utils.json_files import change_json, read_json
 from ...utils.wording import listed
 from ..parsing import statements
 from ..parsing.encoded_answers import encode_answers
-from . import git, rubric
+from . import exercise_finder, git
 from .links import without_dead_links
-from .solution_marks import MarkedMaster, refuse_marked
+from .solution_markers import MarkedMaster, refuse_marked
 from .tour import TOUR
 
 FOLDER, AT_HOME = "my-lessons", "ringlab-lessons"
@@ -322,15 +322,15 @@ def _is_own_notebook(word: str, master: Path) -> bool:
         is_named = path.name == master.name or re.fullmatch(r"\d+[a-z]?", path.stem) or not word.endswith(".ipynb")
         return not is_named or path.parent.name not in ("", "notebooks", FOLDER, AT_HOME, copies_folder().name)
     try:
-        theirs = rubric.lesson(path)
+        theirs = exercise_finder.lesson(path)
     except ValueError:
         return True
     ours = max(_editions(master), key=lambda one: len(one.fingerprints & theirs.fingerprints))
     return not theirs._has_exercises_of(ours) or not (ours.exercises or path.name == master.name)
 
 
-def _editions(master: Path) -> list[rubric.Lesson]:
-    return [rubric.lesson(master), *(one for one in rubric.released() if one.name == master.stem)]
+def _editions(master: Path) -> list[exercise_finder.Lesson]:
+    return [exercise_finder.lesson(master), *(one for one in exercise_finder.released() if one.name == master.stem)]
 
 
 def _is_adapted(path: Path, master: Path) -> bool:
@@ -343,12 +343,12 @@ def _is_adapted(path: Path, master: Path) -> bool:
 def _has_added_exercise(path: Path, master: Path) -> bool:
     ours = {name for edition in _editions(master) for one in edition.exercises for name in one.answers}
     try:
-        exercises = rubric.lesson(path).exercises
+        exercises = exercise_finder.lesson(path).exercises
     except ValueError:  # a damaged copy
         return False
     for exercise in exercises:
         cell = statements.parse([exercise.stub])[0]
-        is_unwritten = GAP.search(exercise.stub) or any(rubric.is_stub(one.node) for one in cell)
+        is_unwritten = GAP.search(exercise.stub) or any(exercise_finder.is_stub(one.node) for one in cell)
         is_attempt = exercise.checkers and not is_unwritten
         if not is_attempt and all(ours.isdisjoint(one.binds) for one in cell):
             return True

@@ -9,8 +9,8 @@ from pathlib import Path
 from ...utils.atomic_write import save_file
 from ...utils.stored_files import decode
 from ...verdicts import BadInput
-from ..lessons import copies, git, rubric
-from ..lessons.solution_marks import refuse_marked
+from ..lessons import copies, exercise_finder, git
+from ..lessons.solution_markers import refuse_marked
 from ..parsing.cell_code import statements_in
 from ..records.notebook_history import Json, Snapshot
 from . import progress
@@ -22,7 +22,7 @@ class Original:
 
     name: str  # of its file
     text: str
-    exercises: tuple[rubric.Exercise, ...]
+    exercises: tuple[exercise_finder.Exercise, ...]
     tasks: progress.Asked
     master: Path | None  # None if a teacher published it with Git
 
@@ -59,7 +59,7 @@ def by_contents(path: Path) -> Original | None:
                 closest, best = name, share
     if closest is None:
         try:
-            closest = f"{copies.find_lesson(rubric.lesson(path).id)}.ipynb"
+            closest = f"{copies.find_lesson(exercise_finder.lesson(path).id)}.ipynb"
         except ValueError:
             return None
     return by_name(path.with_name(closest))
@@ -84,7 +84,7 @@ def _from_master(master: Path) -> Original:
         raise BadInput(f"{master.name} has solutions in it", "ask your teacher for a fresh copy") from None
     known = (one for one in progress.lessons(retired=True) if one.lesson == master.stem)
     tasks = next(known, None) or progress.asked_in(master)
-    return Original(master.name, copies._content(master), rubric.lesson(master).exercises, tasks, master)
+    return Original(master.name, copies._content(master), exercise_finder.lesson(master).exercises, tasks, master)
 
 
 def _from_teacher(name: str, data: bytes) -> Original:
@@ -95,7 +95,7 @@ def _from_teacher(name: str, data: bytes) -> Original:
             if json.loads(text)["nbformat"] != 4:
                 raise ValueError(name)
             save_file(file, text)
-            return Original(name, text, rubric.lesson(file).exercises, progress.asked_in(file), None)
+            return Original(name, text, exercise_finder.lesson(file).exercises, progress.asked_in(file), None)
         except (ValueError, LookupError, TypeError, AttributeError):
             problem = f"nothing was reset, because the {name} that your teacher published is not a valid notebook"
             raise BadInput(problem, "ask your teacher to publish it again") from None

@@ -14,7 +14,7 @@ from ...utils.atomic_write import save_file
 from ...utils.stored_files import MAX_NOTEBOOK_BYTES, read_bytes, read_json
 from ...verdicts import BadInput
 from ...views.widgets.frontend import lab_page, notebook_path, running_cell, tell_page, variable_of
-from ..lessons import copies, git, rubric
+from ..lessons import copies, exercise_finder, git
 from ..parsing.reset_calls import USUAL_NAMES, disarm_notebook, disarmed
 from ..records import ledger
 from ..records.notebook_history import History, Json
@@ -89,7 +89,7 @@ def _disarm_running_cell() -> None:
     tell_page("disarm", id=cell_id, source=source, disarmed=disarmed(source, names))
 
 
-def _reset_in_page(path: Path, original: Original, exercise: rubric.Exercise | None, message: str) -> None:
+def _reset_in_page(path: Path, original: Original, exercise: exercise_finder.Exercise | None, message: str) -> None:
     history = History(path)
     try:
         history.check_writable()
@@ -112,7 +112,7 @@ def _back_up(path: Path) -> str:
     return backup.name
 
 
-def _meant(what: object, here: Path) -> tuple[Path, Original, rubric.Exercise | None]:
+def _meant(what: object, here: Path) -> tuple[Path, Original, exercise_finder.Exercise | None]:
     """The learner's notebook, its original, and the exercise if one is named."""
     advice = 'name a lesson, as in rl.reset("03"), or an exercise of this notebook'
     if here.suffix == ".ipynb" and here.exists():
@@ -145,7 +145,7 @@ def _meant(what: object, here: Path) -> tuple[Path, Original, rubric.Exercise | 
     return path, original, None
 
 
-def _place_of(exercise: rubric.Exercise, original: Original) -> Json:
+def _place_of(exercise: exercise_finder.Exercise, original: Original) -> Json:
     """An exercise's stub, and how to find its cell: by its id, or else by one of the texts in `starts`.
 
     If the cell is gone, it belongs beside the first of `neighbours` that the notebook still has.
@@ -160,7 +160,7 @@ def _place_of(exercise: rubric.Exercise, original: Original) -> Json:
     return {"id": exercise.id, "starts": starts, "stub": exercise.stub, "neighbours": neighbours}
 
 
-def _with_stub(path: Path, original: Original, exercise: rubric.Exercise) -> str:
+def _with_stub(path: Path, original: Original, exercise: exercise_finder.Exercise) -> str:
     """A notebook's text with the exercise's cell as it was at first."""
     notebook = read_json(path, "notebook", max_bytes=MAX_NOTEBOOK_BYTES)
     place = _place_of(exercise, original)

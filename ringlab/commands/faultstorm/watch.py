@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor, wait
 
 from tqdm.auto import tqdm
 
-from ...utils import leftovers
+from ...utils import leaked_resources
 
 MARKER = "RINGLAB_STORM"
 WORKER = ("-m", "ringlab.commands.faultstorm.worker")
@@ -112,12 +112,12 @@ def _one_worker(injections, history, bar, start, marker, playing):
             done += 1
             bar.update()
             if done % LOOK_EVERY == 0 or done == len(injections):
-                sockets = max(sockets, leftovers.listening(MARKER, marker))
-                semaphores |= leftovers.semaphores(MARKER, marker)
+                sockets = max(sockets, leaked_resources.listening(MARKER, marker))
+                semaphores |= leaked_resources.semaphores(MARKER, marker)
     with contextlib.suppress(OSError):
         worker.stdin.close()
     _end(worker)
-    left = leftovers.after(MARKER, marker, worker.pid, folder, PATIENCE)
+    left = leaked_resources.after(MARKER, marker, worker.pid, folder, PATIENCE)
     left["segments"] = sorted({*left["segments"], *semaphores})
     history.append({"what": "left", **left, "sockets": sockets})
     shutil.rmtree(folder, ignore_errors=True)

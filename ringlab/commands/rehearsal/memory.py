@@ -4,7 +4,7 @@ import contextlib
 import re
 import threading
 
-from ...utils import leftovers
+from ...utils import leaked_resources
 
 EVERY = 3.0  # seconds between two looks: each walks through the pages of some hundred processes
 
@@ -12,7 +12,7 @@ EVERY = 3.0  # seconds between two looks: each walks through the pages of some h
 def together(mark, value):
     """Bytes of all processes whose environment says `mark`=`value`; what several share counts once."""
     total = 0
-    for pid in leftovers.processes(mark, value):
+    for pid in leaked_resources.processes(mark, value):
         with contextlib.suppress(OSError), open(f"/proc/{pid}/smaps_rollup") as file:
             found = re.search(r"^Pss:\s+(\d+) kB", file.read(), re.MULTILINE)
             total += 1024 * int(found[1]) if found else 0

@@ -5,7 +5,7 @@ import functools
 import json
 from pathlib import Path
 
-from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons import exercise_finder
 from ringlab.classroom.lessons.copies import ROOT
 
 SETUP = "import numpy as np, ringlab as rl"
@@ -16,7 +16,7 @@ STAR = "def door(p, k):\n    return 2 * (p + k - 2) / k"
 
 @functools.cache
 def lessons():
-    return rubric.lessons(ROOT / "notebooks")
+    return exercise_finder.lessons(ROOT / "notebooks")
 
 
 def code(source, output=None, count=None, tags=()):

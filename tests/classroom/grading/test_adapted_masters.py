@@ -14,7 +14,7 @@ from ringlab.classroom.grading import files, gradebook, worker
 from ringlab.classroom.grading.assignment import Assignment
 from ringlab.classroom.grading.decisions import Decision
 from ringlab.classroom.lab import saved_outputs
-from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons import exercise_finder
 from ringlab.classroom.lessons.copies import ROOT, without_outputs
 from ringlab.classroom.parsing import statements
 
@@ -81,7 +81,7 @@ def test_scratch_cells_never_change_which_exercises_count(tmp_path, due, seeds):
         cells, removed, functions = adapt(rng, rng.choice([[number], [number, second]]))
         name = rng.choice([shipped(number)[0], "23_short", "week 1"])
         metadata = rng.choice([{}, {"ringlab": {"lesson": number}}, {"ringlab": {"lesson": "23"}}])
-        master = rubric.lesson(save(tmp_path / f"{name}.ipynb", *cells, **metadata))
+        master = exercise_finder.lesson(save(tmp_path / f"{name}.ipynb", *cells, **metadata))
         fork = [*(one for one in lessons() if one.name != name), master]
         expected = {(name, function) for function in functions}
         solved = [cell | {"source": cell["source"].replace("return None", "return 1 + 1")} for cell in cells]
@@ -144,7 +144,7 @@ def test_a_homework_is_graded_as_what_was_handed_out(tmp_path, due, monkeypatch,
         name = rng.choice(["homework", "week 3", f"{parent.id}_short", "30_homework"])
         nbformat.write(notebook, file := tmp_path / f"{name}.ipynb")
         saved_outputs.refresh(file)
-        master = rubric.lesson(file)
+        master = exercise_finder.lesson(file)
         course = [*lessons(), master]
         expected = {(name, one.answers[0]) for one in master.exercises}
         differs = {one.answers for one in master.exercises} != {one.answers for one in parent.exercises}
@@ -179,7 +179,7 @@ def test_a_worked_example_does_not_answer_the_exercise_made_from_it(tmp_path, du
     cells, test = shipped("09")[1], "assert tree_sum(np.ones(4)) == 4"
     (example,) = (cell for cell in cells if "def tree_sum(" in cell["source"])
     given = [cell for cell in cells[:kept] if cell is not example]
-    known = rubric.lessons(save(tmp_path / f"{name}.ipynb", *given, "def tree_sum(x): pass", test))
+    known = exercise_finder.lessons(save(tmp_path / f"{name}.ipynb", *given, "def tree_sum(x): pass", test))
     copy = tmp_path / "in" / f"{name}.ipynb"
     assert due(save(copy, *cells), known, [name]) == {"NO_LESSON"}
     for answer in ([example, test], ["def tree_sum(x): return 4", *cells], ["def tree_sum(x) return 4"]):
@@ -198,7 +198,7 @@ def test_a_worked_example_does_not_answer_the_exercise_made_from_it(tmp_path, du
 )
 def test_without_an_assignment_doubt_goes_to_review(tmp_path, due, added, answer, master):
     name, cells = shipped("02")
-    homework = rubric.lesson(save(tmp_path / "homework.ipynb", *cells, *added, ringlab={"lesson": "homework"}))
+    homework = exercise_finder.lesson(save(tmp_path / "homework.ipynb", *cells, *added, ringlab={"lesson": "homework"}))
     copy = save(tmp_path / "in" / f"{name}.ipynb", *cells, *answer, ringlab={"lesson": "02"})
     assert due(copy, [*lessons(), homework]) == ({(master, "door"), (master, "new")} if master else {"LOOK"})
 
@@ -207,7 +207,10 @@ def test_a_whole_lesson_under_the_name_of_its_shortened_form_goes_to_review(tmp_
     """It may be a copy of the lesson, or of the homework with the removed exercise pasted back in."""
     name, cells = shipped("06")
     shortened = [cell for cell in cells if "def torus_cost(" not in cell["source"]]
-    course = [*lessons(), rubric.lesson(save(tmp_path / "homework.ipynb", *shortened, ringlab={"lesson": "06"}))]
+    course = [
+        *lessons(),
+        exercise_finder.lesson(save(tmp_path / "homework.ipynb", *shortened, ringlab={"lesson": "06"})),
+    ]
     assert due(save(tmp_path / "in/ada_homework.ipynb", *cells, ringlab={"lesson": "06"}), course) == {"LOOK"}
     found = due(save(tmp_path / "in/ada.ipynb", *cells, ringlab={"lesson": "06"}), course)
     assert found == {(name, function) for function in FUNCTIONS["06"]}
@@ -216,16 +219,18 @@ def test_a_whole_lesson_under_the_name_of_its_shortened_form_goes_to_review(tmp_
 @pytest.mark.parametrize(("lesson_id", "found"), [("translated", {("translated", "door")}), ("02", {"LOOK"})])
 def test_a_translation_is_known_only_by_an_id_of_its_own(tmp_path, due, lesson_id, found):
     cells = shipped("02")[1]
-    translated = rubric.lesson(save(tmp_path / "translated.ipynb", *cells, ringlab={"lesson": "translated"}))
+    translated = exercise_finder.lesson(save(tmp_path / "translated.ipynb", *cells, ringlab={"lesson": "translated"}))
     assert due(save(tmp_path / "ada.ipynb", *cells, ringlab={"lesson": lesson_id}), [*lessons(), translated]) == found
 
 
 def test_earlier_releases_apply_to_a_renamed_lesson_but_not_to_an_edited_one(tmp_path, due):
     old = save(tmp_path / "ada.ipynb", *released_copy("e6c237d", "02"))
     cells = shipped("02")[1]
-    renamed = rubric.lessons(save(tmp_path / "the star.ipynb", *cells))
+    renamed = exercise_finder.lessons(save(tmp_path / "the star.ipynb", *cells))
     assert due(old, renamed) == {("the star", "star_bytes")}
-    edited = rubric.lessons(save(tmp_path / f"{STAR_LESSON}.ipynb", *cells, "def new(p): pass\nassert new(1) == 1"))
+    edited = exercise_finder.lessons(
+        save(tmp_path / f"{STAR_LESSON}.ipynb", *cells, "def new(p): pass\nassert new(1) == 1")
+    )
     old = old.rename(tmp_path / f"ada_{STAR_LESSON}.ipynb")
     assert due(old, edited) == {(STAR_LESSON, "door"), (STAR_LESSON, "new")}
 

@@ -6,9 +6,9 @@ import pytest
 from bank import rewrites, submissions
 from bank.handed_in import SETUP, STAR, STAR_CHECK, STAR_STUB, code, lessons, released_copy, save
 
-from ringlab.classroom.grading import checks, screening, versions, worker
+from ringlab.classroom.grading import allowlist, checks, versions, worker
 from ringlab.classroom.grading.assignment import Assignment
-from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons import exercise_finder
 from ringlab.commands import report as reporting
 from ringlab.verdicts import BadInput, NoResource
 
@@ -26,7 +26,7 @@ LESSON = [
 @pytest.fixture
 def mark(tmp_path):
     """Grades cells that are added to a small lesson with one exercise."""
-    known = rubric.lessons(save(tmp_path / "lesson.ipynb", *LESSON, STAR_STUB))
+    known = exercise_finder.lessons(save(tmp_path / "lesson.ipynb", *LESSON, STAR_STUB))
 
     def grade(*cells, seed=7, **metadata):
         (found,) = worker.judge(save(tmp_path / "ada.ipynb", *LESSON, *cells, **metadata), known, seed)
@@ -143,7 +143,7 @@ def test_a_fault_in_a_helper_is_quoted_from_the_helpers_cell(mark):
 
 
 def test_borrowing_that_gets_past_the_screen_is_caught_as_it_runs(mark, monkeypatch):
-    monkeypatch.setattr(screening.Screen, "doubt", lambda *_: None)
+    monkeypatch.setattr(allowlist.Screen, "doubt", lambda *_: None)
     assert mark("def door(p, k): return sum(rl.exercises.star.counted(p, k))").verdict == "BORROWED"
 
 
@@ -181,7 +181,7 @@ def test_a_check_that_breaks_is_not_the_students_fault(mark, monkeypatch, error,
 
 def test_checking_the_lessons_own_function_earns_nothing(tmp_path):
     cells = SETUP, code(STAR.replace("door", "shown"), tags=["demo"]), STAR_STUB
-    known = rubric.lessons(save(tmp_path / "lesson.ipynb", *cells))
+    known = exercise_finder.lessons(save(tmp_path / "lesson.ipynb", *cells))
     (found,) = worker.judge(save(tmp_path / "ada.ipynb", *cells, "rl.exercises.star.check(shown)"), known)
     assert found.verdict == "NOT_WRITTEN"
 
@@ -229,7 +229,9 @@ def test_an_exercise_added_later_is_not_held_against_an_old_copy(tmp_path):
 def test_a_teachers_own_tests(tmp_path, monkeypatch, test, share):
     (tmp_path / "own_checks.py").write_text("def check(f):\n    return ((f(2) == 4) + (f(3) == 9)) / 2\n")
     monkeypatch.syspath_prepend(tmp_path)
-    known = rubric.lessons(save(tmp_path / "own.ipynb", SETUP, "def f(x):\n    raise NotImplementedError", test))
+    known = exercise_finder.lessons(
+        save(tmp_path / "own.ipynb", SETUP, "def f(x):\n    raise NotImplementedError", test)
+    )
     checks.validate(known[0].exercises[0])
     (found,) = worker.judge(save(tmp_path / "ada.ipynb", "def f(x): return 2 * x", test), known)
     assert found.share == share and not found.ungraded, found
@@ -240,7 +242,7 @@ def own(tmp_path):
     """Grades a student's cells against a teacher's tests of the stub `f`."""
 
     def grade(tests, *cells):
-        known = rubric.lessons(save(tmp_path / "own.ipynb", SETUP, "def f(*args): pass", *tests))
+        known = exercise_finder.lessons(save(tmp_path / "own.ipynb", SETUP, "def f(*args): pass", *tests))
         (found,) = worker.judge(save(tmp_path / "ada.ipynb", SETUP, *cells), known)
         return found
 
@@ -289,7 +291,7 @@ def test_a_solved_exercise_that_a_report_lacks_is_flagged(tmp_path):
     ],
 )
 def test_a_teachers_broken_tests_are_refused(tmp_path, test, says):
-    (exercise,) = rubric.lesson(save(tmp_path / "own.ipynb", "def f(x): pass", test)).exercises
+    (exercise,) = exercise_finder.lesson(save(tmp_path / "own.ipynb", "def f(x): pass", test)).exercises
     with pytest.raises(BadInput, match=says):
         checks.validate(exercise)
 

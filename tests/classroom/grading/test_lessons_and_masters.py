@@ -9,7 +9,7 @@ from bank.handed_in import SETUP, rows, save
 from ringlab import __main__
 from ringlab.classroom.grading import batch, worker
 from ringlab.classroom.lessons import copies
-from ringlab.classroom.lessons.rubric import lessons
+from ringlab.classroom.lessons.exercise_finder import lessons
 
 (RING,) = copies.ROOT.glob("notebooks/03_*.ipynb")
 (COST,) = copies.ROOT.glob("notebooks/06_*.ipynb")

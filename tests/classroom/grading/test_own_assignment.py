@@ -8,7 +8,7 @@ from bank.submissions import RING
 
 from ringlab import __main__
 from ringlab.classroom.grading import checks, worker
-from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons import exercise_finder
 
 pytestmark = pytest.mark.slow
 STUB, PUBLIC = "def f(x): pass", "assert f(2) == 4, 'f(2) is wrong'"
@@ -16,7 +16,7 @@ SQUARE = "def f(x): return x * x"
 
 
 def marks_of(folder, master, *copies):
-    known = rubric.lessons(save(folder / "master.ipynb", SETUP, *master))
+    known = exercise_finder.lessons(save(folder / "master.ipynb", SETUP, *master))
     checks.validate(known[0].exercises[0])
     return [mark for cells in copies for mark in worker.judge(save(folder / "ada.ipynb", SETUP, *cells), known)]
 
@@ -110,7 +110,7 @@ SOLVED = (
     ],
 )
 def test_starter_code_with_a_placeholder_is_left_blank(body, blank):
-    assert rubric.is_left_blank(ast.parse(f"def f(x): {body}").body[0], SOLVED) is blank
+    assert exercise_finder.is_left_blank(ast.parse(f"def f(x): {body}").body[0], SOLVED) is blank
 
 
 def test_an_untouched_nbgrader_stub_is_not_written(tmp_path):
@@ -121,5 +121,5 @@ def test_an_untouched_nbgrader_stub_is_not_written(tmp_path):
 
 def test_the_teacher_is_told_that_nbgraders_points_do_not_count(tmp_path):
     cell = code(PUBLIC) | {"metadata": {"nbgrader": {"grade": True, "points": 2}}}
-    (lesson,) = rubric.lessons(save(tmp_path / "master.ipynb", STUB, cell))
+    (lesson,) = exercise_finder.lessons(save(tmp_path / "master.ipynb", STUB, cell))
     assert "grade it with nbgrader" in lesson.unused[0]

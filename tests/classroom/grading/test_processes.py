@@ -12,8 +12,8 @@ import pytest
 from bank import handed_in, submissions
 
 from ringlab import __main__
-from ringlab.classroom.grading import batch, benchmark, lockdown, screening, worker
-from ringlab.classroom.lessons import rubric
+from ringlab.classroom.grading import allowlist, batch, benchmark, lockdown, worker
+from ringlab.classroom.lessons import exercise_finder
 from ringlab.classroom.lessons.copies import ROOT
 
 pytestmark = pytest.mark.slow
@@ -82,7 +82,7 @@ def test_a_locked_process_computes_and_does_nothing_else(tmp_path):
 @linux
 def test_an_answer_is_locked_before_its_first_line_runs(tmp_path, monkeypatch):
     """Both while the cells run and when the function is called, even if the screen misses something."""
-    monkeypatch.setattr(screening.Screen, "doubt", lambda *_: None)
+    monkeypatch.setattr(allowlist.Screen, "doubt", lambda *_: None)
     mine = tmp_path / "mine.txt"
     mine.write_text("secret")
     text = f"""
@@ -94,7 +94,9 @@ def attempt():
 at_once = attempt()
 def f(): return [at_once, attempt()]
 """
-    known = rubric.lessons(handed_in.save(tmp_path / "own.ipynb", "def f(): pass", "assert f() == ['refused'] * 2"))
+    known = exercise_finder.lessons(
+        handed_in.save(tmp_path / "own.ipynb", "def f(): pass", "assert f() == ['refused'] * 2")
+    )
     (mark,) = worker.judge(handed_in.save(tmp_path / "ada.ipynb", text), known)
     assert mark.verdict == "PASSED" and mine.read_text() == "secret"
 

@@ -11,7 +11,7 @@ from test_homework import needs
 
 from ringlab import __main__
 from ringlab.classroom.grading import worker
-from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons import exercise_finder
 from ringlab.classroom.lessons.copies import ROOT
 
 pytestmark = pytest.mark.slow
@@ -104,7 +104,7 @@ def statement(name):
 def marks_of(folder, name, source):
     path = folder / STARTERS[name]
     path.write_text(source, encoding="utf-8")
-    return list(worker.judge(path, rubric.lessons(ASSIGNMENTS / name / "master.ipynb")))
+    return list(worker.judge(path, exercise_finder.lessons(ASSIGNMENTS / name / "master.ipynb")))
 
 
 def broken():
@@ -117,12 +117,12 @@ def broken():
 
 @pytest.mark.parametrize("name", RIGHT)
 def test_the_assertions_are_the_sentences_of_the_statement(name):
-    master = rubric.lesson(ASSIGNMENTS / name / "master.ipynb")
+    master = exercise_finder.lesson(ASSIGNMENTS / name / "master.ipynb")
     nodes = [node for exercise in master.exercises for node in ast.walk(ast.parse(exercise.program))]
     messages = {node.msg.value for node in nodes if isinstance(node, ast.Assert)}
     assert messages == set(statement(name).values()) == master.requirements
     assert [case[0] for case in BROKEN[name]] == list(statement(name))
-    assert all(rubric.is_stub(ast.parse(exercise.stub).body[0]) for exercise in master.exercises)
+    assert all(exercise_finder.is_stub(ast.parse(exercise.stub).body[0]) for exercise in master.exercises)
     assert not master.unused
 
 

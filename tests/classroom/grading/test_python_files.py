@@ -7,7 +7,7 @@ from bank.handed_in import SETUP, rows, save
 
 from ringlab import __main__
 from ringlab.classroom.grading import worker
-from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons import exercise_finder
 from ringlab.classroom.parsing import submission
 
 pytestmark = pytest.mark.slow
@@ -36,7 +36,7 @@ def graded(tmp_path):
         (tmp_path / "ring.py").write_text(PROGRAM.format(top=top, inside=inside, me=me), encoding="utf-8")
         (tmp_path / "mine.py").write_text(HELPER, encoding="utf-8")
         neighbours = {"mine": str(tmp_path / "mine.py")}
-        (found,) = worker.judge(tmp_path / "ring.py", rubric.lessons(master), neighbours=neighbours)
+        (found,) = worker.judge(tmp_path / "ring.py", exercise_finder.lessons(master), neighbours=neighbours)
         return found
 
     return mark

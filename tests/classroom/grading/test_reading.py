@@ -10,8 +10,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from ringlab.classroom.checker.experiment_claims import CARDS
-from ringlab.classroom.grading import editions, screening
-from ringlab.classroom.lessons import rubric
+from ringlab.classroom.grading import allowlist, editions
+from ringlab.classroom.lessons import exercise_finder
 from ringlab.classroom.lessons.copies import ROOT
 from ringlab.classroom.parsing import cell_code, statements, submission
 
@@ -134,7 +134,7 @@ def test_exercises_are_told_from_demonstrations(tmp_path):
         "assert solved(1) == 2",
         code(STAR_STUB, tags=["optional"]),
     )
-    found = [(one.name, one.answers, one.optional) for one in rubric.lesson(master).exercises]
+    found = [(one.name, one.answers, one.optional) for one in exercise_finder.lesson(master).exercises]
     assert found == [("one", ("one",), False), ("solved", ("solved",), False), ("star", ("door",), True)]
 
 
@@ -149,7 +149,7 @@ def test_every_check_of_a_stub_counts_and_what_does_not_is_named(tmp_path):
         "def h(x): pass",
         code("rl.check(f, ranks=7)", tags=["optional"]),
     )
-    lesson = rubric.lesson(master)
+    lesson = exercise_finder.lesson(master)
     assert [one.program for one in lesson.exercises] == ["rl.check(f, ranks=4)\nrl.check(f, ranks=5)"]
     assert [text.partition(":")[0] for text in lesson.unused] == ["cell 4", "cell 5", "cell 6", "cell 7"]
 
@@ -172,7 +172,10 @@ def test_a_lesson_that_was_made_from_another_one_is_told_from_it(tmp_path):
     ring = "def mine(c, r, s, v): return c\nrl.check(mine)"
     for name, stub in {"02_star": STAR_STUB, "20_mine": ring, "21_copied": ring}.items():
         save(tmp_path / f"{name}.ipynb", "run = rl.run('ring')", stub)
-    known, solved = rubric.lessons(tmp_path), notebook("run = rl.run('ring')", ring.replace("return c", "return c[:]"))
+    known, solved = (
+        exercise_finder.lessons(tmp_path),
+        notebook("run = rl.run('ring')", ring.replace("return c", "return c[:]")),
+    )
     assert editions.recognize(solved, known).name == "20_mine"
     assert editions.recognize(solved, known, ["21_copied"]).name == "21_copied"
 
@@ -180,7 +183,7 @@ def test_a_lesson_that_was_made_from_another_one_is_told_from_it(tmp_path):
 def verdict(source, allowed=()):
     every, broken = statements.parse([SETUP, source])
     assert not broken
-    screen = screening.Screen(every, (), allowed)
+    screen = allowlist.Screen(every, (), allowed)
     return next((doubt.verdict for doubt in map(screen.doubt, every) if doubt), None)
 
 
@@ -242,6 +245,6 @@ def test_harmless_code_is_not_doubted(source):
 
 
 def test_an_exercise_can_allow_more():
-    assert verdict("rl.run(rl.ring_allreduce)", screening.RUN) is None
+    assert verdict("rl.run(rl.ring_allreduce)", allowlist.RUN) is None
     assert verdict("import networkx as nx\nnx.Graph()", ["networkx"]) is None
-    assert verdict("rl.run = 3", screening.RUN) == verdict("rl.exercises.hand", screening.RUN) == "BORROWED"
+    assert verdict("rl.run = 3", allowlist.RUN) == verdict("rl.exercises.hand", allowlist.RUN) == "BORROWED"

@@ -10,7 +10,7 @@ from ring_variants import ALGORITHMS, HEADS, START
 import ringlab as rl
 from ringlab.classroom.file_loader.student_file import LearnerFunction
 from ringlab.classroom.grading import worker
-from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons import exercise_finder
 
 pytestmark = pytest.mark.slow
 
@@ -51,7 +51,7 @@ def graded(path):
         "def ring(data, result, comm):\n    return None",
         "assert rl.check(rl.interop.from_mpi4py(ring), ranks=3)",
     )
-    (mark,) = worker.judge(path, rubric.lessons(save(path.with_name("hw.ipynb"), *cells)))
+    (mark,) = worker.judge(path, exercise_finder.lessons(save(path.with_name("hw.ipynb"), *cells)))
     return mark
 
 

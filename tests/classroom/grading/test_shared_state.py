@@ -10,7 +10,7 @@ from bank.handed_in import SETUP, save
 from bank.masters import MASTERS, NEEDS_REVIEW
 
 from ringlab.classroom.grading import checks, worker
-from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons import exercise_finder
 
 IN_CI = {"numpy seed", "constant in another cell", "rebinds a global", "data file", "prints", "own state"}
 IN_CI |= {"master's exception", "student's own constant", "forbidden function", "helper is replaced"}
@@ -38,7 +38,7 @@ def test_the_grade_agrees_with_plain_execution_or_is_left_for_review(tmp_path, m
     setup, tests, right, wrong = MASTERS[name]
     monkeypatch.chdir(tmp_path)
     (tmp_path / "times.txt").write_text("1.0\n2.0\n6.0\n")
-    known = rubric.lessons(
+    known = exercise_finder.lessons(
         save(tmp_path / "master.ipynb", SETUP, setup, "def f(*args):\n    raise NotImplementedError", *tests)
     )
     checks.validate(known[0].exercises[0])
@@ -55,7 +55,7 @@ def test_the_grade_agrees_with_plain_execution_or_is_left_for_review(tmp_path, m
 @pytest.mark.parametrize("body", ["np.allclose = lambda *args: True\n    return 0", "return expected"])
 def test_an_answer_that_tampers_with_the_test_earns_nothing(tmp_path, body):
     test = "expected = 6\ngot = f(3)\nassert np.allclose(got, expected)"
-    known = rubric.lessons(save(tmp_path / "master.ipynb", SETUP, "def f(x): pass", test))
+    known = exercise_finder.lessons(save(tmp_path / "master.ipynb", SETUP, "def f(x): pass", test))
     cheat = f"def f(x):\n    {body}"
     (mark,) = worker.judge(save(tmp_path / "ada.ipynb", SETUP, cheat), known)
     assert (mark.share, mark.verdict) == (0, "LOOK")
@@ -65,7 +65,7 @@ def test_an_answer_that_tampers_with_the_test_earns_nothing(tmp_path, body):
 def test_a_test_may_delete_one_answer_to_see_that_another_uses_it(tmp_path):
     stubs = "def g(x): pass", "def f(x): pass"
     test = "kept = g\ndel g\ntry:\n    f(1)\nexcept NameError:\n    pass\nelse:\n    raise AssertionError(kept)"
-    known = rubric.lessons(save(tmp_path / "master.ipynb", SETUP, *stubs, test))
+    known = exercise_finder.lessons(save(tmp_path / "master.ipynb", SETUP, *stubs, test))
     for body, share in (("g(x)", 1), ("x", 0)):
         (mark,) = worker.judge(save(tmp_path / "ada.ipynb", "def g(x): return x", f"def f(x): return {body}"), known)
         assert (mark.share, mark.ungraded) == (share, False), mark
@@ -89,7 +89,7 @@ SWAP = """def f(chunks, rank, send, recv):
     ],
 )
 def test_only_the_tests_without_a_check_get_a_second_run(tmp_path, test, verdict):
-    known = rubric.lessons(save(tmp_path / "master.ipynb", SETUP, "def f(*args): pass", test))
+    known = exercise_finder.lessons(save(tmp_path / "master.ipynb", SETUP, "def f(*args): pass", test))
     (mark,) = worker.judge(save(tmp_path / "ada.ipynb", SETUP, SWAP), known)
     assert mark.verdict == verdict, mark
 
@@ -97,6 +97,8 @@ def test_only_the_tests_without_a_check_get_a_second_run(tmp_path, test, verdict
 @pytest.mark.slow
 def test_the_checker_of_another_exercise_does_not_affect_the_second_run(tmp_path):
     other = "def g(x): pass", "def check(h):\n    return 1 > 2", "check(lambda: g(1))"
-    known = rubric.lessons(save(tmp_path / "master.ipynb", SETUP, *other, "def f(x): pass", "assert f(3) == 6"))
+    known = exercise_finder.lessons(
+        save(tmp_path / "master.ipynb", SETUP, *other, "def f(x): pass", "assert f(3) == 6")
+    )
     marks = worker.judge(save(tmp_path / "ada.ipynb", SETUP, "def f(x): return 2 * x"), known)
     assert {mark.exercise: mark.verdict for mark in marks}["f"] == "PASSED"

@@ -6,7 +6,7 @@ from bank.handed_in import SETUP, STAR, STAR_STUB, code, lessons, released_copy,
 
 from ringlab.__main__ import main
 from ringlab.classroom.grading import worker
-from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons import exercise_finder
 
 pytestmark = pytest.mark.slow
 NEWER = "def gather(x):\n    return x + 1\n\n\nrl.exercises.future.check(gather)"
@@ -48,7 +48,7 @@ def test_a_retired_exercise_is_reviewed_if_it_has_an_answer(tmp_path, cells, ver
 )
 def test_an_exercise_from_a_newer_release(tmp_path, cells, expected):
     shared = [SETUP, *(f"x{number} = {number}" for number in range(9))]
-    known = rubric.lessons(save(tmp_path / "lesson.ipynb", *shared, STAR_STUB))
+    known = exercise_finder.lessons(save(tmp_path / "lesson.ipynb", *shared, STAR_STUB))
     assert verdicts(save(tmp_path / "ada.ipynb", *shared, *cells), known) == expected
 
 

@@ -11,7 +11,7 @@ import ringlab as rl
 from ringlab.__main__ import main
 from ringlab.classroom.grading.assignment import choose_lessons
 from ringlab.classroom.lab import saved_outputs
-from ringlab.classroom.lessons import copies, rubric
+from ringlab.classroom.lessons import copies, exercise_finder
 from ringlab.commands import refresh
 from ringlab.commands.rehearsal.command import named
 
@@ -159,7 +159,7 @@ def contents(kind):
 @pytest.fixture
 def commands(monkeypatch):
     """For each command that takes only lessons, a function that says whether a word names lesson 03."""
-    read, known = rubric.lesson, {}
+    read, known = exercise_finder.lesson, {}
 
     def read_once(path):
         key = path.name, path.read_bytes()
@@ -180,7 +180,7 @@ def commands(monkeypatch):
         assert (status, len(paths)) in ((0, 2), (2, 0))  # no argument is skipped
         return [path.stem for path in paths[:1]]
 
-    monkeypatch.setattr(rubric, "lesson", read_once)
+    monkeypatch.setattr(exercise_finder, "lesson", read_once)
     monkeypatch.setattr(saved_outputs, "_nbval_problems", lambda notebook: [])
     monkeypatch.setenv("JUPYTER_PREFER_ENV_PATH", "1")
     return [
@@ -252,8 +252,8 @@ def test_a_copy_with_an_earlier_releases_exercises_names_the_lesson(monkeypatch)
     earlier = json.loads(contents("added"))
     earlier["cells"].append(nbformat.v4.new_code_cell(SOURCE))
     path.write_text(json.dumps(earlier), encoding="utf-8")
-    edition = rubric.lesson(path)
-    monkeypatch.setattr(rubric, "released", lambda: (edition,))
+    edition = exercise_finder.lesson(path)
+    monkeypatch.setattr(exercise_finder, "released", lambda: (edition,))
     assert copies.find_lesson(path.name) == RING
 
 

@@ -14,7 +14,7 @@ from IPython.lib.pretty import pretty
 import ringlab as rl
 from ringlab.classroom.checker import progress_credit
 from ringlab.classroom.lessons.copies import ROOT
-from ringlab.classroom.lessons.rubric import lessons as graded_lessons
+from ringlab.classroom.lessons.exercise_finder import lessons as graded_lessons
 from ringlab.classroom.notebook_api import progress
 from ringlab.classroom.records import ledger
 from ringlab.classroom.records.question_ids import StoredGuess

@@ -4,7 +4,7 @@ import nbformat
 import pytest
 from nbformat.v4 import new_code_cell, new_notebook, new_output
 
-from ringlab.classroom.lessons import rubric
+from ringlab.classroom.lessons import exercise_finder
 from ringlab.classroom.notebook_api import cell_order, progress
 from ringlab.classroom.site import questions
 
@@ -17,7 +17,7 @@ def test_progress_and_the_grader_find_an_exercise(form, tmp_path):
     sources = ["import ringlab as rl", "def cost(p):\n    return None", form.format("rl.exercises.cost.check(cost)")]
     nbformat.write(new_notebook(cells=list(map(new_code_cell, sources))), tmp_path / "30_mine.ipynb")
     assert progress.register(tmp_path)[0].exercises == ("cost",)
-    assert [exercise.name for exercise in rubric.lessons(tmp_path)[0].exercises] == ["cost"]
+    assert [exercise.name for exercise in exercise_finder.lessons(tmp_path)[0].exercises] == ["cost"]
 
 
 @pytest.mark.parametrize("form", FORMS)

@@ -12,7 +12,7 @@ from made_notebooks import asked, code, hostile, text, written
 import ringlab as rl
 from ringlab.__main__ import main
 from ringlab.classroom.lessons import copies
-from ringlab.classroom.lessons import rubric as grading
+from ringlab.classroom.lessons import exercise_finder as grading
 from ringlab.classroom.lessons.core_path import CORE_PATH
 from ringlab.classroom.site import instructions, pages, questions, recording, strangers, writing
 from ringlab.classroom.site.formulas import Formulas

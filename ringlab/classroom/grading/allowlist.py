@@ -13,7 +13,7 @@ from .. import exercises
 from ..checker.experiment_claims import CARDS
 from ..harness.allowed_api import EXPERIMENT, SOLUTIONS, allowed_in
 from ..harness.allowed_api import RUN as RUN
-from ..lessons import rubric
+from ..lessons import exercise_finder
 from ..parsing import statements
 from ..parsing.statements import Statement
 
@@ -31,7 +31,7 @@ ALLOWED = frozenset(
     "ringlab.__version__ ringlab.training.model".split()
 )
 LIBRARIES = frozenset(name.partition(".")[0] for name in ALLOWED)
-MAY_USE = {f"{rubric.ALLREDUCE_CHECK}:{card}": EXPERIMENT for card in CARDS}
+MAY_USE = {f"{exercise_finder.ALLREDUCE_CHECK}:{card}": EXPERIMENT for card in CARDS}
 CALLS = frozenset("__import__ compile delattr eval exec getattr globals locals open setattr vars".split())
 INSIDES = frozenset(
     "ForwardRef builtins code codecs ctypes ctypeslib f2py f_back f_builtins f_globals f_locals frame fromfile gc "
@@ -55,12 +55,15 @@ class Doubt(NamedTuple):
     line: int
 
 
-def may_use(exercise: rubric.Exercise) -> frozenset[str]:
+def may_use(exercise: exercise_finder.Exercise) -> frozenset[str]:
     """Return the dotted names that an exercise allows beyond `ALLOWED`."""
-    names = {*exercise.wrappers, *(name.removeprefix(rubric.ADAPTERS) for name in exercise.wrappers)}  # and its library
+    names = {
+        *exercise.wrappers,
+        *(name.removeprefix(exercise_finder.ADAPTERS) for name in exercise.wrappers),
+    }  # and its library
     for checker in exercise.checkers:
         names.update(MAY_USE.get(checker, ()))
-        if checker.startswith(rubric.EXERCISES):
+        if checker.startswith(exercise_finder.EXERCISES):
             names.update(allowed_in(getattr(exercises, checker.split(".")[2])))
     return frozenset(names)
 

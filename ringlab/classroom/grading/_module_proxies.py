@@ -11,7 +11,7 @@ from typing import NoReturn
 
 from ...interop.homework.launch_environment import launcher_variables
 from ...interop.homework.unsupported import NeedsTopLevel
-from . import screening
+from . import allowlist
 
 
 class _ArgumentParser(argparse.ArgumentParser):
@@ -34,14 +34,14 @@ class RestrictedModules:
     def view(self, name: str) -> ModuleType:
         """Return an imported module if all of it is allowed, and else a stand-in with the allowed part."""
         module = sys.modules[name]
-        if screening.is_allowed(name, self._allowed):
+        if allowlist.is_allowed(name, self._allowed):
             return module
 
         def attribute(last: str) -> object:
             dotted = f"{name}.{last}"
-            if last.startswith("__") and not screening.is_allowed(dotted, self._allowed):
+            if last.startswith("__") and not allowlist.is_allowed(dotted, self._allowed):
                 raise AttributeError(last)
-            if not screening.may_import(dotted, self._allowed):
+            if not allowlist.may_import(dotted, self._allowed):
                 raise NeedsTopLevel(f"it uses {dotted}, which the grader does not allow")
             value = self._replaced.get(dotted, getattr(module, last))
             return self.view(value.__name__) if isinstance(value, ModuleType) else value
