@@ -1,4 +1,4 @@
-"""All command-line code: a module or package for each `ringlab` command.
+"""The command line: a module or package for each `ringlab` command.
 
 A command may import any other part of ringlab. Only `ringlab/__main__.py`, which lists them, imports from here.
 """

@@ -1,1 +1,1 @@
-"""Read notebooks, cells and Python files into statements and their dependencies. Nothing here executes them."""
+"""Read and rewrite the code in notebooks, cells and Python files. Nothing here executes it."""
