@@ -1,5 +1,6 @@
 """Starting MPI jobs elsewhere, with scripts for ssh and Slurm. tests/platforms/slurm.py has the real ones."""
 
+import importlib.util
 import json
 import os
 import signal
@@ -41,8 +42,8 @@ def script(path: Path, text: str) -> str:
 
 def installed(kind: str) -> str:
     path = mpiexec.find(kind)
-    if path is None and not os.environ.get("CI"):
-        pytest.skip(f"{kind} is not installed")
+    if not (path and importlib.util.find_spec("mpi4py")) and not os.environ.get("CI"):
+        pytest.skip(f"{kind} or mpi4py is not installed")
     assert path, f"{kind} is not installed, and CI promises it"
     return path
 
