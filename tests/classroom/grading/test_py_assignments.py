@@ -5,6 +5,7 @@ import re
 import shutil
 from pathlib import Path
 
+import nbformat
 import pytest
 from bank.handed_in import rows
 from test_homework import needs
@@ -142,6 +143,27 @@ def test_a_failure_quotes_the_requirement_to_the_student(tmp_path, name, number,
     assert failed.share <= most and not failed.ungraded and not failed.hidden
     assert failed.verdict != "KILLED"  # an error of PyTorch's own must not crash a simulated rank
     assert not failed.line or failed.line.partition(": ")[2] in RIGHT[name].replace(old, new)
+
+
+@pytest.mark.parametrize("ending", ["return out", "return None"])
+def test_a_right_sum_in_the_wrong_place_keeps_two_thirds(tmp_path, ending):
+    source = MPI.replace("values.copy()", "values").replace("return out", ending)
+    (mark,) = marks_of(tmp_path, "mpi4py", source)
+    assert mark.share == pytest.approx(2 / 3) and statement("mpi4py")[2] in mark.text
+
+
+def test_the_manuals_added_requirement_costs_the_share_that_it_names(tmp_path):
+    page = (ROOT / "docs" / "homework.md").read_text(encoding="utf-8")
+    cell = next(block for block in re.findall(r"```python\n(.*?)```", page, re.DOTALL) if "check_calls" in block)
+    folder = shutil.copytree(ASSIGNMENTS / "mpi4py", tmp_path / "course")
+    master = nbformat.read(folder / "master.ipynb", 4)
+    master.cells.append(nbformat.v4.new_code_cell(cell))
+    nbformat.write(master, folder / "master.ipynb")
+    shares = []
+    for source in (MPI, MPI.replace("    out =", "    assert p > 1\n    out =")):
+        (folder / "ring.py").write_text(source, encoding="utf-8")
+        shares += [mark.share for mark in worker.judge(folder / "ring.py", exercise_finder.lessons(folder))]
+    assert shares == [1, 0.9]
 
 
 def test_a_download_with_helper_modules_and_reports_is_graded_in_one_command(tmp_path, monkeypatch, capsys):
