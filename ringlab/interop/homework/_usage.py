@@ -2,10 +2,11 @@
 
 import ast
 import functools
-import inspect
 import textwrap
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
+
+from ...trace.source import source_lines
 
 # Calls whose positional arguments from this index on are counts or ranks.
 NUMBERS_FROM = {"range": 0, "log2": 0, "chunk": -1, "tensor_split": -1, "array_split": -1}
@@ -39,7 +40,7 @@ def _definition(function: Any) -> ast.AST:
         function = function.func
     try:
         lines = (text + "\n" for _, text in function.source()) if hasattr(function, "in_file") else ()
-        node = ast.parse(textwrap.dedent("".join(lines) or inspect.getsource(function))).body[0]
+        node = ast.parse(textwrap.dedent("".join(lines) or "".join(source_lines(function)[0]))).body[0]
     except (OSError, TypeError, SyntaxError, IndexError):
         return ast.Pass()
     return node if isinstance(node, ast.FunctionDef) else ast.Pass()
