@@ -4,11 +4,13 @@ import subprocess
 import sys
 
 PROGRAM = """
+from ringlab.interop import from_mpi4py
 from ringlab.trace.source import source_of
 
 for blank_lines in range(8):
     names = {"__name__": "__main__"}
-    exec(compile("\\n" * blank_lines + "def ring(chunks): return chunks", "cell 0", "exec"), names)
+    exec(compile("\\n" * blank_lines + "def ring(data, comm): return data", "cell 0", "exec"), names)
+    from_mpi4py(names["ring"])  # this reads the source too
     print(source_of(names["ring"]))
 """
 
