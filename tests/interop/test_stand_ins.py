@@ -176,3 +176,13 @@ def test_an_error_of_pytorch_does_not_crash_a_simulated_rank():
 
     with pytest.raises(rl.RankException, match="RuntimeError"):
         rl.launch(program, 4, "virtual")
+
+
+def test_a_report_leaves_out_the_communicator_and_what_it_was_asked():
+    def ring(data, comm):
+        right = comm.Get_rank() + 1
+        comm.Isend(data, right).Wait()
+        return data
+
+    report = repr(rl.check(rl.interop.from_mpi4py(ring), ranks=1))
+    assert "`right` is 1" in report and "Intracomm" not in report

@@ -18,6 +18,8 @@ from .operand_errors import in_plain_words, numpy_arguments, value_of
 from .phrases import code, line_of, sentence, value
 from .step_notes import Account, Focus
 
+COMMUNICATORS = ("a Comm", "an Intracomm", "a Cartcomm")  # as they are shown
+
 MAX_QUOTED = 50  # characters of a failing expression that is repeated in the sentence
 MAX_MESSAGE = 240  # characters of an exception's text
 
@@ -179,7 +181,7 @@ def _attribute_error(failure: _Failure) -> Account | None:
     closest = code(failure.error["near"][0])
     text = f"{code(node.value)} has no {code(node.attr)}. The closest name that it has is {closest}."
     guilty = 0
-    if shown(value_of(node.value, step)) in ("a Comm", "a module"):  # any other object may itself be the mistake
+    if shown(value_of(node.value, step)) in (*COMMUNICATORS, "a module"):  # any other object may itself be the mistake
         guilty = step.line
     return Account(Focus(step), [failure.raised, text], fix=f"Did you mean {closest}?", guilty=guilty)
 
@@ -358,7 +360,7 @@ def _operand_values(step: Step, operands: list[ast.expr]) -> list[str]:
         for part in known:
             held = value_of(part, step)
             plain = kind_of(held) in ("module", "unknown") or (kind_of(held) == "function" and id(part) in called)
-            if not plain and not isinstance(part, ast.Constant) and shown(held) != "a Comm":
+            if not plain and not isinstance(part, ast.Constant) and shown(held) not in COMMUNICATORS:
                 facts.append(f"{code(resolved(part, step.before))} is {value(held)}")
     return [f"There, {phrases.in_a_list(dict.fromkeys(facts), 4)}."] if facts else []
 

@@ -191,7 +191,7 @@ class _Call:
         self.data: Data = {
             "span": _span(caller) if caller else None,
             "lambda": code.co_name == "<lambda>",
-            "collective": type(variables.get("self")).__name__ == "Comm",
+            "collective": type(variables.get("self")).__name__ in ("Comm", "Intracomm", "Cartcomm"),
             "arguments": [snapshot(variables.get(name)) for name in names if name != "self"],
         }
         if len(step["calls"]) < MAX_CALLS:
