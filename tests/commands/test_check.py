@@ -14,10 +14,10 @@ from ringlab.verdicts import BadInput
 
 LEARNERS = """
 import os
-import pathlib
+
 from beside import right
 
-pathlib.Path(__file__).with_name("executed").write_text(str(os.getpid()))
+os.environ["EXECUTED_HERE"] = "yes"
 
 
 def my_ring(chunks, rank, send, recv):
@@ -71,9 +71,9 @@ def test_a_right_one_passes_with_exit_code_0(file, capsys):
     ]
 
 
-def test_the_file_is_executed_on_ranks_only(file, tmp_path):
+def test_the_file_is_executed_on_ranks_only(file):
     assert main(["check", f"{file}:my_ring", "--ranks", "2"]) == 0
-    assert int((tmp_path / "executed").read_text()) != os.getpid()
+    assert "EXECUTED_HERE" not in os.environ
 
 
 def test_a_wrong_one_fails_with_exit_code_1_and_its_own_line(file, capsys):

@@ -314,7 +314,7 @@ def test_the_buffer_of_a_lowercase_receive_must_hold_the_pickle(mpi):
 )
 def test_other_usual_names_for_the_rank_and_size_are_filled_in(rank, size):
     ring = in_a_cell(f"def ring(send, recv, {rank}=0, {size}=1, group_size=5): recv[:] = {rank}, {size}, group_size")
-    assert rl.interop.from_mpi4py(ring).homework((np.zeros(3), np.zeros(3)), 2, 4).tolist() == [2, 4, 5]
+    assert rl.interop.from_mpi4py(ring).homework((np.zeros(3), np.zeros(3)), 2, 4, False).tolist() == [2, 4, 5]
 
 
 @pytest.mark.parametrize(
@@ -332,7 +332,7 @@ def test_other_usual_names_for_the_rank_and_size_are_filled_in(rank, size):
 def test_each_parameter_gets_what_its_name_asks_for(parameters, result):
     ring = in_a_cell(f"def ring({parameters}): {result}")
     arrays = np.full(3, 7.0), np.zeros(3)
-    assert rl.interop.from_mpi4py(ring).homework(arrays, 2, 4, comm=None).tolist() == [2, 4, 7]
+    assert rl.interop.from_mpi4py(ring).homework(arrays, 2, 4, False, comm=None).tolist() == [2, 4, 7]
 
 
 @pytest.mark.parametrize(

@@ -143,7 +143,7 @@ def test_a_master_that_fails_is_left_as_it_was(noisy, capsys, monkeypatch):
     del book.cells[-1].metadata["tags"]
     nbformat.write(book, noisy)
     before = noisy.read_bytes()
-    monkeypatch.setattr(saved_outputs.copies, "masters_folder", lambda: noisy.parent)
+    monkeypatch.setattr(refresh.copies, "masters_folder", lambda: noisy.parent)
     assert refresh.main([]) == 1
     assert "ZeroDivisionError" in capsys.readouterr().out
     assert noisy.read_bytes() == before

@@ -110,6 +110,8 @@ def install_packages():
 
 def link_checkout():
     """Give this checkout a virtual environment, as users have: its python.exe is a launcher for the real one."""
+    # Wine 8 aborts in CopyFile2. Without that function, shutil copies as it does on other systems.
+    (PACKAGES / "wine.pth").write_text("import _winapi; vars(_winapi).pop('CopyFile2', None)\n")
     options = ["--without-pip", "--system-site-packages", "--clear"]
     if wine(PYTHON / "python.exe", "-m", "venv", *options, windows_path(VENV)):
         sys.exit("Windows Python could not create a virtual environment.")

@@ -248,7 +248,7 @@ class _OpenFrame:
         else:
             self.index = len(log.steps)
             self.step = {"frame": self.number, "line": frame.f_lineno, "sets": {}, "calls": [], "notes": []}
-            self.step["column"] = _span(frame)[2] if self.layout.mid_line else 0
+            self.step["column"] = self.layout.headers.get(frame.f_lasti, _span(frame)[2]) if self.layout.mid_line else 0
             log.steps.append(self.step)
         return self.on_event
 

@@ -14,11 +14,14 @@ class Layout:
     """Offsets of instructions.
 
     `mid_line` may begin a statement after a semicolon or a colon. `inlined` belong to comprehensions, which
-    run in their function's frame and report a line for every item.
+    run in their function's frame and report a line for every item. `headers` has the column of the loop's header
+    for each jump back to it within one line. Python reports that line at the jump, which has the position of the
+    loop's body.
     """
 
     mid_line: frozenset[int]
     inlined: frozenset[int]
+    headers: dict[int, int]
 
 
 @functools.lru_cache(256)
@@ -36,4 +39,16 @@ def layout_of(code: CodeType) -> Layout:
         if last.positions and one.positions and last.positions != one.positions
         if one.positions.lineno and last.positions.end_lineno == one.positions.lineno
     )
-    return Layout(mid_line, frozenset(inlined))
+    return Layout(mid_line, frozenset(inlined), _headers(instructions))
+
+
+def _headers(instructions: list[dis.Instruction]) -> dict[int, int]:
+    positions = {one.offset: one.positions for one in instructions}
+    headers = {}
+    for jump in instructions:
+        if jump.opname != "JUMP_BACKWARD":
+            continue
+        source, target = jump.positions, positions[jump.argval]
+        if source and target and source.lineno == target.lineno and (target.col_offset or 0) < (source.col_offset or 0):
+            headers[jump.offset] = target.col_offset or 0
+    return headers

@@ -77,8 +77,8 @@ def test_the_bank_is_large():
 
 def test_every_family_of_mistakes_has_a_case_in_the_bank():
     of_adapters = {"adapter", "blocking_send", "barrier", "tag", "unfinished_send", "real_library"}  # tests/interop
-    of_adapters |= {"no_result", "pending_receive", "never_waited", "not_checked"}
-    of_extremes = {"lost_extreme", "other_operation"}  # test_judge_op.py: marks trace only sums
+    of_adapters |= {"no_result", "pending_receive", "never_waited", "not_checked", "arrival_order"}
+    of_extremes = {"lost_extreme", "other_operation"}  # test_operations.py: marks trace only sums
     assert set(FAMILIES) - of_adapters - of_extremes == {case[2] for case in wrong.CASES}
 
 

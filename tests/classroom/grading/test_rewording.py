@@ -38,9 +38,10 @@ CASES["hangs or raises"] = (
 GRADE = """
 import json, sys
 import ringlab
-from ringlab.classroom.grading import asked, judge
+from ringlab.classroom.grading import worker
+from ringlab.classroom.lessons import exercise_finder
 pairs = zip(sys.argv[1::2], sys.argv[2::2])
-marks = [mark for master, answer in pairs for mark in judge.judge(answer, asked.lessons(master))]
+marks = [mark for master, answer in pairs for mark in worker.judge(answer, exercise_finder.lessons(master))]
 print(json.dumps([[mark.share, mark.verdict, mark.ungraded, mark.text] for mark in marks]))
 """
 

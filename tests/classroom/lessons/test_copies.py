@@ -12,8 +12,8 @@ from ipykernel.ipkernel import IPythonKernel
 
 from ringlab import __main__
 from ringlab.classroom.lab import start
-from ringlab.classroom.lab.saved_outputs import _names
 from ringlab.classroom.lessons import copies
+from ringlab.commands.refresh import _names
 from ringlab.utils import json_files
 
 
