@@ -121,7 +121,7 @@ def test_every_file_names_the_same_python():
     version = (ROOT / ".python-version").read_text().strip()
     assert re.fullmatch(r"3\.\d+", version)
     assert f"NEEDS = ({version.replace('.', ', ')})" in (ROOT / "lab.py").read_text()
-    assert f"python_version = {version}" in (ROOT / "mypy.ini").read_text()
+    assert f'python_version = "{version}"' in (ROOT / "pyproject.toml").read_text()
     assert f"python:{version}-" in (ROOT / "cluster/Containerfile").read_text()
     assert f"Python {version}" in (ROOT / "README.md").read_text()
 
