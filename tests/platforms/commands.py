@@ -67,7 +67,8 @@ def grade():
     for name, source in {"right": RING, "wrong": RING.replace("+=", "=")}.items():
         cell["source"] = source + "\n\nrl.check(my_ring)"
         Path(f"{name}.ipynb").write_text(json.dumps(notebook))
-    ringlab("grade", "right.ipynb", "wrong.ipynb", "--lesson", "03", "--jobs", "1", "--csv", "grades.csv")
+    command = "grade", "right.ipynb", "wrong.ipynb", "--lesson", "03", "--jobs", "1", "--csv", "grades.csv"
+    ringlab(*command, "--trusted")
     with open("grades.csv", encoding="utf-8-sig", newline="") as file:
         right, wrong = (row for row in csv.DictReader(file) if "my_ring" in row["exercise"])
     assert float(right["points"]) == 1 > float(wrong["points"]), (right, wrong)

@@ -50,6 +50,16 @@ SECCOMP = (317, 277)
 MAKE_RULES, ADD_RULE, USE_RULES = 444, 445, 446  # Landlock's calls, the same everywhere
 BELOW, READING = 1, 4 | 8  # a rule on a folder and all in it; files and lists of them
 READABLE = ("/usr", "/lib", "/lib64", "/etc/ld.so.cache", "/etc/localtime", "/dev/null", "/dev/urandom")
+PROBE = """
+import os, socket
+from ringlab.classroom.grading.lockdown import lock
+lock()
+for attempt in (socket.socket, lambda: os.listdir("/")):  # one for seccomp, and one for Landlock
+    try:
+        attempt()
+    except PermissionError:
+        print("refused")
+"""
 _locked: list = []
 _also_readable: list[str] = []
 
@@ -60,10 +70,9 @@ def available():
 
 
 def works():
-    """Whether this system lets processes lock themselves, tried by one of its own: some containers do not."""
-    program = "import socket\nfrom ringlab.classroom.grading.lockdown import lock\nlock()\nsocket.socket()"
-    done = subprocess.run([sys.executable, "-P", "-c", program], capture_output=True, text=True, check=False)
-    return available() and "PermissionError" in done.stderr
+    """Whether this system confines a process, tried by one of its own: old kernels and some containers do not."""
+    done = subprocess.run([sys.executable, "-P", "-c", PROBE], capture_output=True, text=True, check=False)
+    return available() and done.stdout.split()[-2:] == ["refused", "refused"]
 
 
 def lock():
@@ -89,7 +98,7 @@ def allow_reading(files: list[str]) -> None:
 
 
 def lock_if_possible() -> None:
-    """Call `lock`. Where the system refuses, the command has already warned the teacher."""
+    """Call `lock`. Where the system refuses, the command goes on only with ``--trusted``."""
     with contextlib.suppress(OSError):
         lock()
 

@@ -160,15 +160,21 @@ def _best_mark(
         passed[mark] = tests
     marks = list(passed)
     for verdict, text, cell, line in versions.doubts:
-        text = f"{text} (cell {cell})" if cell else text
+        text = f"{text} (cell {cell})" if cell and not _is_one_file(notebook) else text
         marks.append(_mark(exercise, 0.0, verdict, text, _line(notebook, cell, line)))
     marks += _syntax_errors(notebook, exercise)
-    marks.append(_mark(exercise, 0.0, "MISSING", f"the notebook does not define {' and '.join(exercise.answers)}"))
+    kind = "file" if _is_one_file(notebook) else "notebook"
+    marks.append(_mark(exercise, 0.0, "MISSING", f"the {kind} does not define {' and '.join(exercise.answers)}"))
     best = max(marks, key=lambda mark: (*_relevance(mark), len(passed.get(mark, ()))))
     tests = passed.get(best, frozenset())
     if versions.untried:
         best = best._replace(note=f"{versions.untried} more versions were not tried", disputed=True)
     return best, tests
+
+
+def _is_one_file(notebook: Notebook) -> bool:
+    """Whether it is a Python file without cells, of which messages should therefore not speak."""
+    return notebook.is_script and len(notebook.cells) == 1
 
 
 def _relevance(mark: Mark) -> tuple[bool, float, int]:
@@ -226,7 +232,8 @@ def _syntax_errors(notebook: Notebook, exercise: Exercise) -> Iterator[Mark]:
         source = notebook.cells[cell - 1].source
         defined = set(re.findall(r"\bdef +(\w+)", source))
         if defined & wanted or (defined and any(call in source for call in calls)):
-            text = f"cell {cell} is not valid Python {sys.version_info[0]}.{sys.version_info[1]}: {error.msg}"
+            where = "the file" if _is_one_file(notebook) else f"cell {cell}"
+            text = f"{where} is not valid Python {sys.version_info[0]}.{sys.version_info[1]}: {error.msg}"
             mark = _mark(exercise, 0.0, "NO_PYTHON", text, _line(notebook, cell, error.lineno or 0))
             yield mark._replace(note=short(f"written in Python {notebook.python}"), disputed=True) if newer else mark
 

@@ -16,6 +16,7 @@ from ringlab.classroom.grading.marks import Mark
 LESSON_OF = {"a": "first", "b": "second", "c": "second"}
 BOTH = "--lesson first --lesson second"
 FIRST, SECOND = "a=1", "b=1 c=1"
+HAL = "hal_8_assignsubmission_file"
 
 
 def marks_of(path):
@@ -75,7 +76,7 @@ def test_the_rows_for_an_unread_file_name_the_missing_exercises(grade, name, tex
 @pytest.mark.parametrize("other", ["=UNREADABLE", "a=LOOK"])
 @pytest.mark.parametrize(("points", "total"), [("0", "0.5"), ("0.75", "0.75")])
 def test_a_review_does_not_erase_the_points_of_another_attempt(grade, other, points, total):
-    grade({"ada.ipynb": FIRST, "hal/first.ipynb": "a=0.5", "hal/first-2.ipynb": other}, "--lesson first")
+    grade({"ada.ipynb": FIRST, f"{HAL}/first.ipynb": "a=0.5", f"{HAL}/first-2.ipynb": other}, "--lesson first")
     fill_in("points", points)
     grade({}, "--lesson first")
     assert totals() == {"ada": "1", "hal": total}
@@ -83,7 +84,7 @@ def test_a_review_does_not_erase_the_points_of_another_attempt(grade, other, poi
 
 def test_the_teachers_own_row_overrides_every_attempt(grade):
     Path("d.csv").write_text("learner,exercise,points\nhal,a,0\n")
-    grade({"ada.ipynb": FIRST, "hal/first.ipynb": "a=0.5", "hal/first-2.ipynb": "a=LOOK"}, "--lesson first")
+    grade({"ada.ipynb": FIRST, f"{HAL}/first.ipynb": "a=0.5", f"{HAL}/first-2.ipynb": "a=LOOK"}, "--lesson first")
     assert totals() == {"ada": "1", "hal": "0"}
 
 
@@ -140,7 +141,7 @@ def test_naming_the_student_of_a_doubtful_file_ends_the_review(grade):
 
 def test_a_review_leaves_the_earlier_grade_in_canvas(grade):
     Path("c.csv").write_text(
-        'Student,ID,Section,Rings (7)\nPoints Possible,,,10\n"Park, Ada",1,A,6\n"Sato, Kim",3,A,8\n'
+        'Student,ID,Section,Rings (7)\nPoints Possible,,,10\n"Park, Ada",1,A,\n"Sato, Kim",3,A,8\n'
     )
     files = {"parkada_1_51_first.ipynb": FIRST, "satokim_3_52_first.ipynb": "=UNREADABLE"}
     grade(files, "--lesson first --roster c.csv")
@@ -154,7 +155,7 @@ def handed_in(rng, name, share):
     layouts = [
         {f"{name}.ipynb": work},
         {f"{name}.py": work, f"{name}.pdf": "%PDF"},
-        {f"{name}/first.ipynb": work, f"{name}/first (1).ipynb": "a=0"},
+        {f"{name}/first.ipynb": work, f"{name}/first (1).ipynb": "a=NOT_WRITTEN"},
         {f"{name}/ring.py": work, f"{name}/report.pdf": "%PDF"},
         {f"{name}/code/ring.py": work, f"{name}/first.ipynb": "a=NOT_WRITTEN", f"{name}/scans/1.pdf": "%PDF"},
     ]
@@ -173,6 +174,23 @@ def test_no_students_result_depends_on_the_files_of_another(grade, seed):
 def test_files_that_differ_only_in_a_downloads_number_are_reviewed(grade):
     grade({"homework.ipynb": "a=1", "homework(1).ipynb": "a=0", "ada.ipynb": "a=1"}, "--lesson first")
     assert totals() == {"ada": "1", "homework": "", "homework(1)": ""}
+
+
+@pytest.mark.parametrize("second", ["first (1)", "first-2", "first-Copy1", "Copy of first", "old/first", "bob"])
+def test_two_answers_in_a_folder_wait_until_the_teacher_says_whose_they_are(grade, second):
+    grade({"ada.ipynb": FIRST, "hal/first.ipynb": "a=0.5", f"hal/{second}.ipynb": FIRST}, "--lesson first")
+    assert totals() == {"ada": "1", "hal": ""}
+    fill_in("learner", "hal")
+    grade({}, "--lesson first")
+    assert totals() == {"ada": "1", "hal": "1"}
+
+
+@pytest.mark.parametrize(("verdict", "total"), [("PASSED", "2"), ("NOT_WRITTEN", "")])
+def test_a_loose_notebook_is_whole_with_a_pasted_answer(grade, monkeypatch, verdict, total):
+    pasted = Mark("b", "second", float(verdict == "PASSED"), verdict, pasted=True)
+    monkeypatch.setattr(batch, "grade", lambda paths, *_: {path: (*marks_of(path), pasted) for path in paths})
+    grade({"ada.ipynb": FIRST})
+    assert totals() == {"ada": total}
 
 
 @pytest.mark.parametrize("source", ["in", "in.zip"])
