@@ -68,7 +68,8 @@ def grade():
         cell["source"] = source + "\n\nrl.check(my_ring)"
         Path(f"{name}.ipynb").write_text(json.dumps(notebook))
     command = "grade", "right.ipynb", "wrong.ipynb", "--lesson", "03", "--jobs", "1", "--csv", "grades.csv"
-    ringlab(*command, "--trusted")
+    ringlab(*command, "--feedback", "feedback", "--trusted")
+    assert "my_ring: 1 of 1" in Path("feedback/right.txt").read_text(encoding="utf-8")
     with open("grades.csv", encoding="utf-8-sig", newline="") as file:
         right, wrong = (row for row in csv.DictReader(file) if "my_ring" in row["exercise"])
     assert float(right["points"]) == 1 > float(wrong["points"]), (right, wrong)

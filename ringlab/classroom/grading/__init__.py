@@ -9,6 +9,7 @@
                                 checks ----- the same bytes ------> answer
     gradebook <---- marks ----- worker <------ plain data --------- transfer
     decisions, tables
+    feedback_folder
 
 `lessons/exercise_finder.py` finds the exercises in the masters, and `assignment` says which of them count. Students'
 code runs only in the third column, under `lockdown`. The other two parse text and read plain data.
