@@ -116,8 +116,11 @@ OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))  # to this
 
 
 @contextlib.contextmanager
-def lab(folder):
-    """`ringlab lab` with `folder` for its HOME and its copies, until the block ends."""
+def lab(folder, jupytext=False):
+    """`ringlab lab` with `folder` for its HOME and its copies, until the block ends.
+
+    Jupytext enables itself wherever it is installed. Students do not have it, so it is off unless a test asks for it.
+    """
     folder, proxy = Path(folder), Refusing()
     (folder / "home").mkdir(parents=True, exist_ok=True)
     audit = folder / "audit"
@@ -135,6 +138,10 @@ def lab(folder):
         probe.bind(("127.0.0.1", 0))
         port = probe.getsockname()[1]
     command = [sys.executable, "-m", "ringlab", "lab", "--no-browser", f"--port={port}", "--expose-app-in-browser"]
+    command.append(f"--ServerApp.jpserver_extensions=jupyterlab_jupytext={jupytext}")
+    config = folder / "my-lessons" / ".jupyter" / "labconfig" / "page_config.json"
+    config.parent.mkdir(parents=True, exist_ok=True)
+    config.write_text(json.dumps({"disabledExtensions": {"jupyterlab-jupytext": not jupytext}}))
     log = folder / "lab.log"
     with log.open("w") as errors:
         process = subprocess.Popen(command, cwd=ROOT, env=env, stdout=subprocess.PIPE, stderr=errors, text=True)
