@@ -22,7 +22,7 @@ from greenlet import GreenletExit, getcurrent
 from ...interop.homework.unsupported import LOADING
 from ...ranks.worker.failures import describe_exception
 from ...ranks.worker.traces_left import is_learners
-from ...runs.simulate import _for_each
+from ...runs.rank_copies import load_copies
 from ...trace._values import snapshot
 from ...trace.source import is_algorithm
 from ...utils.best_effort import log_and_continue, logs_errors
@@ -159,7 +159,7 @@ def note(kind: str, **facts: Any) -> Data:
 
 def _is_being_copied(frame: FrameType | None) -> bool:
     """Whether the ranks are still getting their copies of the answer, which may run the module that defines it."""
-    while frame is not None and frame.f_code is not _for_each.__code__:
+    while frame is not None and frame.f_code is not load_copies.__code__:
         frame = frame.f_back
     return frame is not None
 

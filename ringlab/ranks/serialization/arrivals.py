@@ -4,6 +4,7 @@ Such a module is as the kernel had it, not as its file is now, and holds what th
 `user_modules` makes it importable.
 """
 
+import contextvars
 import functools
 import itertools
 import sys
@@ -12,6 +13,9 @@ from .user_modules import ShippedModule, complete_eager
 
 made: dict = {}  # id of a module's variables -> the module
 importable: dict = {}  # name -> the module, for those that the kernel has in `sys.modules`
+# If set, this gets the attributes of each class that arrives by value.
+new_classes: contextvars.ContextVar[dict[type, dict[str, object]] | None]
+new_classes = contextvars.ContextVar("new_classes", default=None)
 
 
 def load(data):
@@ -50,10 +54,12 @@ def constant(thing: object, ignored: object = None) -> object:
     return thing
 
 
-def fill(modules, nested, filled):
+def fill(modules, nested, classes, filled):
     """Give modules their variables: (module, dict, whether the code needs all the others too) for each."""
     for cls, qualname in nested:  # cloudpickle keeps only the last part, by which `pickle` would not find it
         cls.__qualname__ = qualname
+    if (noted := new_classes.get()) is not None:
+        noted.update({cls: vars(cls).copy() for cls in classes})
     for one, variables, eager in modules:
         vars(one).update(variables)
         one._eager |= eager
