@@ -16,13 +16,6 @@ def test_a_phase_runs_by_name(name):
     assert name not in rl.ALGORITHMS
 
 
-def test_an_all_gather_says_that_it_divided():
-    copied, divided = (rl.run("all_gather", ranks=3, op=op, wire="virtual") for op in ("sum", "mean"))
-    assert np.array_equal(divided.outputs, np.divide(copied.outputs, 3))
-    assert re.search("divided.* by 3", repr(divided))
-    assert "divided" not in repr(copied) + repr(rl.run("ring", op="mean", wire="virtual"))
-
-
 def hinted_wraps(**guess):
     with pytest.raises(rl.BadInput) as caught:
         rl.run("ring", **guess)
@@ -34,3 +27,11 @@ def test_the_hints_for_faults_work():
     assert rl.run("ring", wire="virtual", network="400G", wraps=hinted_wraps(delay=1)).seconds >= 0.1
     with pytest.raises(rl.RankKilled):
         rl.run("ring", wraps=hinted_wraps(kill=1))
+
+
+@pytest.mark.parametrize("copies", ["all_gather", rl.algorithms.broadcast, rl.algorithms.direct.direct_all_gather])
+def test_a_phase_that_only_copies_refuses_a_mean(copies):
+    half = rl.run("reduce_scatter", [[1.0, 2, 3], [4, 5, 6], [7, 8, 9]], op="mean", wire="virtual")
+    with pytest.raises(rl.BadInput, match="only copies"):
+        rl.run(copies, half.outputs, op="mean", wire="virtual")
+    assert rl.run("all_gather", half.outputs, wire="virtual").outputs[0].tolist() == [4, 5, 6]

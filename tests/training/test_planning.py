@@ -316,3 +316,11 @@ def test_a_plan_whose_communication_is_always_hidden_has_no_warning():
     plan = rl.plan(16, "7B", tokens=2**20)
     assert plan.step_range[1] < 1.01 * plan.step
     assert "slow end" not in repr(plan)
+
+
+def test_a_plans_network_gives_the_plans_time_or_is_refused_if_gpus_share_a_nic():
+    plan = rl.plan(16, 1e9, nics=8)
+    stated = next(row.whole for row in plan.rows if row.algorithm == "hierarchical")
+    assert rl.cost.seconds("hierarchical", 16, plan.nbytes, network=plan.network) == pytest.approx(stated)
+    with pytest.raises(rl.BadInput, match="NIC"):
+        _ = rl.plan(16, 1e9, nics=1).network
