@@ -4,12 +4,13 @@ import contextlib
 import importlib.util
 import json
 import os
+import subprocess
 import sys
 
 import numpy as np
 import psutil
 import pytest
-from processes import in_a_small_container, nothing_left_in_shared_memory
+from processes import in_a_small_container, nothing_left_in_shared_memory, survivors
 
 import ringlab as rl
 from ringlab import verdicts
@@ -362,6 +363,29 @@ def test_a_peer_that_is_killed_leaves_nothing_in_shared_memory(name):
         for process in [launcher, *launcher.children(recursive=True)]:
             with contextlib.suppress(psutil.NoSuchProcess):
                 process.kill()
+
+
+@pytest.mark.slow
+@pytest.mark.linux
+@pytest.mark.parametrize("name", ["mpich", "gloo"])
+def test_peers_end_with_a_parent_that_is_killed_while_they_start(name, tmp_path):
+    if peers.missing(name) and not os.environ.get("CI"):
+        pytest.skip(peers.missing(name))
+    program = f"""
+from ringlab.timing.bench import peers
+peers.PeerJob._answers = lambda job, seconds: (print("started", flush=True), input())
+peers.PeerJob({name!r}, 2)
+"""
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
+    with subprocess.Popen(
+        [sys.executable, "-c", program], env=os.environ | {"TMPDIR": str(tmp_path)}, **pipes
+    ) as parent:
+        assert parent.stdout.readline() == b"started\n"
+        family = psutil.Process(parent.pid).children(recursive=True)
+        parent.kill()
+    assert family
+    assert not survivors(family, seconds=60)
+    assert not list(tmp_path.glob("ringlab-bench-*"))
 
 
 @pytest.mark.slow

@@ -9,7 +9,9 @@ own waiting would keep a core busy while others are measured.
 
 import json
 import os
+import shutil
 import sys
+import threading
 
 import numpy as np
 
@@ -66,7 +68,19 @@ def serve(folder, ranks, rank, allreduce, barrier, name):
                 answer(seconds=seconds, right=right)
 
 
+def end_with_parent(folder: str) -> None:
+    """Wait until the parent has ended, however it ends, and then end this process too."""
+    try:
+        alive = os.open(os.path.join(folder, "alive"), os.O_RDONLY | os.O_NONBLOCK)
+        os.set_blocking(alive, True)
+        os.read(alive, 1)  # only the parent has it open for writing, and never writes
+        shutil.rmtree(folder, ignore_errors=True)
+    finally:
+        os._exit(1)
+
+
 if __name__ == "__main__":
     kind, folder, *numbers = sys.argv[1:]
+    threading.Thread(target=end_with_parent, args=(folder,), daemon=True).start()
     ranks, *rank = (int(number) for number in numbers)
     serve(folder, ranks, *(mpi(folder, ranks) if kind == "mpi" else gloo(folder, ranks, *rank)))

@@ -52,10 +52,11 @@ class PeerJob:
         self.name, self.ranks, self.failed, self.library = name, ranks, None, name
         self._folder = tempfile.mkdtemp(prefix="ringlab-bench-")
         self._errors = open(os.path.join(self._folder, "errors"), "w+")
-        for pipe in ["back", *(f"to-{rank}" for rank in range(ranks))]:
+        for pipe in ["alive", "back", *(f"to-{rank}" for rank in range(ranks))]:
             os.mkfifo(os.path.join(self._folder, pipe))
         # read and write: so opening waits for nobody, and no end of file comes when a process leaves
         self._back = os.open(os.path.join(self._folder, "back"), os.O_RDWR | os.O_NONBLOCK)
+        self._alive = os.open(os.path.join(self._folder, "alive"), os.O_RDWR)  # the peers end when this closes
         self._orders = [os.open(os.path.join(self._folder, f"to-{rank}"), os.O_RDWR) for rank in range(ranks)]
         self._rest = b""
         with without_debugger():
@@ -92,7 +93,7 @@ class PeerJob:
                     process.wait(10)
                     break
         remove(self._segments)
-        for pipe in [self._back, *self._orders]:
+        for pipe in [self._alive, self._back, *self._orders]:
             os.close(pipe)
         self._errors.close()
         shutil.rmtree(self._folder, ignore_errors=True)
