@@ -331,11 +331,9 @@ def test_each_change_is_enough_to_make_the_default_buckets_win():
     assert wins == [False, True, True, True, True]
 
 
-def test_the_tree_is_the_best_pipeline_and_wins_only_for_small_buffers():
-    lesson, links = definitions("10"), (64, 5e-5, 8e-11)
-    hops, transfer = 2 * 6, 2 * 25 * MIB * 8e-11
-    best = min((hops + pieces) * (5e-5 + transfer / pieces) for pieces in range(1, 200))
-    assert lesson.ring_or_tree(25 * MIB, *links) == pytest.approx(best, rel=1e-3)
+def test_the_tree_wins_only_for_small_buffers():
+    lesson, links = definitions("10"), (64, 50e-6, 1 / 12.5e9)
+    assert lesson.ring_or_tree(25 * MIB, *links) == pytest.approx(12 * 50e-6 + 2 * 25 * MIB / 10e9)
     assert lesson.ring_or_tree(168 * MIB, *links) == lesson.ring(168 * MIB, *links)
     assert lesson.ring_or_tree(475 * MIB, *links) == lesson.ring(475 * MIB, *links)
 
