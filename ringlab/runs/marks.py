@@ -5,6 +5,7 @@ plain arrays, so the code cannot tell them from gradients. An algorithm that sub
 2`) gets marks in each piece, and the pieces count as chunks.
 """
 
+import functools
 from typing import Any
 
 import numpy as np
@@ -46,11 +47,17 @@ def contents(vector: Any, ranks: int, pieces: int = 1) -> Contents:
             return None
         positions = np.repeat(where, whole.astype(int)).tolist()
     elif positions and (chunk := positions[0] // ranks) == positions[-1] // ranks:  # the common case
-        return ((chunk, tuple((where - chunk * ranks).tolist())),)
+        return _in_one_chunk(chunk, tuple((where - chunk * ranks).tolist()))
     held: dict[int, list[int]] = {}
     for position in positions:
         held.setdefault(position // ranks, []).append(position % ranks)
     return tuple((chunk, tuple(terms)) for chunk, terms in held.items())
+
+
+@functools.lru_cache(maxsize=64 * 64)
+def _in_one_chunk(chunk: int, terms: tuple[int, ...]) -> Contents:
+    """Return one object for equal contents. A ring of 64 ranks meets each of them about twenty times."""
+    return ((chunk, terms),)
 
 
 def without_factor(held: Contents, factor: int) -> Contents:

@@ -31,6 +31,7 @@ SET_DEATH_SIGNAL, SET_SUBREAPER = 1, 36  # for prctl
 # only, since most of it stands above this room: without it a rank works, and imports what its call brings along.
 ALSO = (
     *("cloudpickle", "greenlet", "multiprocess.popen_fork", "numpy.random", "resource"),
+    "ml_dtypes",  # 9 MB, which each rank that meets bf16 would otherwise hold for itself
     *("ringlab.runs.probe", "ringlab.runs.sandbox", "ringlab.programs.simulation"),
 )
 # likewise, but the first call need not wait
