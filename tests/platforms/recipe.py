@@ -1,4 +1,4 @@
-"""Follow docs/adapting.md with the Python that runs this file, and compare each output.
+"""Follow docs/homework.md with the Python that runs this file, and compare each output.
 
 The commands, the exercise and the outputs come from the page. This file does only what a person does in JupyterLab.
 """
@@ -17,8 +17,8 @@ import nbformat
 from commands import RING, TIMEOUT
 from common import ROOT
 
-PAGE = (ROOT / "docs" / "adapting.md").read_text(encoding="utf-8")
-RECIPE = PAGE.partition("\n##")[0]
+PAGE = (ROOT / "docs" / "homework.md").read_text(encoding="utf-8")
+RECIPE = PAGE.partition("\n### On Moodle")[0]  # a notebook, graded from folders
 MASTER = "homework.ipynb"
 
 
@@ -60,7 +60,7 @@ def solve(path, rounds, source=MASTER):
         elif cell.source.startswith("def rounds("):
             cell.source = cell.source.replace("None", rounds)
     notebook.cells.append(nbformat.v4.new_code_cell("p = 5\nprint(rounds(p))"))  # the deleted section had p = 5
-    Path(path).parent.mkdir(exist_ok=True)
+    Path(path).parent.mkdir(parents=True, exist_ok=True)
     nbformat.write(notebook, path)
 
 
@@ -93,9 +93,13 @@ def main():
     run_all_cells(MASTER)  # as if the teacher had run it while editing
     handout = follow(hand_out).strip()
     assert not any(cell.get("outputs") for cell in nbformat.read(handout, as_version=4).cells)
-    solve("submissions/ada.ipynb", "2 * (p - 1)", handout)
+    solve("submissions/ada/homework.ipynb", "2 * (p - 1)", handout)
+    Path("submissions/ada/notes.pdf").write_bytes(b"%PDF")
     solve("submissions/bob.ipynb", "p - 1", handout)
+    if sys.platform != "linux":  # as the page says
+        grade = grade.replace("\n", " --trusted\n", 1)
     follow(grade)
+    assert "rounds(4) is wrong" in Path("feedback/bob.txt").read_text(encoding="utf-8")
 
 
 if __name__ == "__main__":

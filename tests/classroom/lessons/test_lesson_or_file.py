@@ -9,6 +9,7 @@ import pytest
 
 import ringlab as rl
 from ringlab.__main__ import main
+from ringlab.classroom.grading import handout
 from ringlab.classroom.grading.assignment import choose_lessons
 from ringlab.classroom.lab import saved_outputs
 from ringlab.classroom.lessons import copies, exercise_finder
@@ -192,7 +193,8 @@ def commands(monkeypatch):
 
 @pytest.mark.parametrize("kind", SAME_EXERCISES + OTHER_EXERCISES)
 @pytest.mark.parametrize("folder", [".", "mine", "course"])
-def test_a_file_names_a_lesson_if_it_has_its_exercises(mine, commands, capsys, folder, kind):
+def test_a_file_names_a_lesson_if_it_has_its_exercises(mine, commands, capsys, monkeypatch, folder, kind):
+    monkeypatch.setattr(handout, "_own_marks", lambda *_: ())  # slow, and tested in test_handout.py
     path = Path(folder, f"{RING}.ipynb")
     path.parent.mkdir(exist_ok=True)
     fresh = copies.new_copy("03").read_text(encoding="utf-8")
@@ -203,14 +205,17 @@ def test_a_file_names_a_lesson_if_it_has_its_exercises(mine, commands, capsys, f
         assert [names_it(word) for names_it in commands] == [kind in SAME_EXERCISES] * len(commands), word
 
         capsys.readouterr()
-        assert main(["new-copy", word]) == 0
-        printed = capsys.readouterr()
-        cells = json.loads(Path(printed.out.strip()).read_bytes())["cells"]
-        expected = json.loads(contents(kind) if is_handed_out else fresh)["cells"]
-        assert [cell["id"] for cell in cells] == [cell["id"] for cell in expected]
-        assert ("Der Ring" in json.dumps(cells)) == (is_handed_out and kind == "own text")
-        assert ("[send, recv]" in json.dumps(cells)) == ("[send, recv]" in json.dumps(expected))
-        assert ("original" in printed.err) != is_handed_out
+        if is_handed_out and kind == "check moved":  # the tested function could be a solution
+            assert main(["new-copy", word]) == 1
+        else:
+            assert main(["new-copy", word]) == 0
+            printed = capsys.readouterr()
+            cells = json.loads(Path(printed.out.strip()).read_bytes())["cells"]
+            expected = json.loads(contents(kind) if is_handed_out else fresh)["cells"]
+            assert [cell["id"] for cell in cells] == [cell["id"] for cell in expected]
+            assert ("Der Ring" in json.dumps(cells)) == (is_handed_out and kind == "own text")
+            assert ("[send, recv]" in json.dumps(cells)) == ("[send, recv]" in json.dumps(expected))
+            assert ("original" in printed.err) != is_handed_out
 
         if is_renewed:
             rl.reset(word)

@@ -1,4 +1,4 @@
-"""Follow docs/adapting.md from a copy of a lesson to nbval and the poll. The cells and commands come from the page."""
+"""Follow the manual from a copy of a lesson to nbval and the poll. The cells and commands come from its pages."""
 
 import json
 import os
@@ -16,8 +16,8 @@ from nbformat.v4 import new_code_cell, new_notebook
 from ringlab.__main__ import main
 from ringlab.classroom.lessons.copies import ROOT
 
-PAGE = (ROOT / "docs" / "adapting.md").read_text(encoding="utf-8")
-STUB, TESTS, QUESTION, ANSWER = re.findall(r"```python\n(.*?)```", PAGE, re.S)
+PAGE = "".join((ROOT / "docs" / name).read_text(encoding="utf-8") for name in ("homework.md", "adapting.md"))
+STUB, TESTS, QUESTION, ANSWER, *_ = re.findall(r"```python\n(.*?)```", PAGE, re.S)
 COPY, *_, NBVAL, POLL = re.findall(r"```console\n\$ (.*?)```", PAGE, re.S)
 (TAG,) = re.findall(r"the tag `(.*?)`", PAGE)
 
