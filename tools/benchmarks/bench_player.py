@@ -1,4 +1,4 @@
-"""Measure the animations' frame times in Chromium: `.venv/bin/python tests/views/browser/bench_player.py`.
+"""Measure the animations' frame times in Chromium: `.venv/bin/python tools/benchmarks/bench_player.py`.
 
 Each case is played at 850 px for a few seconds. The browser's frame rate limit is off, so the time from one animation
 frame to the next is the time that the frame took, including layout and painting, rather than the display's interval.
@@ -6,6 +6,9 @@ frame to the next is the time that the frame took, including layout and painting
 
 import statistics
 import sys
+from pathlib import Path
+
+sys.path += [str(Path(__file__).parents[2] / "tests" / folder) for folder in ("views/browser", "ranks")]
 
 import harness
 from playing import traced

@@ -1,7 +1,7 @@
 """One student's peak memory in each lesson, with the exercises solved. Fails over 350 MB in the tour or a core lesson.
 
-.venv/bin/python tests/lessons/bench_memory.py          the tour, the core lessons and lesson 17
-.venv/bin/python tests/lessons/bench_memory.py 05 10    these lessons
+.venv/bin/python tools/benchmarks/bench_memory.py          the tour, the core lessons and lesson 17
+.venv/bin/python tools/benchmarks/bench_memory.py 05 10    these lessons
 
 It measures as `ringlab rehearse` does. Linux only. Run it on an idle machine: a library that other processes have
 loaded counts only in part.
@@ -24,7 +24,7 @@ from ringlab.commands.rehearsal.students import MARK, rehearse
 
 BOUND = 350  # MB
 BOUNDED = ("tour", *CORE_PATH)
-ANSWERS = tomllib.loads((Path(__file__).parents[1] / "compatibility" / "answers.toml").read_text(encoding="utf-8"))
+ANSWERS = tomllib.loads((Path(__file__).parents[2] / "tests/compatibility/answers.toml").read_text(encoding="utf-8"))
 IMPORTS = "import itertools, math, threading\nimport ml_dtypes, numpy as np"
 
 

@@ -1,4 +1,4 @@
-"""Time passing and failing checks in a warm process: python tests/lessons/bench_checks.py"""
+"""Time passing and failing checks in a warm process: python tools/benchmarks/bench_checks.py"""
 
 import os
 import statistics
@@ -8,7 +8,7 @@ import time
 from functools import partial
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).parents[1] / "classroom"))
+sys.path += [str(Path(__file__).parents[2] / "tests" / folder) for folder in ("classroom", "lessons")]
 
 from bank.mistakes import GATHER, MEAN, RING, TRAIN, define
 from bank.submissions import SOLVED

@@ -1,6 +1,6 @@
 """Time from the interrupt button until a real kernel is idle again. Fails if any interrupt takes a second or more.
 
-.venv/bin/python tests/lessons/bench_interrupt.py
+.venv/bin/python tools/benchmarks/bench_interrupt.py
 """
 
 import random
@@ -9,7 +9,7 @@ import sys
 import time
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).parents[1] / "ranks"))
+sys.path += [str(Path(__file__).parents[2] / "tests" / folder) for folder in ("lessons", "ranks")]
 
 from test_kernel import DEFINITIONS, RIGHT, Kernel
 
