@@ -88,6 +88,7 @@ class Network:
         In place of `alpha`: seconds per message, or text such as "0.2 ms" (in s, ms, us, µs or ns).
     bandwidth
         In place of `beta`: bytes per second, or text such as "100 Gb/s" (bits) or "12.5 GB/s" (bytes).
+        "gb/s" and "GBPS" also mean bits, and "GBps" means bytes.
 
     Examples
     --------

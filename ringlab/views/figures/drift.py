@@ -42,6 +42,9 @@ def drift_curves(drift=None, algorithms=MEASURED, dtypes=MEASURED, limits=False,
     it plots the backward error of a `Drift`: an element's error
     over the sum of its inputs' magnitudes. The text version is a table.
 
+    It takes built-in algorithms, and up to 2**29 elements over all ranks. Some algorithms take minutes on hundreds of
+    ranks. The backward error leaves out the rounding of the inputs, unless they are below the format's normal range.
+
     Parameters
     ----------
     drift
