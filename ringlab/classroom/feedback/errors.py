@@ -10,6 +10,7 @@ from typing import Any
 
 from ...trace._expressions import UNKNOWN, code_of, evaluate, is_modulo, is_number, out_of_range, resolved
 from ...trace._values import kind_of, shown
+from ...utils.source_locations import file_name
 from ...utils.wording import harmless
 from ...verdicts._reasons import NO_SUCH_RANK, NOT_A_RANK
 from . import phrases
@@ -322,10 +323,8 @@ def _undefined(step: Step, name: str) -> Account:
     counts = _unused_counter(step, name)
     known = [one for one in step.before if one not in step.frame.outer]
     near = difflib.get_close_matches(name, known, 1) or [one for one in known if one.lower() == name.lower()]
-    text = (
-        f"{line_of(step)} uses {code(name)}, which is defined neither in"
-        f" {code(step.frame.node.name)} nor in a cell that has run"
-    )
+    outside = "at the top level of its file" if file_name(step.frame.file) else "in a cell that has run"
+    text = f"{line_of(step)} uses {code(name)}, which is defined neither in {code(step.frame.node.name)} nor {outside}"
     names = f"The names that the function has there are {phrases.in_a_list(map(code, known), 10)}."
     fix = (
         f"Did you mean {code(near[0])}?"

@@ -20,6 +20,7 @@ from cloudpickle import dumps
 
 from ...interop.homework.launch_environment import PROCESS
 from ...runs.arguments import check_plain
+from ...runs.rank_copies import simulated_rank
 from ...utils.stored_files import read_bytes
 from ...verdicts import BadInput
 from ..parsing import dependencies
@@ -81,7 +82,7 @@ class LearnerFunction:
         return function
 
     def __call__(self, *args, **options):
-        key = self.path, self.text, self.__name__, PROCESS.get()
+        key = self.path, self.text, self.__name__, PROCESS.get() or simulated_rank()
         if key in _loaded:
             names, generators = _loaded[key]
             for restore, state in generators:
@@ -90,8 +91,7 @@ class LearnerFunction:
             before = _generators()
             names = self._load()
             generators = [now for old, now in zip(before, _generators()) if dumps(old[1]) != dumps(now[1])]
-            if PROCESS.get() or not generators:  # or all simulated ranks would draw the same numbers
-                _loaded[key] = names, generators
+            _loaded[key] = names, generators
         return names[self.__name__](*args, **options)
 
     def source(self):

@@ -224,3 +224,11 @@ def test_the_checked_file_can_import_a_package_of_its_own_name(tmp_path):
     (tmp_path / "ring" / "__init__.py").write_text(DATACLASSES["postponed"], encoding="utf-8")
     ring = saved(tmp_path / "ring.py", "from ring import neighbours\n" + RING)
     assert main(["check", ring, "--ranks", "3"]) == 0
+
+
+def test_an_undefined_name_is_not_looked_for_in_cells(tmp_path, capsys):
+    path = tmp_path / "ring.py"
+    path.write_text("def f(send, recv, comm):\n    recv[:] = sent\n", encoding="utf-8")
+    assert main(["check", f"{path}:f", "--adapter", "mpi4py", "--ranks", "2"]) == 1
+    printed = capsys.readouterr().out
+    assert "`sent`" in printed and "cell" not in printed
