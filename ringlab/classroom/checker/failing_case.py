@@ -154,6 +154,8 @@ class FailingCase:
             judged = [(step.kind, step.peer) for step in self.seen.programs[rank.number]]
             if finding.verdict not in ("EXCEPTION", "STALL") and made != judged[: len(made) if rank.end else None]:
                 return None
+        if finding.verdict == "WRONG_RESULT" and self.judged.is_homework and not results:
+            return None  # the stand-in has found a race after the last step, which no table can show
         wrong = finding
         if finding.verdict == "WRONG_RESULT" and results and all(isinstance(one, np.ndarray) for one in results):
             case = numeric_runs.Case(buffers, bool(np.any(buffers[0] % 1)), self.judged.op)

@@ -33,5 +33,6 @@ class Finding(NamedTuple):
     step: Any = None  # the `seen.Step` at which it goes wrong
     buffers: list | None = None  # the inputs, when it went wrong with numbers
     exception: str = ""  # the type of what was raised
+    message: str = ""  # its whole text
     result_only: bool = False  # whether no step is known to be wrong: see `_result_only`
     advice: tuple = ()  # the second and third hints, if those of the family do not apply

@@ -12,6 +12,7 @@ from typing import NamedTuple
 import numpy as np
 
 from ...algorithms.chunks import REDUCE, Chunks, bounds
+from ...interop.homework import rendezvous
 from ...ranks.reduction import Dtypes
 from ...runs.outcome import counted
 from ...runs.run import report, run_on_wire
@@ -288,6 +289,10 @@ def _from_error(error, case):
     line = line_in_own_file(own_frames(error.frames)) or int(line_of(error))
     if found := not_checked(kind, message.partition("\n")[0], error.rank, line):
         return found
+    if kind in rendezvous.VERDICTS:
+        return _wrong(case, family, message)._replace(
+            verdict=rendezvous.VERDICTS[kind], where=f"Follow the calls with {case.in_words()}."
+        )
     if error.verdict == "EXCEPTION":
         text = message.partition("\n")[0][:160]
         told = f"{kind}: {text}" if text else kind or error.lines[0]
@@ -309,4 +314,5 @@ def _from_error(error, case):
         size=case.in_words(),
         details=(*error.lines[1:], *error.details),
         exception=kind,
+        message=message,
     )

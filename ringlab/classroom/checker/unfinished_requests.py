@@ -13,9 +13,9 @@ from typing import Any
 import numpy as np
 
 from ...interop.homework.adapter import Adapter
-from ...interop.homework.dry_run import user_frames
 from ...interop.homework.mailbox import Array, Mailbox, Transfer
 from ...interop.homework.rehearsal import Rehearsal, RehearsedRank
+from ...interop.homework.watched import user_frames
 from ...ranks.serialization.arrivals import load
 from ...ranks.serialization.shipping import ship
 from ...utils import validate

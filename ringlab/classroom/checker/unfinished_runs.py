@@ -173,7 +173,7 @@ def _raised(seen):
         return found
     if _is_blank(ended):
         return Finding("NOT_WRITTEN", "blank", "a blank has not been filled in", **common)
-    common["exception"] = ended["type"]
+    common |= {"exception": ended["type"], "message": ended["text"]}
     fill = {"error": error, "mend": mend(ended["type"], ended["reason"])}
     text = f"{place} rank {rank} raised {error}"
     if ended["instead"] and not ended["ours"]:

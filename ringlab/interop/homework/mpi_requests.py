@@ -1,7 +1,7 @@
 """Stand-ins for mpi4py's `Status` and requests."""
 
 import pickle  # nosec B403
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from .launch_environment import export_rank
@@ -11,6 +11,7 @@ from .mpi_names import PartialObject
 
 # MPICH and Open MPI swap the values -1 and -2 of the first and last, so neither number is portable.
 ANY_SOURCE, ANY_TAG, PROC_NULL = -101, -1, -102
+NO_MESSAGE = Transfer(False, PROC_NULL, ANY_TAG)  # what a call with PROC_NULL transfers
 
 
 class Status(PartialObject):
@@ -74,6 +75,9 @@ class Request(PartialObject):
         transfer, self._transfer, self._is_freed = self._transfer, None, True
         if transfer is None:
             return None
+        if transfer is NO_MESSAGE:
+            fill_status(status, transfer)
+            return None
         value = current().wait(transfer)
         export_rank()
         self._buffer = None
@@ -94,11 +98,11 @@ class Request(PartialObject):
         return self.test(status)[0]
 
     def _is_ready(self) -> bool:
-        ready, self._tested = self._tested or self._transfer is None, True
+        ready, self._tested = self._tested or self._transfer in (None, NO_MESSAGE), True
         return ready
 
     def free(self) -> None:
-        if self._transfer is not None:
+        if self._transfer is not None and self._transfer is not NO_MESSAGE:
             current().free(self._transfer)
         self._transfer, self._buffer, self._is_freed = None, None, True
 
@@ -108,26 +112,27 @@ class Request(PartialObject):
         self.free()
 
     @staticmethod
-    def waitall(requests: Collection["Request"], statuses: list[Status] | None = None) -> list[Any]:
-        _check_requests(requests)
+    def waitall(requests: Sequence["Request"], statuses: Sequence[Status] | None = None) -> list[Any]:
+        requests = _listed(requests)
         if statuses is None:
             return [request.wait() for request in requests]
-        statuses += [Status() for _ in range(len(statuses), len(requests))]
-        return [request.wait(status) for request, status in zip(requests, statuses)]
+        filled = [*statuses, *(Status() for _ in range(len(statuses), len(requests)))]
+        if isinstance(statuses, list):
+            statuses[:] = filled
+        return [request.wait(status) for request, status in zip(requests, filled)]
 
     @staticmethod
-    def Waitall(requests: Collection["Request"], statuses: list[Status] | None = None) -> bool:
+    def Waitall(requests: Sequence["Request"], statuses: Sequence[Status] | None = None) -> bool:
         Request.waitall(requests, statuses)
         return True
 
     @staticmethod
-    def testall(requests: Collection["Request"], statuses: list[Status] | None = None) -> tuple[bool, Any]:
-        _check_requests(requests)
-        ready = [request._is_ready() for request in requests]
+    def testall(requests: Sequence["Request"], statuses: Sequence[Status] | None = None) -> tuple[bool, Any]:
+        ready = [request._is_ready() for request in _listed(requests)]
         return (True, Request.waitall(requests, statuses)) if all(ready) else (False, None)
 
     @staticmethod
-    def Testall(requests: Collection["Request"], statuses: list[Status] | None = None) -> bool:
+    def Testall(requests: Sequence["Request"], statuses: Sequence[Status] | None = None) -> bool:
         return Request.testall(requests, statuses)[0]
 
 
@@ -148,9 +153,8 @@ class Prequest(Request):
         self._transfer, self._buffer, self._tested = request._transfer, request._buffer, False
 
     @staticmethod
-    def Startall(requests: Collection["Prequest"]) -> None:
-        _check_requests(requests)
-        for request in requests:
+    def Startall(requests: Sequence["Prequest"]) -> None:
+        for request in _listed(requests):
             request.Start()
 
     def free(self) -> None:
@@ -162,6 +166,12 @@ class Prequest(Request):
         super().Free()
 
 
-def _check_requests(requests: Collection[Request]) -> None:
-    if not isinstance(requests, Collection) or not all(isinstance(request, Request) for request in requests):
+def _listed[Kind: Request](requests: Sequence[Kind]) -> list[Kind]:
+    """Read the requests by index, as mpi4py does."""
+    try:
+        listed = [requests[index] for index in range(len(requests))]
+    except TypeError as error:
+        raise TypeError(f"expected a list of requests: {error}") from None
+    if not all(isinstance(request, Request) for request in listed):
         raise TypeError("expected a list of requests")
+    return listed
