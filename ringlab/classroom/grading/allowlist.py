@@ -6,6 +6,8 @@ not executed, and it affects the grade only if the answer depends on it.
 """
 
 import ast
+import importlib.util
+import sys
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
@@ -115,8 +117,11 @@ class Screen(ast.NodeVisitor):
         else:
             super().visit(node)
 
-    def _object(self, node: ast.AST, what: str, verb: str = "uses") -> None:
+    def _object(self, node: ast.AST, what: str, verb: str = "uses", imported: bool = False) -> None:
         verdict, text = "LOOK", f"it {verb} {what}, which the grader does not allow"
+        package = what.partition(".")[0]
+        if imported and self._is_missing(package):
+            text = f"it imports {package}, which is missing: it is not installed, and not handed in as valid Python"
         if ".".join(what.split(".")[:2]) in SOLUTIONS:
             verdict, text = "BORROWED", f"it uses ringlab's own {what.removeprefix('ringlab.')}"
         *outer, innermost = self._enclosing
@@ -124,15 +129,20 @@ class Screen(ast.NodeVisitor):
         doubt = Doubt(verdict, text, self._cell, getattr(node, "lineno", 0))
         self._found.append((doubt, innermost if in_function else None))
 
+    def _is_missing(self, package: str) -> bool:
+        if package in sys.modules or package in sys.stdlib_module_names or may_import(package, self._allowed):
+            return False
+        return importlib.util.find_spec(package) is None
+
     def visit_Import(self, node: ast.Import) -> None:
         for alias in node.names:
             if not may_import(alias.name, self._allowed):
-                self._object(node, alias.name, "imports")
+                self._object(node, alias.name, "imports", imported=True)
 
     def visit_ImportFrom(self, node: ast.ImportFrom) -> None:
         for _, dotted in statements.imported(node):
             if not may_import(dotted, self._allowed):
-                self._object(node, dotted, "imports")
+                self._object(node, dotted, "imports", imported=not node.level)
 
     def _screen_import(self, node: ast.Name | ast.Attribute) -> bool:
         """Screen a dotted name that starts with an imported name; False for any other expression."""
@@ -144,7 +154,7 @@ class Screen(ast.NodeVisitor):
         for dotted in sorted(statements.resolve(node, self._aliases)):
             patches = dotted.startswith(("ringlab.", "sys.")) and not isinstance(node.ctx, ast.Load)
             if patches or not is_allowed(dotted, self._allowed):
-                self._object(node, dotted)
+                self._object(node, dotted, imported=True)
         return True
 
     def visit_Attribute(self, node: ast.Attribute) -> None:

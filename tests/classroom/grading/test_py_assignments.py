@@ -11,7 +11,9 @@ from bank.handed_in import rows
 from test_homework import needs
 
 from ringlab import __main__
-from ringlab.classroom.grading import worker
+from ringlab.classroom.grading import checks, worker
+from ringlab.classroom.grading._details import requirement_of
+from ringlab.classroom.grading.assignment import Assignment
 from ringlab.classroom.lessons import exercise_finder
 from ringlab.classroom.lessons.copies import ROOT
 
@@ -66,10 +68,10 @@ SMALL_BUFFER = "q = c.irecv(2**20, (r - 1) % p); c.send(parts[(r - k) % p], (r +
 # The requirement that is broken, the edit that breaks it, and the most that such a hand-in may earn.
 BROKEN = {
     "mpi4py": [
-        (1, EXCHANGE, "c.send(parts[(r - k) % p], (r + 1) % p); got = c.recv(source=(r - 1) % p)", 2 / 3),
+        (1, EXCHANGE, "c.send(parts[(r - k) % p], (r + 1) % p); got = c.recv(source=(r - 1) % p)", 1 / 2),
         (2, "return out", "return out.reshape(1, -1)", 2 / 3),
         (3, "return out", "values[:] = 0\n    return out", 2 / 3),
-        (4, "return out", "return c.bcast(out)", 2 / 3),
+        (4, "return out", "return c.bcast(out)", 0),
         (5, "np.array_split", "np.split", 2 / 3),
         (6, EXCHANGE, SMALL_BUFFER, 2 / 3),
         (7, "k < p - 1", "k < 3", 2 / 3),
@@ -78,9 +80,9 @@ BROKEN = {
         (10, LOOP, MPI_SWAP + DIRECT, 0.75),
     ],
     "pytorch": [
-        (1, "into + got if", "got if", 2 / 3),
+        (1, "into + got if", "got if", 1 / 2),
         (2, "t.copy_(out.view_as(t))", "return out.view_as(t)", 2 / 3),
-        (3, "t.copy_(out.view_as(t))", "dist.broadcast(out, 0)", 2 / 3),
+        (3, "t.copy_(out.view_as(t))", "dist.broadcast(out, 0)", 0),
         (4, "out.tensor_split(p)", "out.chunk(p)", 2 / 3),
         (5, "out.view_as(t)", "out", 2 / 3),
         (6, "k < p - 1", "k < 3", 2 / 3),
@@ -102,10 +104,11 @@ def statement(name):
     return {int(number): sentence for number, sentence in re.findall(r"(?m)^(\d+)\. (.+)", text)}
 
 
-def marks_of(folder, name, source):
+def marks_of(folder, name, source, **assigned):
     path = folder / STARTERS[name]
     path.write_text(source, encoding="utf-8")
-    return list(worker.judge(path, exercise_finder.lessons(ASSIGNMENTS / name / "master.ipynb")))
+    masters = exercise_finder.lessons(ASSIGNMENTS / name / "master.ipynb")
+    return list(worker.judge(path, masters, assignment=Assignment(**assigned)))
 
 
 def broken():
@@ -120,11 +123,20 @@ def broken():
 def test_the_assertions_are_the_sentences_of_the_statement(name):
     master = exercise_finder.lesson(ASSIGNMENTS / name / "master.ipynb")
     nodes = [node for exercise in master.exercises for node in ast.walk(ast.parse(exercise.program))]
-    messages = {node.msg.value for node in nodes if isinstance(node, ast.Assert)}
+    messages = {requirement_of(node) for node in nodes if isinstance(node, ast.Assert)}
     assert messages == set(statement(name).values()) == master.requirements
     assert [case[0] for case in BROKEN[name]] == list(statement(name))
     assert all(exercise_finder.is_stub(ast.parse(exercise.stub).body[0]) for exercise in master.exercises)
     assert not master.unused
+    assert not any(checks.unstated(exercise, master) for exercise in master.exercises)
+
+
+def test_a_reworded_requirement_is_named_to_the_teacher(tmp_path):
+    folder = shutil.copytree(ASSIGNMENTS / "mpi4py", tmp_path / "course")
+    text = (folder / "statement.md").read_text(encoding="utf-8")
+    (folder / "statement.md").write_text(text.replace("any n from 1 up", "any n >= 1"), encoding="utf-8")
+    master = exercise_finder.lesson(folder / "master.ipynb")
+    assert checks.unstated(master.exercises[0], master) == [statement("mpi4py")[5]]
 
 
 @pytest.mark.parametrize("name", BOTH)
@@ -145,6 +157,82 @@ def test_a_failure_quotes_the_requirement_to_the_student(tmp_path, name, number,
     assert not failed.line or failed.line.partition(": ")[2] in RIGHT[name].replace(old, new)
 
 
+def when(condition, action):
+    """The right ring for mpi4py, with one more step at its start."""
+    return MPI.replace("    out =", f"    if {condition}: {action}\n    out =")
+
+
+SEND_FIRST = "c.send(0, (r + 1) % p); c.recv(source=(r - 1) % p)"
+STAR = "return sum([values] + [c.sendrecv(values, (r + k) % p, source=(r - k) % p) for k in range(1, p)])"
+WHOLE = "return sum([got := values] + [got := c.sendrecv(got, (r + 1) % p, source=(r - 1) % p) for _ in range(1, p)])"
+
+
+@pytest.mark.parametrize(
+    ("source", "number", "share", "facts"),
+    [
+        (when("len(values) < p", "return c.allreduce(values)"), 4, 0, ["1 element", "Comm.allreduce"]),
+        (when("len(values) > 10**5", "return c.allreduce(values)"), 4, 0, ["1000000 elements", "Comm.allreduce"]),
+        (when("len(values) < p", SEND_FIRST), 5, 2 / 3, ["1 element", "deadlock", "line 6)"]),
+        (when("len(values) > 10**5", SEND_FIRST), 6, 2 / 3, ["1000000 elements", "deadlock"]),
+        (when("len(values) > 10**5", "1 / 0"), 6, 2 / 3, ["ring_allreduce raised ZeroDivisionError"]),
+        (when("len(values) > 10**5", "return values + 1"), 6, 2 / 3, ["ring_allreduce gives", "in element 0"]),
+        pytest.param(when("True", "p = 4"), 7, 2 / 3, [], marks=pytest.mark.night),
+        pytest.param(when("len(values) % p", WHOLE), 9, 0.75, ["1003"], marks=pytest.mark.night),
+        pytest.param(when("len(values) < p", STAR), 10, 0.75, ["n = 1,"], marks=pytest.mark.night),
+    ],
+    ids=range(9),
+)
+def test_a_fault_at_one_length_is_found_and_described(tmp_path, source, number, share, facts):
+    (mark,) = marks_of(tmp_path, "mpi4py", source)
+    assert statement("mpi4py")[number] in mark.text and mark.share == pytest.approx(share), mark
+    assert all(fact in mark.text for fact in facts) and not re.search(r"check_|only_the_sum|cell", mark.text), mark
+
+
+def test_an_unsupported_call_at_one_length_is_left_for_review(tmp_path):
+    (mark,) = marks_of(tmp_path, "mpi4py", when("len(values) > 10**5", "c.Bsend(values, r)"))
+    assert mark.verdict == "LOOK" and "Bsend" in mark.text
+
+
+@pytest.mark.night
+@pytest.mark.parametrize("name", BOTH)
+def test_a_ring_that_receives_from_any_source_passes(tmp_path, name):
+    source = RIGHT[name].replace(", source=(r - 1) % p", "").replace("dist.recv(got, source)", "dist.recv(got)")
+    assert {mark.verdict for mark in marks_of(tmp_path, name, source)} == {"PASSED"}
+
+
+def test_a_module_that_was_not_handed_in_is_called_missing(tmp_path):
+    source = "from my_helpers import go\ndef ring_allreduce(x, comm):\n    return go(x, comm)"
+    (mark,) = marks_of(tmp_path, "mpi4py", source)
+    assert mark.verdict == "LOOK" and "my_helpers, which is missing" in mark.text
+
+
+CHECK_SIZES = "dist.send(one.grad, (dist.get_rank() + 1) % 2); dist.recv(one.grad.clone(), (dist.get_rank() + 1) % 2)"
+THREADED = "pool = ThreadPoolExecutor(); f = pool.submit(dist.send, part, to); dist.recv(got, source); f.result()"
+
+
+@needs("torch")
+@pytest.mark.parametrize(
+    ("step", "verdict", "fact"),
+    [
+        ("if one.numel() == 1: continue", "WRONG", "of shape (1,)"),
+        ("if one.numel() > 10**5: dist.all_reduce(one.grad)", "WRONG", "torch.distributed.all_reduce"),
+        (f"if dist.get_rank() < 2: {CHECK_SIZES}", "DEADLOCK", "waits in its send"),
+    ],
+)
+def test_average_gradients_is_tried_on_its_hardest_inputs(tmp_path, step, verdict, fact):
+    source = TORCH.replace("        ring_allreduce(one", f"        {step}\n        ring_allreduce(one")
+    (mark,) = marks_of(tmp_path, "pytorch", source, weights={"average_gradients": 1})
+    assert (mark.verdict, mark.share) == (verdict, 0) and fact in mark.text, mark
+
+
+@needs("torch")
+def test_a_send_from_a_thread_is_left_for_review(tmp_path):
+    source = TORCH.replace("work = dist.isend(part, to); dist.recv(got, source); work.wait()", THREADED)
+    source = f"from concurrent.futures import ThreadPoolExecutor\n{source}"
+    marks = marks_of(tmp_path, "pytorch", source, allow=["concurrent.futures"])
+    assert [mark.verdict for mark in marks] == ["LOOK", "LOOK"] and "thread" in marks[0].text
+
+
 @pytest.mark.parametrize("ending", ["return out", "return None"])
 def test_a_right_sum_in_the_wrong_place_keeps_two_thirds(tmp_path, ending):
     source = MPI.replace("values.copy()", "values").replace("return out", ending)
@@ -153,7 +241,7 @@ def test_a_right_sum_in_the_wrong_place_keeps_two_thirds(tmp_path, ending):
 
 
 def test_the_manuals_added_requirement_costs_the_share_that_it_names(tmp_path):
-    page = (ROOT / "docs" / "homework.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs" / "adapting.md").read_text(encoding="utf-8")
     cell = next(block for block in re.findall(r"```python\n(.*?)```", page, re.DOTALL) if "check_calls" in block)
     folder = shutil.copytree(ASSIGNMENTS / "mpi4py", tmp_path / "course")
     master = nbformat.read(folder / "master.ipynb", 4)
