@@ -87,7 +87,8 @@ def generate(folder: Path, system: str, students: int) -> dict[str, str]:
         for index in range(students):
             (files, grade), (first, last) = kinds[index % len(kinds)], NAMES[index % len(NAMES)]
             number, late = str(index + 1), index % 5 == 2
-            expected[number] = "" if grade is None else f"{round(grade * (0.8 if late else 1), 2):g}"
+            is_open = grade is None or (late and system == CANVAS)  # Canvas does not say how late
+            expected[number] = "" if is_open else f"{round((grade or 0) * (0.8 if late else 1), 2):g}"
             if system == MOODLE:
                 when = "Tuesday, 3 March 2026, 9:05 AM" if late else "Monday, 2 March 2026, 5:59 PM"
                 rows.append([f"Participant {number}", f"{first} {last}", "", "10.00", when if files else "-", "-", ""])
