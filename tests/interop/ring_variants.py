@@ -54,7 +54,7 @@ EXCHANGES = {
         "both": "a, b = isend(out, right, tag=k), irecv(got, left, tag=k); a.wait(); b.wait()",
         "batch": "[w.wait() for w in dist.batch_isend_irecv([P2POp(isend, out, right), P2POp(irecv, got, left)])]",
         "rank 0 first": "rank and dist.recv(got, left); dist.send(out, right); rank or dist.recv(got, left)",
-        "any source": "w = isend(out, right, tag=k); dist.recv(got, tag=k); w.wait()",
+        "any source": "w = isend(out, right, tag=k); dist.recv(got, None if len(got) else left, tag=k); w.wait()",
         "temporary": "w = isend(copy(out), right); dist.recv(got, left); w.wait()",
         "barrier for wait": "w = isend(out, right); dist.recv(got, left); dist.barrier()",
         "longer buffer": "w = isend(out, right); x = blank(data); dist.recv(x, left); w.wait(); got = x[: len(got)]",

@@ -196,7 +196,11 @@ def test_an_unsupported_call_at_one_length_is_left_for_review(tmp_path):
 @pytest.mark.night
 @pytest.mark.parametrize("name", BOTH)
 def test_a_ring_that_receives_from_any_source_passes(tmp_path, name):
-    source = RIGHT[name].replace(", source=(r - 1) % p", "").replace("dist.recv(got, source)", "dist.recv(got)")
+    source = (
+        RIGHT[name]
+        .replace(", source=(r - 1) % p", "")
+        .replace("dist.recv(got, source)", "dist.recv(got, None if len(got) else source)")
+    )
     assert {mark.verdict for mark in marks_of(tmp_path, name, source)} == {"PASSED"}
 
 
