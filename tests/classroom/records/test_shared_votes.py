@@ -1,0 +1,35 @@
+"""A learner who joins a class while its drive is away is seen once the drive is back."""
+
+import json
+import shutil
+
+import ringlab as rl
+from ringlab.classroom.records import ledger, shared_votes
+
+
+def test_a_seat_taken_in_an_empty_mount_point_moves_to_the_drive(tmp_path, monkeypatch):
+    own, place, drive = tmp_path / "ann", tmp_path / "class", tmp_path / "drive"
+    for folder in (own, place, drive):
+        folder.mkdir()
+    watches = []
+    monkeypatch.setattr(ledger, "in_jupyter", lambda: True)
+    monkeypatch.setattr(ledger, "_folder", [own])
+    monkeypatch.setattr(shared_votes, "_catch_up", lambda *_: None)
+    monkeypatch.setattr(shared_votes, "_watch", lambda *arguments: watches.append(arguments))
+    rl.join_class(place, seat="7B")
+    ledger.keep("predictions", "Who?", {"said": "1", "right": None})
+    assert shared_votes.settled(30) and watches
+
+    def look_again():
+        """One round of the thread that watches the folder."""
+        shared_votes._send_if_behind(*watches[0], has_failed=False)
+        assert shared_votes.settled(30)
+
+    shutil.rmtree(place)
+    drive.rename(place)
+    look_again()
+    seat = place / "seat-7B.json"
+    assert json.loads(seat.read_text("utf-8"))["predictions"]["Who?"]["said"] == "1"
+    seat.unlink()  # by the teacher
+    look_again()
+    assert not seat.exists()
