@@ -22,9 +22,9 @@ TITLE_LETTERS, SUBTITLE_LETTERS = 80, 102  # that fit across the picture in a wi
 ROW, SLIDER = 20, 80  # of the legend, and of a slider, which a picture has not
 
 
-def picture(data, layout):
+def picture(data, layout, width=WIDTH):
     """SVG text of a figure's traces and layout."""
-    return _Picture(shown(data), layout).svg()
+    return _Picture(shown(data), layout, width).svg()
 
 
 def heading(layout):
@@ -41,14 +41,14 @@ def _one_line(title):
     return " ".join(title.get("text", "").replace("<br>", " ").split())
 
 
-def _header(layout):
+def _header(layout, width):
     """(SVG, height) of the title and the subtitle, wrapped for the picture's width."""
     subtitle, parts, y = _one_line(layout["title"].get("subtitle", {})), [], 2
     for text, letters, pitch, kind in (
         (heading(layout), TITLE_LETTERS, TITLE_LINE, "t"),
         (subtitle, SUBTITLE_LETTERS, SUBTITLE_LINE + 1, "u"),
     ):
-        for line in in_lines(unescape(text), letters):
+        for line in in_lines(unescape(text), letters * width // WIDTH):
             y += pitch
             parts.append(label(14, y, escape(line), more=f' class="{kind}"'))
     return "".join(parts), y
@@ -71,15 +71,16 @@ def legend_rows(names, room):
 
 
 class _Picture:
-    def __init__(self, data, layout):
+    def __init__(self, data, layout, width):
+        self.width = width
         self.data, self.layout, self.patterns = data, layout, Patterns()
         self.height = layout["height"] - (SLIDER if "sliders" in layout else 0)
         self.stacked = layout.get("barmode") in ("stack", "relative")
         self.names = self._names()
-        room = 0 if "valign" in layout["legend"] else WIDTH - 40  # long names stand in one column
+        room = 0 if "valign" in layout["legend"] else self.width - 40  # long names stand in one column
         self.columns, rows = legend_rows([name for name, _ in self.names], room)
         used = list(dict.fromkeys((axis_of(trace, "x"), axis_of(trace, "y")) for trace in data))
-        self.header, self.below_header = _header(layout)
+        self.header, self.below_header = _header(layout, width)
         self.top, self.bottom = self.below_header + 14 + ROW * rows, self.height - 48
         self.left = 16 + max(self._beside(name) for name in dict.fromkeys(y for _, y in used))
         self.scales: dict = {}
@@ -128,7 +129,7 @@ class _Picture:
     def _scale(self, name):
         axis = self.layout[name]
         low, high = axis.get("domain", (0, 1))
-        begin, end = (self.left, WIDTH - self.layout["margin"]["r"]) if name[0] == "x" else (self.bottom, self.top)
+        begin, end = (self.left, self.width - self.layout["margin"]["r"]) if name[0] == "x" else (self.bottom, self.top)
         return Scale(name, axis, self.data, begin + low * (end - begin), begin + high * (end - begin), self.stacked)
 
     def _square(self):
@@ -161,7 +162,7 @@ class _Picture:
             elif trace.get("mode") != "none":
                 parts.append(self._clipped(scatter(trace, x, y, self.patterns), trace, y))
         parts += [self._annotation(one) for one in self.layout.get("annotations", ())]
-        size = f'width="{WIDTH}" height="{self.height}" viewBox="0 0 {WIDTH} {self.height}"'
+        size = f'width="{self.width}" height="{self.height}" viewBox="0 0 {self.width} {self.height}"'
         return (
             f'<svg xmlns="http://www.w3.org/2000/svg" {size}><style>{STYLE}</style><defs>{self.patterns.svg()}</defs>'
             f'<rect width="100%" height="100%" rx="8" fill="#fff"/>{"".join(parts)}</svg>'
@@ -173,10 +174,11 @@ class _Picture:
         if all(at is None or top - 1 <= at <= bottom + 1 for at in map(y.at, trace["y"])):
             return drawn
         high = f"{bottom - top:.1f}"
-        return f'<svg y="{top:.1f}" width="{WIDTH}" height="{high}" viewBox="0 {top:.1f} {WIDTH} {high}">{drawn}</svg>'
+        wide = self.width
+        return f'<svg y="{top:.1f}" width="{wide}" height="{high}" viewBox="0 {top:.1f} {wide} {high}">{drawn}</svg>'
 
     def _legend(self):
-        wide, parts = (WIDTH - 40) / self.columns, []
+        wide, parts = (self.width - 40) / self.columns, []
         for i, (name, sample) in enumerate(self.names):
             x, y = 20 + i % self.columns * min(wide, 250), self.below_header + 22 + ROW * (i // self.columns)
             parts.append(f'<g transform="translate({x:g} {y})">{sample}{label(34, 4, name)}</g>')

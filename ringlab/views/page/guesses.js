@@ -44,8 +44,8 @@ function withField(place, { question, typed, answer }, say) {
   };
 }
 
-// Makes all questions live. Gives { open, readFrom, restore }: open() shows the whole lesson, and readFrom(node) goes back
-// to withholding, except from that node to the next question. restore() shows the guesses that are in memory.
+// Makes all questions live. Gives { open, stopAt, restore }: open() shows the whole lesson, and stopAt(node) goes back
+// to withholding, except up to that node. restore() shows the guesses that are in memory.
 export function ask(main) {
   const cells = [...main.querySelectorAll(":scope > .cell")];
   const waiting = new Map(); // number of a question -> what shows its answer, until it is answered
@@ -53,6 +53,12 @@ export function ask(main) {
   const gates = new Map(); // number of a question -> the notice that stands in for what it withholds
   const entries = new Set(); // cells that the reader has jumped to
   let free = false;
+  let lastSeen = null; // the step at which a projection was left
+
+  const isSeen = (node) =>
+    lastSeen && (lastSeen.contains(node) || lastSeen.compareDocumentPosition(node) & Node.DOCUMENT_POSITION_PRECEDING);
+  const isAnswerSeen = (number) =>
+    cells.some((cell) => cell.dataset.answers?.split(" ").includes(number) && isSeen(cell.querySelector(".outputs > :last-child") ?? cell));
 
   const openQuestions = (node) =>
     [...node.querySelectorAll("[data-question]")].map((place) => place.dataset.number).filter((number) => waiting.has(number));
@@ -73,18 +79,29 @@ export function ask(main) {
   }
 
   // An unanswered question withholds everything after it, including the later outputs of its own cell.
+  // What a class has seen stays in view, so a question that it has passed withholds only the rest.
   function show() {
     let closed = false;
+    let passed = null; // the number of such a question
+    let above = null; // the last cell in view
+    function close(number) {
+      above.append(gateOf(number));
+      [closed, passed] = [true, null];
+    }
     for (const gate of gates.values()) gate.remove();
     for (const cell of cells) {
+      if (passed && !isSeen(cell)) close(passed);
       closed &&= !entries.has(cell);
       hide(cell, closed);
       if (closed) continue;
+      above = cell;
       for (const output of cell.querySelectorAll(":scope > .outputs > *")) {
+        if (passed && !isSeen(output)) close(passed);
         hide(output, closed);
-        if (closed || free || !waiting.has(output.dataset.number)) continue;
-        cell.append(gateOf(output.dataset.number));
-        closed = true;
+        const { number } = output.dataset;
+        if (closed || free || !waiting.has(number)) continue;
+        if (!isSeen(output)) close(number);
+        else if (!isAnswerSeen(number)) passed ??= number;
       }
     }
   }
@@ -95,7 +112,13 @@ export function ask(main) {
   }
 
   function open() {
-    free = true;
+    [free, lastSeen] = [true, null];
+    entries.clear();
+    show();
+  }
+
+  function stopAt(node) {
+    [free, lastSeen] = [false, node];
     show();
   }
 
@@ -154,5 +177,5 @@ export function ask(main) {
   restore();
   show();
   follow();
-  return { open, readFrom, restore };
+  return { open, stopAt, restore };
 }

@@ -1,22 +1,24 @@
 // What a reader chose on these pages. The browser keeps it; where it keeps nothing, it lasts as long as the page.
 
 const chosen = new Map();
-let byClass = null; // what is chosen during a projection
+let byClass = null; // what is chosen during a projection, which goes on when its view is left
+let place = { step: 0, isLeft: false };
 
-// Each projection starts with an empty memory of its own, and leaves the reader's as it was.
+// A projection starts with an empty memory of its own, since the reader's guesses would show the answers.
 // One that goes on after a reload has its earlier `choices`.
 export function setProjecting(on, choices = []) {
   byClass = on ? new Map(choices) : null;
   history.scrollRestoration = on ? "manual" : "auto"; // a projection scrolls to its step itself
-  if (!on) keepProjection(null);
+  if (!on) keepProjection();
 }
 
-// The projection that was under way when the page was reloaded, as { step, choices }, or null.
+// The projection that was under way when the page was reloaded, as { step, isLeft, choices }, or null.
 export const recallProjection = () => history.state?.projection ?? null;
 
 // The page's entry in the history survives a reload, but a new visit starts without it.
-export function keepProjection(step) {
-  const projection = byClass && { step, choices: [...byClass] };
+export function keepProjection(change = {}) {
+  place = { ...place, ...change };
+  const projection = byClass && { ...place, choices: [...byClass] };
   if (JSON.stringify(projection) === JSON.stringify(recallProjection())) return;
   try {
     history.replaceState({ projection }, "");
@@ -34,10 +36,11 @@ export function recall(key) {
   }
 }
 
-// value: null to forget it
+// value: null to forget it. What is chosen outside the projector view is also the reader's own.
 export function keep(key, value) {
   (byClass ?? chosen).set(key, value);
-  if (byClass) return keepProjection(recallProjection()?.step ?? 0);
+  if (byClass) keepProjection();
+  if (byClass && !place.isLeft) return;
   try {
     if (value === null) localStorage.removeItem(`ringlab ${key}`);
     else localStorage.setItem(`ringlab ${key}`, value);

@@ -38,8 +38,8 @@ addEventListener("DOMContentLoaded", () => {
   document.querySelectorAll("[data-recording]").forEach(replay);
   if (main) {
     const restoreSurvey = survey(main);
-    const { open, readFrom, restore } = ask(main);
-    project(main, { open, readFrom, restore: () => (restoreSurvey(), restore()) });
+    const { open, stopAt, restore } = ask(main);
+    project(main, { open, stopAt, restore: () => (restoreSurvey(), restore()) });
   }
   search.listen();
   new ResizeObserver(reachable).observe(document.body);

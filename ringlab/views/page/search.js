@@ -2,8 +2,14 @@
 
 const MOST = 30;
 const ROOM = 90; // letters around the first word that was found
+const PHRASE_OR_WORD = /["“”„«»]([^"“”„«»]*)["“”„«»]|\S+/g;
+const PUNCTUATION = /^["'`“”„‘’«»¿¡([]+|["'`“”„‘’«».,;:!?…()[\]]+$/g; // around a word; that inside it, as in rl.run, counts
 
-export const wordsOf = (text) => text.toLowerCase().split(/\s+/).filter(Boolean);
+// What stands in quotation marks is one word.
+export const wordsOf = (text) =>
+  [...text.toLowerCase().matchAll(PHRASE_OR_WORD)]
+    .map(([word, phrase]) => (phrase ?? word).trim().replace(/\s+/g, " ").replace(PUNCTUATION, ""))
+    .filter(Boolean);
 
 // Parts of pages, { page, anchor, title, text, folded }, that have all the words; those with a word in their title
 // first, and then those that use the words most often. What is folded is searched, but never shown.

@@ -15,6 +15,14 @@ test("a part is found when it has all the words, those with a word in their titl
   assert.deepEqual(found("ring 0"), []);
 });
 
+test("punctuation around a word is left out, and quotation marks make a phrase", () => {
+  const found = (text) => find(PARTS, wordsOf(text)).map(({ title }) => title);
+  for (const text of ["ring?", "(ring),", '"ring', "'ring'", "`ring()`", "ring ?"]) assert.deepEqual(found(text), ["The ring", "Rivals"]);
+  for (const text of ['"small  buffers"', "“Small buffers.” ring", "'small buffers'"]) assert.deepEqual(found(text), ["Rivals"]);
+  assert.deepEqual(found('"buffers small"'), []);
+  assert.deepEqual(wordsOf("rl.run() 0.5 all-reduce"), ["rl.run", "0.5", "all-reduce"]);
+});
+
 test("what is shown begins at a whole word before the first one that was found, and marks all of them", () => {
   const text = `${"before ".repeat(30)}f(x) and more f(x)`;
   const shown = around(text, ["f(x)"]);
