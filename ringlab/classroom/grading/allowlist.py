@@ -121,7 +121,10 @@ class Screen(ast.NodeVisitor):
         verdict, text = "LOOK", f"it {verb} {what}, which the grader does not allow"
         package = what.partition(".")[0]
         if imported and self._is_missing(package):
-            text = f"it imports {package}, which is missing: it is not installed, and not handed in as valid Python"
+            text = (
+                f"it imports {package}, which is missing: it is not installed or handed in as valid Python, "
+                "and the grader does not allow imports from elsewhere"
+            )
         if ".".join(what.split(".")[:2]) in SOLUTIONS:
             verdict, text = "BORROWED", f"it uses ringlab's own {what.removeprefix('ringlab.')}"
         *outer, innermost = self._enclosing
