@@ -58,7 +58,7 @@ def amplitude(values, repeats):
 def slowest_on_polaris(x, y):
     """The largest ratio of a measured time to the faster model, which is below 2 for small and large messages."""
     ratios, sizes = y["measured"] / np.minimum(y["ring (model)"], y["tree (model)"]), x["measured"]
-    assert max(ratios[(sizes <= 2**15) | (sizes >= 2**26)]) < 2
+    assert max(ratios[(sizes <= 2**14) | (sizes >= 2**26)]) < 2
     assert ratios[np.isin(sizes, [2**24, 2**25])].round().tolist() == [3, 2]
     return round(max(ratios))
 
@@ -120,8 +120,8 @@ CLAIMS = {  # the beginning of a title, and what it says of the x and y values o
     "The slowest uplink": lambda x, y: (
         rises(bars(x["sending"])[:, 1]) and bars(x["waiting"]).max() == bars(x["sending"])[-1, 1]
     ),
-    "On 8 hosts, Polaris takes up to 13 times": lambda x, y: slowest_on_polaris(x, y) == 13,
-    "On 256 hosts, Polaris takes up to 7 times": lambda x, y: slowest_on_polaris(x, y) == 7,
+    "On 8 hosts, this run takes up to 23 times": lambda x, y: slowest_on_polaris(x, y) == 23,
+    "On 256 hosts, this run takes up to 13 times": lambda x, y: slowest_on_polaris(x, y) == 13,
     "DDP starts its all-reduces": lambda x, y: during(x["all-reduce"], x["backward"]),
     "Training with the built-in ring": lambda x, y: y["the built-in ring"] == pytest.approx(y["Gloo"][::4], rel=1e-4),
     "One step of FSDP": lambda x, y: all(during(x["all-gather"], x[name]) for name in ("forward", "backward")),

@@ -170,6 +170,19 @@ def test_the_swings_grow_only_with_momentum_after_compression_above_a_rate_of_tw
         assert (distance[60:].max() > distance[10:50].max()) == (place == "after" and rate > 2 / 3)
 
 
+@pytest.mark.parametrize("delta", [1 / 3, 1 / 10])
+@pytest.mark.parametrize("place", ["after", "nesterov"])
+def test_the_printed_limit_is_where_an_eigenvalue_leaves_the_unit_circle(lesson, place, delta):
+    def radius(rate):
+        message = np.array([1 - delta, 0, delta])
+        velocity = message + [0, 0.9, 0]
+        direction = velocity + message if place == "nesterov" else velocity
+        return np.abs(np.linalg.eigvals([message, velocity, [0, 0, 1] - rate * 0.1 * direction])).max()
+
+    limit = lesson.stability_limit(place, delta)
+    assert radius(limit - 0.015) < 1 < radius(limit + 0.005)
+
+
 @pytest.mark.parametrize(("delta", "mu"), [(1 / 3, 0.9), (1 / 3, 0.5), (0.1, 0.95), (0.6, 0.8)])
 def test_at_the_stability_limit_two_eigenvalues_reach_the_unit_circle(delta, mu):
     def magnitudes(rate):

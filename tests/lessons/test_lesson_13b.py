@@ -41,7 +41,7 @@ def test_the_hierarchical_sum_survives_failures_in_every_phase(victims, total):
         results = lesson.hierarchical_sum(job, [[0, 1], [2, 3, 4]], x)
     sums = {member: y.tolist() for member, y in results.items()}
     assert sums == {member: [total] * 3 for member in set(range(5)) - set(victims)}
-    assert {phase for phase, _, lost, _ in job.log if lost} == set(victims.values())
+    assert {phase for phase, _, lost in job.log if lost} == set(victims.values())
 
 
 @pytest.mark.slow

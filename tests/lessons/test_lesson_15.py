@@ -77,28 +77,13 @@ def test_the_ring_overtakes_the_tree_later_on_more_hosts():
     assert 0 < first < second < third
 
 
-@pytest.mark.parametrize(
-    ("count", "size", "saved_ms", "for_a_bucket"), [(4, 2.1e6, 0.04, "ring"), (16, 57e6, 0.24, "tree")]
-)
-def test_the_sizes_from_which_the_ring_wins_in_problem_3(count, size, saved_ms, for_a_bucket):
-    sizes = np.geomspace(1e3, 1e12, 10_000)
-    times = LESSON.model_times(sizes, count)
-    ring_wins = times["ring"] < times["tree"]
-    first = ring_wins.argmax()
-    assert ring_wins[first:].all()
-    assert float(f"{sizes[first]:.2g}") == size
-
-    latency = LESSON.model_times(0, count)
-    assert round(1e3 * (latency["ring"] - latency["tree"]), 2) == saved_ms
-    bucket = LESSON.model_times(25 * 2**20, count)
-    assert min(bucket, key=bucket.get) == for_a_bucket
-
-
-@pytest.mark.parametrize(("count", "size"), [(4, 230e6), (16, 6e9)])
-def test_without_the_square_root_the_ring_wins_much_later(count, size):
-    latency = LESSON.model_times(0, count)
-    saved_per_byte = 2 / (8 * count) / (8 * 50e9)  # the ring sends 2S/P less than the tree, through eight NICs
-    assert float(f"{(latency['ring'] - latency['tree']) / saved_per_byte:.2g}") == size
+@pytest.mark.parametrize("count", [8, 256])
+def test_polaris_is_near_the_model_at_both_ends_and_two_to_four_times_slower_around_a_bucket(count):
+    lesson = assign(definitions("15"), "15", "sizes", "polaris")
+    model = lesson.model_times(lesson.sizes, count, G=4, C=2, nic_bandwidth=25e9)
+    ratios = np.array(lesson.polaris[count]) / 1e6 / np.minimum(model["ring"], model["tree"])
+    assert 1 < ratios[0] < 2 and 1 < ratios[-1] < 2
+    assert {round(ratio) for ratio in ratios[np.isin(lesson.sizes, [2**24, 2**25])]} <= {2, 3, 4}
 
 
 @pytest.mark.slow
@@ -209,21 +194,6 @@ def test_the_tree_wins_on_small_buffers_and_no_number_of_pieces_helps_on_large_o
         tree = run_tree(large, pieces)
         assert max(tree.sent) == 3 * large[0].nbytes
         assert tree.seconds > 1.5 * ring_large
-
-
-@pytest.mark.parametrize(("size", "count"), [(2**20, 15), (2**18, 8), (2**19, 31)])
-def test_the_simple_pair_of_trees_takes_longer_than_the_formula(size, count):
-    formula = (np.sqrt(2e-5 * np.log2(count)) + np.sqrt(2e-9 * size)) ** 2
-    assert rl.run("double_tree", ranks=count, size=size // 8, wire="virtual", network=ONE_NIC).seconds > formula
-
-
-@pytest.mark.parametrize("hosts", [8, 128])
-def test_without_the_square_root_the_crossover_is_about_a_hundred_times_as_large(hosts):
-    sizes = np.geomspace(1e3, 1e13, 10_000)
-    times, at_zero = LESSON.model_times(sizes, hosts), LESSON.model_times(0, hosts)
-    without_root = at_zero["tree"] + 2 * sizes / 400e9
-    crossover, other = (sizes[np.argmax(times["ring"] < tree)] for tree in (times["tree"], without_root))
-    assert 70 < other / crossover < 150
 
 
 @pytest.mark.parametrize(("per_host", "count"), [(4, 2), (2, 3)])

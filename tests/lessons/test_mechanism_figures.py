@@ -172,15 +172,15 @@ FLAT, GROUPS, LEADER = "wwwwxw rrrr.r", "dddwxw ...r.r d..d.. dddd.d", "dddddd w
 
 
 @pytest.mark.parametrize(
-    ("edits", "last", "retried"),
+    ("edits", "last"),
     [
-        ({}, LEADER, [2]),
-        edited({"{3: 2}": "{0: 1, 5: 1}"}, "xwwwwx .rrrr. .d.d.. .dddd.", [2, 2]),
-        edited({"{3: 2}": "{0: 2, 1: 2}"}, "dddddd x..w.. .x.w.. ..rr.. ..dddd", [2]),
-        edited({"{3: 2}": "{}"}, "dddddd d..d.. dddddd", []),
+        ({}, LEADER),
+        edited({"{3: 2}": "{0: 1, 5: 1}"}, "xwwwwx .rrrr. .d.d.. .dddd."),
+        edited({"{3: 2}": "{0: 2, 1: 2}"}, "dddddd x..w.. .x.w.. ..rr.. ..dddd"),
+        edited({"{3: 2}": "{}"}, "dddddd d..d.. dddddd"),
     ],
 )
-def test_13b_only_a_ring_that_loses_a_process_retries(edits, last, retried):
+def test_13b_only_a_ring_that_loses_a_process_retries(edits, last):
     traces, _ = figure("13b", edits)
     letters, columns = {"done": "d", "wasted": "w", "retry": "r", "dies": "x"}, {}
     for text, x, process in labels(traces):
@@ -188,8 +188,6 @@ def test_13b_only_a_ring_that_loses_a_process_retries(edits, last, retried):
             columns.setdefault(x, ["."] * 6)[process] = letters[text]
     drawn = " ".join("".join(columns[x]) for x in sorted(columns))
     assert drawn == f"{FLAT} {GROUPS} {last}"
-    repeated = [int(text.split()[0]) for text, _, _ in labels(traces) if "repeated" in text]
-    assert repeated == [sum(2 * n * (n - 1) for n in rings) for rings in ([5], [2], retried)]
 
 
 @pytest.mark.slow
@@ -236,7 +234,7 @@ def test_14b_the_paths_follow_the_closed_form(edits, a, minima, eta):
         edited({"_sizes, hosts)": "_sizes, hosts, nic_bandwidth=1e9)", "(8, 128)": "(4, 1024)"}, (4, 1024), 8e9),
     ],
 )
-def test_15_the_crossovers_solve_the_quadratic_equation(edits, jobs, bandwidth):
+def test_15_the_crossovers_are_where_the_two_times_are_equal(edits, jobs, bandwidth):
     traces, _ = figure("15", edits)
     lines = [trace for trace in traces if trace["mode"] == "lines"]
     for hosts, ring, tree, crossover in zip(jobs, lines[::3], lines[1::3], lines[2::3], strict=True):
@@ -244,9 +242,9 @@ def test_15_the_crossovers_solve_the_quadratic_equation(edits, jobs, bandwidth):
         ring_latency = 8.4e-6 * hosts + 10e-6 * (hosts - 1)
         tree_latency = 8.4e-6 + 10e-6 * np.log2(hosts)
         assert ring["y"] == pytest.approx(ring_latency + transfer - transfer / p)
-        assert tree["y"] == pytest.approx((np.sqrt(tree_latency) + np.sqrt(transfer)) ** 2)
-        root = np.roots([1 / p, 2 * np.sqrt(tree_latency), tree_latency - ring_latency]).max()  # of the transfer time
-        assert crossover["x"] == pytest.approx([root**2 * bandwidth / 2] * 2, rel=0.01)
+        assert tree["y"] == pytest.approx(tree_latency + 1.25 * transfer)
+        equal_at = (ring_latency - tree_latency) / (0.25 + 1 / p)  # the transfer time
+        assert crossover["x"] == pytest.approx([equal_at * bandwidth / 2] * 2, rel=0.01)
 
 
 @pytest.mark.parametrize("edits", [{}, edited({"(8, 128)": "(8, 1024)", "1e12, 91": "1e14, 91"})])
