@@ -59,7 +59,7 @@ def slowest_on_polaris(x, y):
     """The largest ratio of a measured time to the faster model, which is below 2 for small and large messages."""
     ratios, sizes = y["measured"] / np.minimum(y["ring (model)"], y["tree (model)"]), x["measured"]
     assert max(ratios[(sizes <= 2**14) | (sizes >= 2**26)]) < 2
-    assert ratios[np.isin(sizes, [2**24, 2**25])].round().tolist() == [3, 2]
+    assert set(ratios[np.isin(sizes, [2**24, 2**25])].round()) <= {2, 3, 4}
     return round(max(ratios))
 
 

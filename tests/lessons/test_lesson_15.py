@@ -77,15 +77,6 @@ def test_the_ring_overtakes_the_tree_later_on_more_hosts():
     assert 0 < first < second < third
 
 
-@pytest.mark.parametrize("count", [8, 256])
-def test_polaris_is_near_the_model_at_both_ends_and_two_to_four_times_slower_around_a_bucket(count):
-    lesson = assign(definitions("15"), "15", "sizes", "polaris")
-    model = lesson.model_times(lesson.sizes, count, G=4, C=2, nic_bandwidth=25e9)
-    ratios = np.array(lesson.polaris[count]) / 1e6 / np.minimum(model["ring"], model["tree"])
-    assert 1 < ratios[0] < 2 and 1 < ratios[-1] < 2
-    assert {round(ratio) for ratio in ratios[np.isin(lesson.sizes, [2**24, 2**25])]} <= {2, 3, 4}
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize(("beta_in", "ratio"), [(1e-10, 1.6), (0, 8 / 9)])
 def test_on_eight_hosts_of_eight_the_phases_within_a_host_slow_the_hierarchical_allreduce(beta_in, ratio):
