@@ -183,6 +183,8 @@ class Screen(ast.NodeVisitor):
             case ast.Call(ast.Name("getattr"), [target, ast.Constant(str(name)), *default], []):
                 for part in (ast.copy_location(ast.Attribute(target, name, ast.Load()), node), *default):
                     self.visit(part)
+            case ast.Call(ast.Attribute(model, "modules"), [], []):  # PyTorch's; the one in `sys` cannot be called
+                self.visit(model)
             case _:
                 self.generic_visit(node)
 

@@ -176,11 +176,12 @@ WHOLE = "return sum([got := values] + [got := c.sendrecv(got, (r + 1) % p, sourc
         (when("len(values) > 10**5", SEND_FIRST), 6, 2 / 3, ["1000000 elements", "deadlock"]),
         (when("len(values) > 10**5", "1 / 0"), 6, 2 / 3, ["ring_allreduce raised ZeroDivisionError"]),
         (when("len(values) > 10**5", "return values + 1"), 6, 2 / 3, ["ring_allreduce gives", "in element 0"]),
+        (when("len(values) % 2**13 == 1 < len(values)", SEND_FIRST), 5, 2 / 3, ["131073 elements"]),
         pytest.param(when("True", "p = 4"), 7, 2 / 3, [], marks=pytest.mark.night),
         pytest.param(when("len(values) % p", WHOLE), 9, 0.75, ["1003"], marks=pytest.mark.night),
         pytest.param(when("len(values) < p", STAR), 10, 0.75, ["n = 1,"], marks=pytest.mark.night),
     ],
-    ids=range(9),
+    ids=range(10),
 )
 def test_a_fault_at_one_length_is_found_and_described(tmp_path, source, number, share, facts):
     (mark,) = marks_of(tmp_path, "mpi4py", source)
@@ -219,6 +220,7 @@ THREADED = "pool = ThreadPoolExecutor(); f = pool.submit(dist.send, part, to); d
     ("step", "verdict", "fact"),
     [
         ("if one.numel() == 1: continue", "WRONG", "of shape (1,)"),
+        ("if any(one is part.scale for part in list(model.modules())[1:2]): continue", "WRONG", "0.scale"),
         ("if one.numel() > 10**5: dist.all_reduce(one.grad)", "WRONG", "torch.distributed.all_reduce"),
         (f"if dist.get_rank() < 2: {CHECK_SIZES}", "DEADLOCK", "waits in its send"),
     ],
