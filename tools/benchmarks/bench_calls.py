@@ -112,8 +112,8 @@ def measure(checkouts: list[Path], case: Case) -> list[tuple[float, float]]:
     with contextlib.ExitStack() as stack:
         for checkout in checkouts:
             name = uuid.uuid4().hex
-            pipe = subprocess.PIPE
-            worker = subprocess.Popen(command, 0, cwd=checkout, stdin=pipe, stdout=pipe, env=environ | {MARK: name})
+            pipe, variables = subprocess.PIPE, environ | {MARK: name, "RINGLAB_PROGRESS": "off"}
+            worker = subprocess.Popen(command, 0, cwd=checkout, stdin=pipe, stdout=pipe, env=variables)
             workers.append(stack.enter_context(worker))
             peaks.append(stack.enter_context(Peak(MARK, name, every=0.2)))
         turns = [[time_one_call(worker) for worker in workers] for _ in range(1 + case.repeats)]

@@ -13,7 +13,7 @@ from .user_modules import ShippedModule, complete_eager
 
 made: dict = {}  # id of a module's variables -> the module
 importable: dict = {}  # name -> the module, for those that the kernel has in `sys.modules`
-# If set, this gets the attributes of each class that arrives by value.
+# If set, this gets the attributes of each class when it first arrives by value.
 new_classes: contextvars.ContextVar[dict[type, dict[str, object]] | None]
 new_classes = contextvars.ContextVar("new_classes", default=None)
 
@@ -23,6 +23,8 @@ def load(data):
     import cloudpickle
 
     before, known = len(made), set(importable)
+    noted = new_classes.get()
+    classes_before = len(noted or ())
     try:
         thing = cloudpickle.loads(data)
     except Exception:
@@ -34,6 +36,8 @@ def load(data):
         for name in importable.keys() - known:  # these modules are only half filled
             del importable[name]
         return load(data[end:])
+    if noted and len(noted) > classes_before:
+        return load(data)  # Loading a class again runs hooks such as __init_subclass__, so they get a spare copy.
     # A virtual rank loads copies of modules that are already installed.
     copies = itertools.islice(reversed(made.values()), len(made) - before)
     complete_eager(one for one in copies if isinstance(sys.modules.get(one.__name__), ShippedModule))
@@ -59,7 +63,7 @@ def fill(modules, nested, classes, filled):
     for cls, qualname in nested:  # cloudpickle keeps only the last part, by which `pickle` would not find it
         cls.__qualname__ = qualname
     if (noted := new_classes.get()) is not None:
-        noted.update({cls: vars(cls).copy() for cls in classes})
+        noted.update({cls: vars(cls).copy() for cls in classes if cls not in noted})
     for one, variables, eager in modules:
         vars(one).update(variables)
         one._eager |= eager
