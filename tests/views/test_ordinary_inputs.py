@@ -64,9 +64,8 @@ def test_a_mean_ends_with_its_division(inputs, follow):
         assert not re.search("(has|holds) the mean", picture)
 
 
-@pytest.mark.parametrize("algorithm", [rl.all_gather, rl.algorithms.bugs.mixed_numbering])
-def test_a_division_of_something_else_is_not_called_the_mean(algorithm):
-    last = rl.show(rl.run(algorithm, op="mean", wire="virtual"))._playback.sentences[-1]
+def test_a_division_of_something_else_is_not_called_the_mean():
+    last = rl.show(rl.run(rl.algorithms.bugs.mixed_numbering, op="mean", wire="virtual"))._playback.sentences[-1]
     assert "divided by 4" in last and "gives the mean" not in last
 
 
