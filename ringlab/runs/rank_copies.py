@@ -64,14 +64,15 @@ def rank_copies(wire: VirtualWire, code: Code) -> Iterator[list[Code]]:
     wire.on_switch = on_switch
     tokens = _running.set(classes), arrivals.new_classes.set(classes.loaded)
     try:
-        yield load_copies(packed(code), wire.ranks, classes)
+        yield load_copies(code, wire.ranks, classes)
     finally:
         _running.reset(tokens[0])
         arrivals.new_classes.reset(tokens[1])
 
 
-def load_copies(data: bytes, ranks: int, classes: _Classes) -> list[Code]:
-    """Load `data` once for each rank."""
+def load_copies(code: Code, ranks: int, classes: _Classes) -> list[Code]:
+    """Pack `code`, and load it once for each rank. Either step may run the file of a user's module."""
+    data = packed(code)
     copies = []
     for rank in range(ranks):
         classes.switch(rank)

@@ -233,10 +233,14 @@ def algorithm_of(style, folder):
             return came
 
         def post(x, peer):
-            comm.Send(np.ascontiguousarray(x), dest=peer)
+            message = np.array(x, order="C")
+            sends.append((comm.Isend(message, dest=peer), message))
 
         recv[:] = send
+        sends = []
         recv[:] = all_reduce(style, recv, comm.Get_rank(), post, receive, noting(send, comm.Get_rank()))
+        for request, _ in sends:
+            request.Wait()
 
     def with_torch(tensor):
         import torch

@@ -124,7 +124,7 @@ EQUALS_ANYTHING = "class Any(float):\n    def __eq__(s, o): return True\ndef doo
         (EQUALS_ANYTHING, 0, "WRONG", "8", 0),
         ("def door(p, k): return os.getpid()", 0, "LOOK", "os.getpid", 1),
         (f"n = open('two').read()\ntwo = 1 + n\n{TWO}", 0, "LOOK", "", 2),
-        (f"from mine import two\n{TWO}", 0, "LOOK", "mine.two", 1),
+        (f"from mine import two\n{TWO}", 0, "LOOK", "mine, which is missing", 1),
         ("if False: open = 0\ndef door(p, k): return open('x')", 0, "LOOK", "open", None),
         ("def door(p, k): return sum(rl.exercises.star.counted(p, k))", 0, "BORROWED", "star.counted", 1),
         ("f = rl.exercises.star.counted\ndef door(p, k): return sum(f(p, k))", 0, "BORROWED", "star.counted", 1),

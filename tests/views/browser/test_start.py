@@ -45,7 +45,8 @@ def test_the_news_are_off_and_the_extension_manager_asks_nobody(server):
     with harness.OPENER.open(server.address, timeout=30) as answer:
         page = answer.read().decode()
     config = json.loads(page.split('id="jupyter-config-data" type="application/json">')[1].split("</script>")[0])
-    assert config["disabledExtensions"] == ["@jupyterlab/apputils-extension:announcements"]
+    disabled = [name for name in config["disabledExtensions"] if name != "jupyterlab-jupytext"]  # by the harness
+    assert disabled == ["@jupyterlab/apputils-extension:announcements"]
     settings = server.api("GET", "lab/api/settings/@jupyterlab/apputils-extension:notification")
     assert settings["schema"]["properties"]["fetchNews"]["default"] == "false"
 
