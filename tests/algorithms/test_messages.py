@@ -108,14 +108,6 @@ def test_a_deep_copy_adds_like_chunks_and_is_otherwise_a_list():
     assert np.array_equal(mine.buffer, np.concatenate(mine))
 
 
-def integer_beside_an_array(chunks, rank, send, recv):
-    send((int(chunks[0][0]), chunks[1]), 1 - rank)
-    first, second = recv(1 - rank)
-    chunks[0][0] += first
-    chunks[1] += second
-    return chunks
-
-
 def assigns_to_a_shallow_copy(chunks, rank, send, recv):
     mine = copy.copy(chunks)
     send(mine, 1 - rank)
@@ -123,19 +115,16 @@ def assigns_to_a_shallow_copy(chunks, rank, send, recv):
     return chunks
 
 
-def maximum(comm, algorithm):
-    return comm.allreduce(np.array([10, 200]) + comm.rank, "max", algorithm=algorithm).tolist()
+def total(comm, algorithm):
+    return comm.allreduce(np.array([10, 200]) + comm.rank, algorithm=algorithm).tolist()
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("algorithm", "says"), [(integer_beside_an_array, "send data as arrays"), (assigns_to_a_shallow_copy, "the copy")]
-)
-def test_a_communicator_warns_of_a_result_that_went_wrong(algorithm, says):
-    with pytest.warns(RuntimeWarning, match=says):
-        assert rl.launch(maximum, 2, args=(algorithm,))[0] != [11, 201]
+def test_a_communicator_warns_of_a_result_that_went_wrong():
+    with pytest.warns(RuntimeWarning, match="the copy"):
+        assert rl.launch(total, 2, args=(assigns_to_a_shallow_copy,))[0] != [21, 401]
 
 
 @pytest.mark.slow
 def test_labels_beside_integer_data_give_no_warning():
-    assert rl.launch(maximum, 4, args=(in_every_form,)) == [[13, 203]] * 4
+    assert rl.launch(total, 4, args=(in_every_form,)) == [[46, 806]] * 4

@@ -167,8 +167,8 @@ def test_control_characters_in_a_name_leave_the_file_well_formed(tmp_path):
 
 @pytest.mark.slow
 def test_only_the_rows_that_are_drawn_are_read():
-    rows = ([0.1] if row < 64 else pytest.fail("read too far") for row in itertools.count())
-    assert "16 ranks" in repr(rl.show_drift(rows, view="rounding"))
+    rows = ([0.1] if row <= 64 else pytest.fail("read too far") for row in itertools.count())
+    assert "16 of your more than 64 ranks" in repr(rl.show_drift(rows, ranks=16, view="rounding"))
 
 
 def settings():
