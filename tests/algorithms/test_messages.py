@@ -115,14 +115,14 @@ def assigns_to_a_shallow_copy(chunks, rank, send, recv):
     return chunks
 
 
-def total(comm, algorithm):
-    return comm.allreduce(np.array([10, 200]) + comm.rank, algorithm=algorithm).tolist()
+def total(comm, algorithm, dtype=int):
+    return comm.allreduce(np.array([10, 200], dtype) + comm.rank, algorithm=algorithm).tolist()
 
 
 @pytest.mark.slow
 def test_a_communicator_warns_of_a_result_that_went_wrong():
     with pytest.warns(RuntimeWarning, match="the copy"):
-        assert rl.launch(total, 2, args=(assigns_to_a_shallow_copy,))[0] != [21, 401]
+        assert rl.launch(total, 2, args=(assigns_to_a_shallow_copy, float))[0] != [21, 401]
 
 
 @pytest.mark.slow

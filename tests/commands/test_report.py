@@ -162,8 +162,9 @@ def test_a_lesson_is_put_back(mine, monkeypatch, how):
     path = mine / f"{NAME}.ipynb"
     if how == "here":
         monkeypatch.setenv("JPY_SESSION_NAME", str(path))
+    before = path.read_text(encoding="utf-8")
     for number in ("", "-2"):
-        before = path.read_text(encoding="utf-8")
+        path.write_text(before, encoding="utf-8")  # a file without work gets no backup
         rl.reset(*([] if how == "here" else ["03"]))
         assert (mine / f"{NAME}-mine{number}.ipynb").read_text(encoding="utf-8") == before
         assert readable(text_of(path)).replace('"', "'") == text_of(copies.masters_folder() / path.name).replace(
@@ -239,7 +240,7 @@ def test_an_exercise_whose_cell_is_gone_comes_back(mine, monkeypatch):
 @pytest.mark.parametrize(
     ("what", "here", "says"),
     [
-        ((), "", "it is not known which lesson this is"),
+        ((), "", "not known to be a lesson"),
         (("99",), "", "no lesson is called '99'"),
         ((), copies.ROOT / "notebooks" / f"{NAME}.ipynb", "this is the lesson as it is published"),
     ],
