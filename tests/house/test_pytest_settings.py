@@ -84,7 +84,7 @@ def run_pytest(folder, files, *arguments):
         else:
             shutil.copy(ROOT / name, folder / name)
     command = [sys.executable, "-m", "pytest", "-q", *arguments]
-    environment = os.environ | {"PYTHONPATH": str(ROOT)}
+    environment = os.environ | {"PYTHONPATH": str(ROOT), "RINGLAB_TEST_SEED": ""}
     return subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, timeout=300)
 
 
@@ -106,14 +106,3 @@ def test_a_stuck_test_ends_the_run_and_is_named(tmp_path, workers):
 def test_no_test_is_warned_of_the_garbage_of_another(tmp_path):
     done = run_pytest(tmp_path, {"tests/test_a.py": GARBAGE})
     assert done.returncode == 0 and "7 passed" in done.stdout, done.stdout
-
-
-def test_the_full_tier_runs_each_test_that_the_quick_tier_does_not():
-    def collected(*arguments):
-        command = [sys.executable, "-m", "pytest", "-q", "--collect-only", *arguments, "tests/algorithms"]
-        return set(re.findall(r"(?m)^tests/.*::.*", subprocess.check_output(command, cwd=ROOT, text=True)))
-
-    quick, everything = collected(), collected("-m", "not night")
-    rest = collected("-m", "not night", "-p", "tests.house.without_quick")
-    assert quick | rest == everything != rest
-    assert {name for name in everything if "test_messages.py" in name} <= rest, "some of these need PyTorch"

@@ -1,17 +1,30 @@
-"""A pytest plugin that leaves out the tests of the quick tier, which the full tier runs in a part of their own.
+"""A pytest plugin that leaves out the tests that the quick tier has just run, as its JUnit report lists them.
 
-That part lacks the optional packages. So a file that can skip anything stays, and none of its tests is lost.
+The quick tier lacks the optional packages. What it has skipped, or has not even collected, runs here with them.
+So a test that needs such a package must skip without it, rather than check less.
 """
 
-from tests.run import ENGINE, FIGURES, ONLY_IN_FULL, ROOT
+from xml.etree import ElementTree
+
+import pytest
+
+from tests.run import QUICK_REPORT
 
 
-def repeated_files():
-    in_full = [ROOT / "tests" / name for name in ONLY_IN_FULL.split()]
-    files = {path for folder in (*ENGINE, *FIGURES) for path in (ROOT / folder).glob("test_*.py")}
-    return {path for path in files - set(in_full) if b"skip" not in path.read_bytes()}
+def run_by_the_quick_tier() -> set[tuple[str | None, str | None]]:
+    if not QUICK_REPORT.exists():
+        return set()
+    cases = ElementTree.parse(QUICK_REPORT).iter("testcase")
+    return {(case.get("classname"), case.get("name")) for case in cases if case.find("skipped") is None}
 
 
-def pytest_collection_modifyitems(items):
-    repeated = repeated_files()
-    items[:] = [item for item in items if item.path not in repeated or item.get_closest_marker("slow")]
+def junit_names(item: pytest.Item) -> tuple[str, str]:
+    """For example, ("tests.runs.test_run", "test_sum[4]") for tests/runs/test_run.py::test_sum[4]."""
+    parent = item.nodeid.removesuffix(f"::{item.name}")
+    classname = parent.replace(".py", "").replace("/", ".").replace("::", ".")
+    return classname, item.name
+
+
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    done = run_by_the_quick_tier()
+    items[:] = [item for item in items if junit_names(item) not in done]

@@ -6,15 +6,26 @@ import sys
 import tempfile
 from pathlib import Path
 
-from common import copy_checkout
+from common import ROOT, copy_checkout
 from PIL import Image
 
 DROPPED = ("CI", "PYTHONPATH", "PYTHONDONTWRITEBYTECODE")  # CI=1 would demand the optional packages
+RESULTS = (".pytest_cache", "build/test-reports")  # for --lf, and for tests/house/without_quick.py
+
+
+def keep_results(clone: Path) -> None:
+    """Have the copy write its test results into this checkout."""
+    for name in RESULTS:
+        (ROOT / name).mkdir(parents=True, exist_ok=True)
+        (clone / name).parent.mkdir(exist_ok=True)
+        (clone / name).symlink_to(ROOT / name)
 
 
 def main(python, folder):
     clone, home = folder / "clone", folder / "home"
     copy_checkout(clone)
+    if os.access(ROOT, os.W_OK):
+        keep_results(clone)
     home.mkdir()
     environment = {name: value for name, value in os.environ.items() if name not in DROPPED}
     environment["HOME"] = str(home)
