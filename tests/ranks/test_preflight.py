@@ -33,9 +33,12 @@ def test_what_is_short_is_named_with_two_ways_out(monkeypatch, what, free, says)
 
 
 def test_a_machine_without_limits_has_enough(monkeypatch):
-    for what in ("descriptors_left", "pids_left", "free_memory", "free_shm"):
-        monkeypatch.setattr(machine, what, lambda: None)
-    preflight.check(64)
+    limits = {"descriptors_left", "pids_left", "free_memory", "free_shm"}
+    asked = set()
+    for what in limits:
+        monkeypatch.setattr(machine, what, lambda what=what: asked.add(what))  # returns None: no limit is known
+    assert preflight.check(64) is None
+    assert asked == limits
 
 
 @pytest.mark.slow

@@ -153,7 +153,10 @@ def test_a_figure_is_small_plain_data_with_a_text_and_always_the_same():
 def test_plotly_takes_our_figures():
     graphs = pytest.importorskip("plotly.graph_objects")
     for figure in every_figure().values():
-        graphs.Figure(figure._repr_mimebundle_()[figures.MIME])
+        ours = figure._repr_mimebundle_()[figures.MIME]
+        theirs = json.loads(graphs.Figure(ours).to_json())
+        assert theirs["data"] == ours["data"]
+        assert theirs["layout"]["title"] == ours["layout"]["title"]
 
 
 @pytest.mark.slow
