@@ -446,7 +446,7 @@ class TestTorch:
     @pytest.mark.parametrize(
         ("exchange", "says"),
         [
-            ("dist.send(out, right); dist.recv(got, left)", "unless sends are buffered"),
+            ("dist.send(out, right); dist.recv(got, left)", "deadlock: rank 0 waits in its send to rank 1"),
             ("isend(out, right); dist.recv(got, left)", "drops the handle of its send"),
             (ISEND + "; w.wait()", "wait() was called twice"),
             ("w = isend(out, right); any(iter(w.is_completed, True))", "is_completed() stays False"),
@@ -459,6 +459,11 @@ class TestTorch:
     def test_mistakes_are_named(self, exchange, says):
         verdict = rl.check(rl.interop.from_torch(in_a_cell(TORCH_RING, exchange)), ranks=2)
         assert says in verdict.lines[0] and verdict.finding.line == 10
+
+    def test_a_run_with_numbers_does_not_suggest_that_gloo_could_buffer_a_send(self):
+        ring = rl.interop.from_torch(in_a_cell(TORCH_RING, "dist.send(out, right); dist.recv(got, left)"))
+        with pytest.raises(rl.verdicts.RankException, match="deadlock: rank 0 waits in its send to rank 1"):
+            rl.run(ring, ranks=2, wire="virtual")
 
 
 @pytest.mark.slow
