@@ -63,6 +63,26 @@ def test_what_the_formulas_ignore_is_said(title):
     assert "eager=" in str(figure) and "eager=" in figure.layout["title"]["subtitle"]["text"]
 
 
+HOSTS = rl.Network(2e-6, 1 / 450e9, groups=(8, 14e-6, 1 / 50e9))
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        {"network": HOSTS},
+        {"network": HOSTS, "algorithms": ["ring", "hierarchical"]},
+        {"network": HOSTS, "algorithms": ["ring"], "title": "Ours", "against": "bytes"},
+        {"network": HOSTS.but(name="our cluster"), "algorithms": ["ring"]},
+        {"network": [HOSTS, NETWORK]},
+        {"network": [HOSTS.but(groups=None), HOSTS]},
+        {"network": {"ours": HOSTS, "theirs": "400G"}},
+    ],
+)
+def test_the_subtitle_names_the_links_within_and_between_hosts(options):
+    subtitle = rl.curves(**options).layout["title"]["subtitle"]["text"].replace("<br>", " ")
+    assert subtitle.count("450 GB/s within hosts of 8, and 14 µs, 50 GB/s between them") == 1
+
+
 def test_the_subtitle_says_what_the_ranks_are():
     figure = rl.curves(NETWORK, algorithms=["halving", "switch"])
     assert "powers of two" in str(figure) and "switch counts as a rank" in str(figure)
