@@ -6,11 +6,12 @@ bytes depend on the figure only. Of a figure with a slider it shows the state th
 
 from html import escape, unescape
 from itertools import zip_longest
+from typing import Any
 
 from ..palette import FONT, NEUTRALS, TITLE_SIZE, TITLE_WEIGHT, shade
 from ._titles import SUBTITLE_LINE, TITLE_LINE, in_lines
 from .axes import Scale, axis_of, shown
-from .marks import DARK, Patterns, bars, heat, label, outline, scatter, stroke
+from .marks import DARK, Patterns, bars, heat, label, outline, scatter, stroke, words
 
 WIDTH, LETTER = 760, 6.7  # pixels: of the picture, of a letter
 GRID, SOFT = NEUTRALS["faint"], NEUTRALS["soft"]
@@ -20,6 +21,7 @@ STYLE = (
 )
 TITLE_LETTERS, SUBTITLE_LETTERS = 80, 102  # that fit across the picture in a wide font
 ROW, SLIDER = 20, 80  # of the legend, and of a slider, which a picture has not
+LINE, FEWEST_LETTERS = 15, 20  # of an axis's title: pixels of a line, and its length beside the smallest plot
 
 
 def picture(data, layout, width=WIDTH):
@@ -52,6 +54,15 @@ def _header(layout, width):
             y += pitch
             parts.append(label(14, y, escape(line), more=f' class="{kind}"'))
     return "".join(parts), y
+
+
+def _title_lines(title: dict[str, Any], room: float) -> list[str]:
+    """The lines of an axis's title, wrapped for `room` pixels."""
+    letters = max(FEWEST_LETTERS, int(room / LETTER))
+    lines = []
+    for given in title["text"].split("<br>"):
+        lines += in_lines(unescape(words(given)), letters) or [""]
+    return [escape(line) for line in lines]
 
 
 def legend_of(data, layout):
@@ -124,7 +135,17 @@ class _Picture:
         """Pixels that the labels and the title of an upright axis take."""
         axis = self.layout[name]
         texts = [text for _, text in Scale(name, axis, self.data, self.height, 0, self.stacked).ticks()]
-        return LETTER * max((len(str(text)) for text in texts), default=0) + (20 if axis.get("title") else 0)
+        wide = LETTER * max((len(str(text)) for text in texts), default=0)
+        if axis.get("title"):
+            wide += 5 + LINE * len(self._upright_title(axis))
+        return wide
+
+    def _upright_title(self, axis: dict[str, Any]) -> list[str]:
+        """Its lines are centred on the axis, and stay between the legend and the picture's lower edge."""
+        low, high = axis.get("domain", (0, 1))
+        middle = self.bottom + (low + high) / 2 * (self.top - self.bottom)
+        reach = min(middle - self.top + 14, self.bottom + 44 - middle)
+        return _title_lines(axis["title"], 2 * reach)
 
     def _scale(self, name):
         axis = self.layout[name]
@@ -199,7 +220,7 @@ class _Picture:
         if y.axis.get("title") and own:
             middle = f"{left - self._beside(y.name) + 6:.1f} {(top + bottom) / 2:.1f}"
             turned = f' class="s" transform="translate({middle}) rotate(-90)"'
-            parts.append(label(0, 0, y.axis["title"]["text"], "middle", turned))
+            parts.append(label(0, 0, "<br>".join(self._upright_title(y.axis)), "middle", turned))
         if x.axis.get("anchor", "y") == "y" + y.name[5:]:
             parts += self._under(x, across, bottom)
         return "".join(parts)
@@ -223,7 +244,10 @@ class _Picture:
                 places = [x.pixels(i) for i, name in enumerate(x.names) if name[0] == group]
                 parts.append(label(sum(places) / len(places), bottom + 34, group, "middle", ' class="s"'))
         elif x.axis.get("title"):
-            parts.append(label(middle, bottom + 36, x.axis["title"]["text"], "middle", ' class="s"'))
+            reach = min(middle, self.width - middle) - 4
+            lines = _title_lines(x.axis["title"], 2 * reach)
+            parts.append(label(middle, bottom + 36, "<br>".join(lines), "middle", ' class="s"'))
+            self.height += LINE * (len(lines) - 1)
         return parts
 
     def _annotation(self, one):
