@@ -104,14 +104,15 @@ def test_failures_of_several_parts_are_named_at_once_and_rerun(suite):
     assert suite.test("--full", "--lf")[1] == []
 
 
-def test_a_failed_cell_does_not_make_every_test_run_again(suite):
+@pytest.mark.parametrize("arguments", ["--part lessons", "--nbval notebooks/mine.ipynb"])
+def test_a_failed_cell_does_not_make_every_test_run_again(suite, arguments):
     suite.add("test_a.py", "def test_passes(): ran()")
     for name in ("tests/lessons/derived_answers.py", "tests/lessons/answers.toml", "notebooks/mine.ipynb"):
         (suite.folder / name).parent.mkdir(exist_ok=True)
         (suite.folder / name).touch()
     notebook = nbformat.v4.new_notebook(cells=[nbformat.v4.new_code_cell("1 / 0")])
     nbformat.write(notebook, suite.folder / "notebooks/mine.ipynb")
-    output, _ = suite.test("--part", "lessons")
+    output, _ = suite.test(*arguments.split())
     assert "ZeroDivisionError" in output
     assert suite.test("--full", "--lf")[1] == []
 
