@@ -18,6 +18,12 @@ MIB = 2**20
 # ---- what the lesson says --------------------------------------------------------------------------------------------
 
 
+def test_the_saved_measurement_is_in_the_range_that_the_text_gives_for_an_idle_machine():
+    cells = {cell.id: cell for cell in nbformat.read(NOTEBOOKS / "10_buckets_and_overlap.ipynb", 4).cells}
+    model, measured = map(int, re.findall(r"(\d+) ms", cells["l10-12"].outputs[0].text))
+    assert model <= measured <= 2 * model, "refresh this lesson on an idle machine"
+
+
 def test_no_number_of_buckets_hides_everything():
     found = [rl.buckets.exposed(n, 1e9, 0.1, 8, 1e-6, 1 / 50e9) for n in (1, 4, 10, 40, 100)]
     assert [f"{1e3 * x:.2f}" for x in found] == ["35.01", "8.76", "3.51", "0.89", "0.36"]

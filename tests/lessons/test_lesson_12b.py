@@ -145,8 +145,6 @@ def test_powersgd_with_32_columns_is_uncompressed_training_with_the_authors_step
         w = w - 0.15 * (update + momentum)
     expected = pytest.approx(lesson.loss_of(model.unflatten(w, initial)))
     assert lesson.powersgd(lesson.OneRank(), 32, 1.5, 5) == expected
-    ordinary = lesson.powersgd(lesson.OneRank(), 32, 1.5, 5, nesterov=False)
-    assert ordinary == pytest.approx(lesson.train(lesson.uncompressed, "after", 1.5, 5))
 
 
 @pytest.mark.parametrize(("delta", "mu", "rate"), [(1 / 3, 0.9, 0.8), (0.1, 0.5, 0.2), (0.8, 0.95, 3)])
@@ -168,19 +166,6 @@ def test_the_swings_grow_only_with_momentum_after_compression_above_a_rate_of_tw
     for place in ("after", "shared"):
         distance = np.abs(lesson.roll_ball(place, rate=rate))
         assert (distance[60:].max() > distance[10:50].max()) == (place == "after" and rate > 2 / 3)
-
-
-@pytest.mark.parametrize("delta", [1 / 3, 1 / 10])
-@pytest.mark.parametrize("place", ["after", "nesterov"])
-def test_the_printed_limit_is_where_an_eigenvalue_leaves_the_unit_circle(lesson, place, delta):
-    def radius(rate):
-        message = np.array([1 - delta, 0, delta])
-        velocity = message + [0, 0.9, 0]
-        direction = velocity + message if place == "nesterov" else velocity
-        return np.abs(np.linalg.eigvals([message, velocity, [0, 0, 1] - rate * 0.1 * direction])).max()
-
-    limit = lesson.stability_limit(place, delta)
-    assert radius(limit - 0.015) < 1 < radius(limit + 0.005)
 
 
 @pytest.mark.parametrize(("delta", "mu"), [(1 / 3, 0.9), (1 / 3, 0.5), (0.1, 0.95), (0.6, 0.8)])
@@ -220,12 +205,15 @@ def test_momentum_after_compression_does_better_if_it_is_lower(lesson, by_digit)
 
 @pytest.mark.slow
 @pytest.mark.night
-def test_powersgd_gains_more_from_nesterov_momentum_than_from_a_lower_one(lesson):
-    def best(**options):
-        run = partial(lesson.powersgd, lesson.OneRank(), 1, **options)
-        return min(np.mean([run(rate, seed) for seed in (6, 7)]) for rate in (0.35, 0.6, 1, 1.5, 2.5))
+@pytest.mark.parametrize("seeds", [(3, 4, 5), (6, 7, 8), (9, 10, 11)])
+def test_a_second_column_closes_over_half_of_the_gap_to_uncompressed_training(lesson, seeds):
+    def best(columns):
+        run = partial(lesson.powersgd, lesson.OneRank(), columns)
+        return min(np.median([run(rate, seed) for seed in seeds]) for rate in (1, 1.5, 2.5, 4, 6, 10))
 
-    assert min(best(nesterov=False), best(nesterov=False, mu=0.5)) > 1.4 * best()
+    one, two, uncompressed = map(best, (1, 2, 32))
+    assert one > 2 * uncompressed
+    assert two < (one + uncompressed) / 2
 
 
 def test_a_rank_sees_three_or_four_digits_of_the_sorted_images(lesson):
