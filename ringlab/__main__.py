@@ -16,6 +16,7 @@ from pathlib import Path
 from . import __version__
 from .commands._parser import Parser
 from .utils import validate
+from .utils.hidden_gpus import NO_GPUS
 from .verdicts import Interrupted, NoResource, RinglabError, StartupFailed
 
 GROUPS = {
@@ -44,6 +45,7 @@ GROUPS = {
 }
 COMMANDS = {name: entry for group in GROUPS.values() for name, entry in group.items()}
 FILES = ("json", "perfetto", "plot")  # options that name a file to write, in every command that has them
+ON_THE_CPU = ("check", "grade", "torchrun")  # they run code that may choose a GPU, whose tensors ringlab cannot send
 
 
 def main(arguments=None):
@@ -57,6 +59,8 @@ def main(arguments=None):
     try:
         options = parsed(sys.argv[1:] if arguments is None else list(arguments))
         validate.places_to_write(**_files(options))
+        if options.command in ON_THE_CPU:
+            os.environ.update(NO_GPUS)
         code = _play(options) or 0
         sys.stdout.flush()  # here, where it is told when it cannot be written
         return code

@@ -11,6 +11,7 @@ from typing import NoReturn
 
 from ...interop.homework.launch_environment import launcher_variables
 from ...interop.homework.unsupported import NeedsTopLevel
+from ...utils.hidden_gpus import NO_GPUS
 from . import allowlist
 
 
@@ -24,7 +25,7 @@ class RestrictedModules:
 
     def __init__(self, allowed: Collection[str]) -> None:
         self._allowed = allowed
-        environ = launcher_variables()
+        environ = launcher_variables() | NO_GPUS
 
         def getenv(key: str, default: object = None) -> object:
             return environ.get(key, default)

@@ -5,6 +5,17 @@ from typing import Any
 
 import torch
 
+from ...verdicts import BadInput
+
+
+def on_cpu(tensor: Any) -> None:
+    """Require a tensor on the CPU. `fully_shard` moves a model to the GPU unless its mesh says otherwise."""
+    if not tensor.is_cpu:
+        raise BadInput(
+            f"the tensor is on device {tensor.device}, and ringlab runs on the CPU",
+            'use x.cpu(), or for fully_shard pass a mesh on the CPU: mesh=init_device_mesh("cpu", (world_size,))',
+        )
+
 
 def single(call: str, items: Sequence[Any], what: str = "tensor") -> Any:
     """Return the only item of a list. Lists of several are PyTorch's old interface for several GPUs per rank."""

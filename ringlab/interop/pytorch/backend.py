@@ -317,6 +317,7 @@ def _op(opts: Any, tensor: Any) -> str:
 
 
 def _array(tensor: Any) -> Any:
+    check.on_cpu(tensor)
     array = to_numpy(tensor)
     return array.view(np.uint8) if array.dtype == bool else array
 
