@@ -77,7 +77,7 @@ def test_maximum_and_minimum(name):
         and m.__name__.startswith("ringlab")  # pytest adds modules when it rewrites a package
         and m.__name__.split(".")[-1] not in ("_copies", "_messages", "bugs", "chunks", "movement")
     ],
-    ids=str,
+    ids=lambda module: module.__name__,
 )
 def test_an_algorithm_imports_nothing_and_says_what_it_does(module):
     tree = ast.parse(inspect.getsource(module))
