@@ -71,7 +71,8 @@ def test_ranks_are_replaced_between_students_only_if_they_have_served(monkeypatc
 
 def test_the_teachers_environment_is_out_of_sight(graded, monkeypatch):
     monkeypatch.setenv("TEACHERS_TOKEN", "secret")
-    assert graded("import os", "assert all('RANK' in name or 'SIZE' in name for name in os.environ)").share == 1
+    others = "[name for name in os.environ if 'RANK' not in name and 'SIZE' not in name]"
+    assert graded("import os", f"assert {others} == ['CUDA_VISIBLE_DEVICES']").share == 1
 
 
 @pytest.mark.parametrize(
