@@ -83,6 +83,10 @@ def test_the_subtitle_names_the_links_within_and_between_hosts(options):
     assert subtitle.count("450 GB/s within hosts of 8, and 14 µs, 50 GB/s between them") == 1
 
 
+def test_the_printed_table_names_the_links_between_hosts():
+    assert "14 us, 50 GB/s between them" in str(rl.curves(HOSTS)).splitlines()[0]
+
+
 def test_the_subtitle_says_what_the_ranks_are():
     figure = rl.curves(NETWORK, algorithms=["halving", "switch"])
     assert "powers of two" in str(figure) and "switch counts as a rank" in str(figure)
