@@ -89,7 +89,7 @@ def record(rank: int, store: str, output: str) -> None:
         group = dist.new_group(list(range(ranks)), backend="nccl")
         if rank < ranks:
             for name, dtype, op in CASES:
-                tensor = torch.from_numpy(data[name][rank]).to(getattr(torch, FORMATS[dtype])).cuda()
+                tensor = torch.tensor(data[name][rank]).to(getattr(torch, FORMATS[dtype])).cuda()
                 dist.all_reduce(tensor, op=getattr(dist.ReduceOp, op.upper()), group=group)
                 results[f"{ranks}/{name}/{dtype}/{op}"] = tensor.cpu().float().numpy()
         dist.barrier()
