@@ -20,6 +20,17 @@ LOOKS = {
 LARGEST = 150_000  # characters of a replay that is saved with the notebook without being asked for
 
 
+def status_of(*, is_checked: bool, passed: bool, is_attempted: bool) -> Status:
+    """Return the status of an answer. One that could not be checked has neither passed nor failed."""
+    if not is_checked:
+        return "not checked"
+    if passed:
+        return "passed"
+    if not is_attempted:
+        return "not attempted"
+    return "failed"
+
+
 def banner(status: Status, lead: str = "") -> str:
     """Return the status as a sign, a word and a colour, with the case that the `lead` of a report names.
 
