@@ -60,4 +60,4 @@ def test_groups_that_share_a_file_are_named_on_one_line_without_a_roster(grade):
     shared = "ada,one.ipynb,\nbob,one.ipynb,2\nkim,two.ipynb,0\nsam,two.ipynb,\n"
     Path("d.csv").write_text(f"learner,file,points\n{shared}")
     (line,) = about_groups(grade({"one.ipynb": HALF, "two.ipynb": ALL}, "--decisions d.csv"))
-    assert "one.ipynb (ada: 1; bob: 2); two.ipynb (kim: 0; sam: 2)" in line and SETTING not in line
+    assert "one.ipynb (ada: 1; bob: 2), two.ipynb (kim: 0; sam: 2)" in line and SETTING not in line
