@@ -156,11 +156,10 @@ def test_a_timeout_on_a_single_rank_is_reported(tmp_path):
 
 
 @pytest.mark.parametrize("name", ["tour_ring", "my_ring", "my_allreduce", "ring_sum", "homework"])
-def test_only_a_lessons_exercise_is_told_that_it_needs_the_default_timeout(name):
-    def blocked(chunks, rank, send, recv):
-        threading.Event().wait()
-
-    blocked.__name__ = name
+def test_only_a_lessons_exercise_is_told_that_it_needs_the_default_timeout(tmp_path, name):
+    path = tmp_path / "answer.py"  # a rank can need longer than TIMEOUT to import this test's own file
+    path.write_text(f"import threading\ndef {name}(chunks, rank, send, recv):\n    threading.Event().wait()\n")
+    blocked = LearnerFunction.read(str(path), name)
     hint = hints_of(rl.check(blocked, ranks=2, timeout=TIMEOUT))[-1]
     assert "larger timeout=" in hint
     assert ("exercise must pass with the default timeout" in hint) == (name != "homework")
