@@ -18,7 +18,7 @@ def adapt_source(app: Sphinx, name: str, source: list[str]) -> None:
         app.env.note_dependency(path)
         text = path.read_text(encoding="utf-8").replace("](docs/", "](")
     for page, file in TOP_LEVEL.items():
-        text = text.replace(f"](../{file}", f"]({page}.md")
+        text = re.sub(rf"\]\((\.\./)?{re.escape(file)}", f"]({page}.md", text)  # from docs/, or from the top level
     text = re.sub(r"\]\((\.\./notebooks/\w+\.md)\)", r"](path:\1)", text)  # a file, as the notebooks are
     if name == "api":
         topics = re.findall(r"^\| \[[^`\]]+\]\((api/\w+)\.md\)", text, re.M)
