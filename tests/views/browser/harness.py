@@ -40,6 +40,12 @@ VIEWPORT = {"width": 1400, "height": 1000}
 SECONDS = 300  # for a lesson to run; a busy machine is slow, and a wait that is over goes on at once
 # What anywidget says where a page was slow to start; our widgets go on (see hearing.js), so it is no failure of theirs.
 SLOW = "[anywidget] Failed to initialize model."
+# JupyterLab adds a notebook's cells while the browser is idle, or else a few every 3 s, even after scrolling.
+# On a busy machine, a lesson's last cell would take longer to appear than a test waits for it.
+ADD_CELLS_SOON = """{
+    const whenIdle = requestIdleCallback.bind(window);
+    window.requestIdleCallback = (work, options) => whenIdle(work, options?.timeout > 100 ? {timeout: 100} : options);
+}"""
 # A cell whose source is folded shows no execution count, so its model has to tell.
 HAS_RUN = r"""(/\[\d+\]/.test(cell.querySelector('.jp-InputPrompt')?.textContent ?? '')
     || !!(cell.querySelector('.jp-InputPlaceholder')
@@ -190,6 +196,7 @@ def page_of(browser, server, **options):
         route.abort()
 
     context.route(re.compile(f"^(?!{re.escape(server.base)}|data:|blob:)"), refuse)
+    context.add_init_script(ADD_CELLS_SOON)
     page = context.new_page()
     page.set_default_timeout(60_000)
     page.set_default_navigation_timeout(120_000)
