@@ -4,6 +4,7 @@ import subprocess
 import sys
 
 import pytest
+from sweeps import weekly
 
 import ringlab as rl
 from ringlab import _api
@@ -35,7 +36,7 @@ def test_the_stub_describes_the_objects_that_users_get():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("command", ["mypy user.py", "mypy.stubtest ringlab._api --mypy-config-file mypy.ini"])
+@pytest.mark.parametrize("command", ["mypy user.py", weekly("mypy.stubtest ringlab._api --mypy-config-file mypy.ini")])
 def test_the_types_hold_in_another_folder(command, tmp_path, monkeypatch):
     monkeypatch.delenv("PYTHONPATH", raising=False)
     skipped = ",".join(f"{name}.*" for name in SKIPPED)

@@ -8,6 +8,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from sweeps import weekly
 
 pytestmark = pytest.mark.slow
 ROOT = Path(__file__).parents[2]
@@ -95,7 +96,7 @@ def test_a_named_file_has_its_slow_tests_and_a_named_folder_does_not(tmp_path):
 
 
 @pytest.mark.skipif(pytest.version_tuple < (9,), reason="pytest 8 only prints the stack")
-@pytest.mark.parametrize("workers", ["0", "1"])
+@pytest.mark.parametrize("workers", [weekly("0"), "1"])
 def test_a_stuck_test_ends_the_run_and_is_named(tmp_path, workers):
     files = {"tests/test_a.py": "import threading\ndef test_stuck(): threading.Event().wait()"}
     done = run_pytest(tmp_path, files, "-o", "faulthandler_timeout=3", "-n", workers, "--dist", "loadfile")

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import nbformat
 import pytest
+from sweeps import weekly
 
 pytestmark = pytest.mark.slow
 ROOT = Path(__file__).parents[2]
@@ -104,7 +105,7 @@ def test_failures_of_several_parts_are_named_at_once_and_rerun(suite):
     assert suite.test("--full", "--lf")[1] == []
 
 
-@pytest.mark.parametrize("arguments", ["--part lessons", "--nbval notebooks/mine.ipynb"])
+@pytest.mark.parametrize("arguments", ["--part lessons", weekly("--nbval notebooks/mine.ipynb")])
 def test_a_failed_cell_does_not_make_every_test_run_again(suite, arguments):
     suite.add("test_a.py", "def test_passes(): ran()")
     for name in ("tests/lessons/derived_answers.py", "tests/lessons/answers.toml", "notebooks/mine.ipynb"):

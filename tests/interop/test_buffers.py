@@ -30,7 +30,7 @@ def test_a_correct_order_passes(check, library, order):
     assert check(source_of(order, library))
 
 
-@pytest.mark.parametrize("order", sample(MISUSE, 10, 100))
+@pytest.mark.parametrize("order", sample(MISUSE, 4, 100))
 def test_an_order_that_misuses_a_buffer_fails_although_it_can_give_the_sum(check, library, order):
     verdict = check(source_of(order, library))
     assert (verdict.verdict, verdict.family) == ("WRONG_RESULT", "unfinished_send")

@@ -6,6 +6,7 @@ import os
 import pytest
 from buffer_orders import LIBRARIES, adapted
 from ring_variants import ALGORITHMS, HEADS, START
+from sweeps import one_in
 from test_homework import needs
 from test_real_libraries import own_fork_server  # noqa: F401
 
@@ -56,7 +57,7 @@ def check(tmp_path, library):
     return checked
 
 
-@pytest.mark.parametrize("top", TOP_LEVELS)
+@pytest.mark.parametrize("top", one_in(2, TOP_LEVELS))
 def test_the_top_level_adds_no_traffic_and_no_output(check, library, top):
     verdict = check(source_of(library) + TOP_LEVELS[top], ranks=(1, 4), at_most="ring")
     assert verdict and verdict.grades[4].sent == (2 * (4 - 1) / 4,) * 4, verdict

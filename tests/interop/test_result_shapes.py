@@ -4,6 +4,7 @@ import re
 import runpy
 
 import pytest
+from sweeps import one_in
 from test_homework import needs
 
 import ringlab as rl
@@ -87,7 +88,7 @@ def test_a_run_reports_a_result_of_another_length_as_for_any_algorithm(ring):
     assert str(runs[0].verdict) == str(runs[1].verdict) and runs[1].verdict is not None
 
 
-@pytest.mark.parametrize("wrong_round", [0, 4, 7, 9])
+@pytest.mark.parametrize("wrong_round", one_in(3, [0, 4, 7, 9]))
 @pytest.mark.parametrize("exchange", [None, IN_TURNS], ids=["sendrecv", "in turns"])
 def test_the_table_shows_the_wrong_round_and_its_line_in_a_long_function(ring, exchange, wrong_round):
     ending = "unused = 0\n    " * 30 + "recv[:] = np.concatenate(parts)"

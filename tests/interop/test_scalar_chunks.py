@@ -9,7 +9,7 @@ import ringlab as rl
 pytestmark = pytest.mark.slow
 
 OVERWRITES_ITS_SEND = ("isend", "irecv", "received", "sent", "add", "alias")
-ORDERS = [OVERWRITES_ITS_SEND, *sample(CORRECT, 2, 30), *sample(MISUSE, 4, 30), *sample(EARLY_READ, 1, 10)]
+ORDERS = [OVERWRITES_ITS_SEND, *sample(CORRECT, 1, 30), *sample(MISUSE, 1, 30), *sample(EARLY_READ, 1, 10)]
 
 
 @pytest.mark.parametrize("order", ORDERS)

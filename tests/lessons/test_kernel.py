@@ -8,6 +8,7 @@ import threading
 
 import processes
 import pytest
+from sweeps import each_once
 
 jupyter_client = pytest.importorskip("jupyter_client")
 pytestmark = [
@@ -110,8 +111,10 @@ def test_an_interrupt_while_nothing_runs_harms_no_rank(kernel):
     assert after == before, "ranks ignore Ctrl-C, and idle ones stay"
 
 
-@pytest.mark.parametrize("busy", [None, "spin", "wait"])
-@pytest.mark.parametrize("ending", ["shutdown", "restart", "restart now", "kill the kernel", "kill its group"])
+@pytest.mark.parametrize(
+    ("ending", "busy"),
+    each_once(["shutdown", "restart", "restart now", "kill the kernel", "kill its group"], [None, "spin", "wait"]),
+)
 def test_however_a_kernel_ends_nothing_is_left(ending, busy):
     kernel = Kernel(f"{ending}-{busy}".replace(" ", "_"))
     try:

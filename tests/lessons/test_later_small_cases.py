@@ -9,6 +9,7 @@ from bank.later_mistakes import IN_WORDS, MISTAKES
 from bank.restyling import assert_same_cause
 from bank.submissions import SOLVED
 from lesson_definitions import answered
+from sweeps import one_in
 
 import ringlab as rl
 from ringlab.classroom.feedback.example import Words, literal
@@ -25,7 +26,7 @@ def answers(exercise, source):
     return {name: defined[name] for name in names if name in defined}
 
 
-@pytest.mark.parametrize(("exercise", "old", "new", "case", "expected", "actual"), MISTAKES)
+@pytest.mark.parametrize(("exercise", "old", "new", "case", "expected", "actual"), one_in(2, MISTAKES))
 def test_a_wrong_answer_gets_a_small_case_and_a_table(exercise, old, new, case, expected, actual):
     def check(source):
         return getattr(rl.exercises, exercise).check(**answers(exercise, source))

@@ -7,6 +7,7 @@ from copy import deepcopy
 import numpy as np
 import pytest
 from lesson_definitions import assign, definitions
+from sweeps import one_in, weekly
 
 import ringlab as rl
 from ringlab import compression
@@ -40,7 +41,7 @@ def test_a_sixteenth_is_that_of_four_ranks_and_64_bits():
         assert times_fewer(compression.ternary(), ranks, dtype) == pytest.approx(times, rel=0.03)
 
 
-@pytest.mark.parametrize(("method", "even"), [("int8", 8), ("ternary", 32), ("sign", 64)])
+@pytest.mark.parametrize(("method", "even"), [("int8", 8), weekly(("ternary", 32)), weekly(("sign", 64))])
 @pytest.mark.slow
 def test_all_gathered_quantization_breaks_even_at_two_over_rho_ranks(method, even):
     way = getattr(compression, method)()
@@ -149,7 +150,7 @@ PAIRS = {
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", PAIRS)
+@pytest.mark.parametrize("name", one_in(2, PAIRS))
 def test_check_judges_a_pair(name):
     compress, decompress, verdict, said = PAIRS[name]
     found = rl.check((compress, decompress), timeout=120)  # "by absence" computes for 10 s

@@ -10,6 +10,7 @@ import pytest
 from bank import submissions
 from bank.capstone import STAGES
 from lesson_definitions import NOTEBOOKS, answered, definitions
+from sweeps import one_in
 
 import ringlab as rl
 from ringlab.classroom.exercises import _capstone
@@ -210,7 +211,7 @@ def test_unusual_right_answers_pass(stage, edits):
 
 
 @pytest.mark.filterwarnings("ignore")
-@pytest.mark.parametrize(("stage", "edits", "hint"), WRONG)
+@pytest.mark.parametrize(("stage", "edits", "hint"), one_in(2, WRONG))
 def test_a_natural_mistake_gets_its_own_hint(monkeypatch, stage, edits, hint):
     monkeypatch.setattr(_capstone, "replacements", lambda *_: {})  # the earlier stages are correct: save checking them
     outcome = check(stage, solved(*edits))

@@ -4,6 +4,7 @@ import numpy as np
 import pytest
 from bank.submissions import SOLVED
 from lesson_definitions import answered
+from sweeps import one_in
 
 import ringlab as rl
 
@@ -46,7 +47,7 @@ def passes_grading(exercise, answer, seed):
     return all(exercise.check(answer, cases).passed for cases in exercise.fresh(np.random.default_rng(seed)).values())
 
 
-@pytest.mark.parametrize(("name", "old", "new"), WRONG)
+@pytest.mark.parametrize(("name", "old", "new"), one_in(2, WRONG))
 def test_a_wrong_answer_fails_in_the_lesson_and_in_grading(name, old, new):
     assert SOLVED[name].count(old) == 1
     exercise, answer = getattr(rl.exercises, name), function_in(SOLVED[name].replace(old, new))

@@ -14,7 +14,7 @@ ALLOWED = {
     "03b": {"sendrecv": "The second version repairs the deadlock. The text says how to see it again."},
     "19": {"job": "The final run sets job.algorithm before it uses the job, and no other cell reads that."},
 }
-IN_CI = {"01", "03b", "11", "18b", "20"}
+IN_CI = {"01", "11"}
 MEASURED = {"l17-26"}  # cells that draw measured times, besides those whose output nbval ignores
 PLOTLY = "application/vnd.plotly.v1+json"
 

@@ -9,6 +9,7 @@ import textwrap
 import numpy as np
 import processes
 import pytest
+from sweeps import each_once
 
 import ringlab as rl
 from ringlab import verdicts
@@ -204,8 +205,7 @@ ENDINGS = {
 
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="looks into /proc")
-@pytest.mark.parametrize("ending", ENDINGS)
-@pytest.mark.parametrize("start", ["forkserver", "spawn"])
+@pytest.mark.parametrize(("start", "ending"), each_once(["forkserver", "spawn"], ENDINGS))
 def test_nothing_is_left_when_the_kernel(ending, start, tmp_path):
     marker = f"RINGLAB_TEST={os.getpid()}-{start}-{abs(hash(ending))}"
     code = f"""
@@ -277,9 +277,14 @@ def test_an_interrupt_ends_the_call_and_the_next_one_works():
 
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="looks into /proc")
-@pytest.mark.parametrize("ending", ["rl.close()", "os.kill(os.getpid(), 9)"])
-@pytest.mark.parametrize("how", ["os.fork() or threading.Event().wait()", "subprocess.Popen(['sleep', '600'])"])
-@pytest.mark.parametrize("start", ["forkserver", "spawn"])
+@pytest.mark.parametrize(
+    ("start", "how", "ending"),
+    each_once(
+        ["forkserver", "spawn"],
+        ["os.fork() or threading.Event().wait()", "subprocess.Popen(['sleep', '600'])"],
+        ["rl.close()", "os.kill(os.getpid(), 9)"],
+    ),
+)
 def test_what_a_rank_starts_ends_with_it(how, ending, start):
     marker = f"RINGLAB_TEST={os.getpid()}-{start}-{len(how)}-{len(ending)}"
     code = f"""

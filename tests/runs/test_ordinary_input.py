@@ -4,6 +4,7 @@ import functools
 
 import numpy as np
 import pytest
+from sweeps import each_once
 
 import ringlab as rl
 from ringlab.__main__ import COMMANDS, main, parsed
@@ -71,8 +72,13 @@ def test_a_list_of_something_else_is_refused(value):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("command", ["run", "run --wire virtual", "check"])
-@pytest.mark.parametrize("line", ["print(rl.run(my_ring))", "main()", "rl.check(my_ring)", "rl.launch(print)"])
+@pytest.mark.parametrize(
+    ("line", "command"),
+    each_once(
+        ["print(rl.run(my_ring))", "main()", "rl.check(my_ring)", "rl.launch(print)"],
+        ["run", "run --wire virtual", "check"],
+    ),
+)
 def test_a_script_needs_no_main_guard(command, line, tmp_path):
     script = tmp_path / "homework.py"
     for ending in (line, f"{GUARD}\n    {line}"):

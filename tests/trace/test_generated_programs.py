@@ -339,7 +339,7 @@ def check_messages(style, trace, notes):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "seed", [*range(34), *(pytest.param(seed, marks=pytest.mark.night) for seed in range(34, 100))]
+    "seed", [*range(12), *(pytest.param(seed, marks=pytest.mark.night) for seed in range(12, 100))]
 )
 def test_a_trace_shows_only_what_the_rank_held(seed, tmp_path):
     examine(random_style(seed, [None, None, "mpi4py"]), tmp_path / "run")

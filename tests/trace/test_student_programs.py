@@ -9,6 +9,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from sweeps import one_in
 
 import ringlab as rl
 from ringlab.views.player.encoding import encode
@@ -149,7 +150,7 @@ def drawn(name, seed):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", PROGRAMS)
+@pytest.mark.parametrize("name", one_in(3, PROGRAMS))
 def test_a_program_is_shown_as_it_ran(name):
     if "torch" in PROGRAMS[name][1] and not os.environ.get("CI"):
         pytest.importorskip("torch")

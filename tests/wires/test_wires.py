@@ -6,6 +6,7 @@ import sys
 import numpy as np
 import pytest
 from processes import forget_other_tests, segments
+from sweeps import each_once, weekly
 
 import ringlab as rl
 from ringlab import verdicts
@@ -105,7 +106,7 @@ def test_plain_data_of_all_kinds(world):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("nbytes", [8, 5000])
+@pytest.mark.parametrize("nbytes", [weekly(8), 5000])
 def test_a_sender_can_be_far_ahead(world, nbytes):
     def program(comm, nbytes, count):
         if comm.rank == 0:
@@ -218,8 +219,7 @@ def test_chunks_of_64_megabytes(world):
 
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="looks into /proc")
-@pytest.mark.parametrize("wire", EACH)
-@pytest.mark.parametrize("ending", ["a result", "a failure"])
+@pytest.mark.parametrize(("ending", "wire"), each_once(["a result", "a failure"], EACH))
 def test_nothing_is_left_behind(wire, ending):
     def program(comm):
         x = comm.allreduce(comm.empty(100_000, float))

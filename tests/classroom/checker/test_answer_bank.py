@@ -7,6 +7,7 @@ import re
 
 import pytest
 from bank import right, wrong
+from sweeps import one_in
 
 import ringlab as rl
 from ringlab.classroom.checker import numeric_runs
@@ -86,7 +87,7 @@ def test_every_family_of_mistakes_has_a_case_in_the_bank():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("function", "verdict", "family", "options"), cases(lambda name, family: True))
+@pytest.mark.parametrize(("function", "verdict", "family", "options"), one_in(2, cases(lambda name, family: True)))
 def test_a_wrong_one_gets_its_verdict(function, verdict, family, options, caplog):
     with caplog.at_level("DEBUG", "ringlab.classroom.feedback"):
         judged = rl.check(function, **options)

@@ -6,6 +6,7 @@ from decimal import Decimal
 
 import numpy as np
 import pytest
+from sweeps import one_in
 from tqdm.auto import tqdm
 
 import ringlab as rl
@@ -27,27 +28,30 @@ NO_ANSWERS = {
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("exercise", "arguments"),
-    [
-        *(
-            ("bytes", 3),
-            ("cost", 4),
-            ("torus", 5),
-            ("fit", 2),
-            ("mean", 3),
-        ),
-        *(
-            ("plan", 3),
-            ("precision", 1),
-            ("replicas", 1),
-            ("sharded", 4),
-            ("star", 2),
-        ),
-        *(("quantize", 3), ("launch_order", 2), ("accumulation", 3), ("job_size", 4), ("fedavg", 3)),
-        *(("tolerance", 2), ("best_buckets", 3), ("best_batch", 4), ("peak_memory", 3)),
-        *(("two_stage", 3), ("low_rank", 3), ("async_checkpoint", 3), ("resync", 3)),
-        *(("blame", 1), ("mixing", 1), ("nat", 2), ("push_sum", 6), ("slow_link", 1)),
-        *(("tensor_parallel", 7), ("pipeline", 4), ("sliding_window", 5), ("top_k_experts", 5)),
-    ],
+    one_in(
+        3,
+        [
+            *(
+                ("bytes", 3),
+                ("cost", 4),
+                ("torus", 5),
+                ("fit", 2),
+                ("mean", 3),
+            ),
+            *(
+                ("plan", 3),
+                ("precision", 1),
+                ("replicas", 1),
+                ("sharded", 4),
+                ("star", 2),
+            ),
+            *(("quantize", 3), ("launch_order", 2), ("accumulation", 3), ("job_size", 4), ("fedavg", 3)),
+            *(("tolerance", 2), ("best_buckets", 3), ("best_batch", 4), ("peak_memory", 3)),
+            *(("two_stage", 3), ("low_rank", 3), ("async_checkpoint", 3), ("resync", 3)),
+            *(("blame", 1), ("mixing", 1), ("nat", 2), ("push_sum", 6), ("slow_link", 1)),
+            *(("tensor_parallel", 7), ("pipeline", 4), ("sliding_window", 5), ("top_k_experts", 5)),
+        ],
+    ),
 )
 def test_what_is_no_answer_does_not_pass(exercise, arguments):
     names = ", ".join("abcdefg"[:arguments])

@@ -13,6 +13,7 @@ from bank import assumptions, habits, later_mistakes, slips
 from bank.habits import allowed, with_habits
 from bank.handed_in import lessons
 from bank.submissions import SOLVED, notebook
+from sweeps import one_in
 
 import ringlab as rl
 from ringlab.classroom.checker.experiment_claims import CARDS
@@ -77,7 +78,7 @@ def variants(name, source):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", EXERCISES)
+@pytest.mark.parametrize("name", one_in(3, EXERCISES))
 def test_a_solution_with_all_habits_passes_the_check_and_the_extra_inputs(name, monkeypatch):
     monkeypatch.setenv("RINGLAB_GRADING", "on")
     namespace = defined(name, habitual(name, SOLVED[name], quick(name)))

@@ -7,6 +7,7 @@ import sys
 import ml_dtypes
 import numpy as np
 import pytest
+from sweeps import each_once, weekly
 
 import ringlab as rl
 from ringlab.classroom.explorer import _cost, _gradients, _runs
@@ -333,8 +334,7 @@ def test_a_short_format_does_not_hide_a_lost_input(dtype, skipped):
     assert answers_of(setting)["Steps"].text == "wrong result"
 
 
-@pytest.mark.parametrize("dtype", ["fp8", "e5m2"])
-@pytest.mark.parametrize("skipped", [None, 0, 15])
+@pytest.mark.parametrize(("skipped", "dtype"), each_once([None, 0, 15], ["fp8", "e5m2"]))
 def test_a_lost_input_is_found_without_a_dry_run(dtype, skipped):
     """Without a dry run, `rl.run` cannot tell one lost input in 16 from the rounding of an 8-bit format."""
 
@@ -358,7 +358,7 @@ def test_the_code_reproduces_a_failure_that_only_the_format_causes():
     assert None not in move(explorer, dtype="fp32")
 
 
-@pytest.mark.parametrize("argument", ["algorithm", "beside"])
+@pytest.mark.parametrize("argument", [weekly("algorithm"), "beside"])
 def test_prints_are_shown_once_per_rank_below_the_figures(argument, capsys):
     def talks(chunks, rank, send, recv):
         print("<MARK>")

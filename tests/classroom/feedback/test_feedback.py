@@ -23,13 +23,14 @@ from bank.mistakes import (
 )
 from bank.restyling import assert_same_cause
 from bs4 import BeautifulSoup
+from sweeps import one_in
 
 import ringlab as rl
 from ringlab.classroom.exercises import pipes
 from ringlab.classroom.feedback import report
 
 
-@pytest.mark.parametrize(("source", "edits", "facts", "guilty"), MISTAKES)
+@pytest.mark.parametrize(("source", "edits", "facts", "guilty"), one_in(2, MISTAKES))
 def test_a_mistake_is_told_with_its_place_and_its_values(source, edits, facts, guilty):
     result = check(source, edits)
     assert not result

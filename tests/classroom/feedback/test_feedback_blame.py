@@ -106,7 +106,7 @@ def test_a_result_is_called_a_multiple_of_the_sum_only_if_its_numbers_are(change
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("count", [60, pytest.param(1500, marks=pytest.mark.night)])
+@pytest.mark.parametrize("count", [20, pytest.param(1500, marks=pytest.mark.night)])
 def test_a_slip_before_or_after_a_built_in_algorithm_is_not_blamed_on_it(count, monkeypatch):
     for call, slip, (what, order) in ANSWERS[:count]:
         assert_no_blame(call, slip, what, order, monkeypatch)

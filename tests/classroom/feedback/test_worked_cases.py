@@ -9,6 +9,7 @@ import pytest
 from bank.restyling import assert_same_cause
 from bank.slips import FOUR_BITS, SLIPS, Slip
 from bank.submissions import SOLVED
+from sweeps import one_in
 
 import ringlab as rl
 from ringlab.classroom.feedback.example import NO_RESULT, literal
@@ -79,7 +80,7 @@ def test_the_items_of_a_list_may_be_any_sequence(item: str) -> None:
 
 @pytest.mark.parametrize(
     ("factor", "largest"),
-    [("scale / 2", 1), ("scale * 1.5", 3), ("1", 7), ("1 / scale", 24.5), ("scale * 7 / 8", 1.75)],
+    one_in(3, [("scale / 2", 1), ("scale * 1.5", 3), ("1", 7), ("1 / scale", 24.5), ("scale * 7 / 8", 1.75)]),
 )
 def test_a_decoder_with_the_wrong_scale_fails(factor: str, largest: float) -> None:
     verdict: Any = rl.check(tuple(functions_in(FOUR_BITS.replace("* scale", f"* {factor}"))))

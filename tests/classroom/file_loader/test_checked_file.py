@@ -6,6 +6,7 @@ import sys
 import threading
 
 import pytest
+from sweeps import one_in
 from test_homework import needs
 
 import ringlab as rl
@@ -121,7 +122,7 @@ def checked_in_a_new_process(function, *options):
     return subprocess.run(command, cwd=folder, capture_output=True, text=True, timeout=300, check=False)
 
 
-@pytest.mark.parametrize("annotations", DATACLASSES)
+@pytest.mark.parametrize("annotations", one_in(2, DATACLASSES))
 @on_every_wire
 def test_a_ring_with_a_dataclass_runs_and_passes_on_every_wire(tmp_path, wire, annotations):
     ring = saved(tmp_path / "ring.py", DATACLASSES[annotations] + RING)
@@ -130,7 +131,7 @@ def test_a_ring_with_a_dataclass_runs_and_passes_on_every_wire(tmp_path, wire, a
 
 
 @pytest.mark.posix
-@pytest.mark.parametrize("annotations", DATACLASSES)
+@pytest.mark.parametrize("annotations", one_in(2, DATACLASSES))
 @with_both_libraries
 def test_homework_with_a_dataclass_passes_on_the_real_library(tmp_path, capsys, monkeypatch, library, annotations):
     monkeypatch.delenv("RINGLAB_CONFIRM")

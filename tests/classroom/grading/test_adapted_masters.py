@@ -8,6 +8,7 @@ import nbclient
 import nbformat
 import pytest
 from bank.handed_in import SETUP, STAR, STAR_CHECK, STAR_STUB, code, lessons, released_copy, rows, save
+from sweeps import one_in
 
 from ringlab import __main__
 from ringlab.classroom.grading import files, gradebook, worker
@@ -134,7 +135,9 @@ def graded(paths, known, name):
 
 
 @pytest.mark.parametrize("rounds", [1, pytest.param(12, marks=pytest.mark.night)])
-@pytest.mark.parametrize("path", sorted(ROOT.glob("notebooks/[0-9t]*.ipynb")), ids=lambda path: path.stem[:4])
+@pytest.mark.parametrize(
+    "path", one_in(4, sorted(ROOT.glob("notebooks/[0-9t]*.ipynb"))), ids=lambda path: path.stem[:4]
+)
 def test_a_homework_is_graded_as_what_was_handed_out(tmp_path, due, monkeypatch, path, rounds):
     monkeypatch.setattr(nbclient.NotebookClient, "execute", lambda *_, **__: None)
     parent = next(one for one in lessons() if one.name == path.stem)

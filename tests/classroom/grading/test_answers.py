@@ -5,6 +5,7 @@ import json
 import pytest
 from bank import rewrites, submissions
 from bank.handed_in import SETUP, STAR, STAR_CHECK, STAR_STUB, code, lessons, released_copy, save
+from sweeps import each_once
 
 from ringlab.classroom.grading import allowlist, checks, versions, worker
 from ringlab.classroom.grading.assignment import Assignment
@@ -67,9 +68,12 @@ def test_500_harmless_rewrites_pass(exercise, tmp_path):
 
 
 @pytest.mark.parametrize(
-    "line", ["from IPython.display import HTML, display", "from IPython import display, get_ipython", "display = print"]
+    ("name", "line"),
+    each_once(
+        ["my_ring", "mean"],
+        ["from IPython.display import HTML, display", "from IPython import display, get_ipython", "display = print"],
+    ),
 )
-@pytest.mark.parametrize("name", ["my_ring", "mean"])
 def test_an_unused_name_of_ipython_changes_no_mark(name, line, tmp_path):
     exercise = next(one for one in EXERCISES if one.name == name)
     unused = code(line, count=98)

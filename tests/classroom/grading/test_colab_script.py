@@ -8,6 +8,7 @@ import re
 import pytest
 from bank import submissions
 from bank.handed_in import code, lessons, save
+from sweeps import weekly
 
 from ringlab.classroom.grading import worker
 from ringlab.classroom.grading.assignment import Assignment
@@ -123,9 +124,9 @@ def test_a_pasted_picture_does_not_count_as_code(tmp_path):
 @pytest.mark.parametrize(
     ("answer", "verdict"),
     [
-        (submissions.RING, "PASSED"),
+        weekly((submissions.RING, "PASSED")),
         ("%%time\n" + submissions.RING.strip(), "PASSED"),
-        (submissions.RING.replace(" % p]", "\n            % p]"), "PASSED"),
+        weekly((submissions.RING.replace(" % p]", "\n            % p]"), "PASSED")),
         (submissions.HALF, "WRONG_RESULT"),
         (submissions.RING.replace("recv):", "recv)"), "NO_PYTHON"),
     ],

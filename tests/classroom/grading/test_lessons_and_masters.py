@@ -5,6 +5,7 @@ import shutil
 
 import pytest
 from bank.handed_in import SETUP, rows, save
+from sweeps import each_once
 
 from ringlab import __main__
 from ringlab.classroom.grading import batch, worker
@@ -47,8 +48,7 @@ def counted():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("given", ["notebook", "folder", "nothing"])
-@pytest.mark.parametrize("place", PLACES)
+@pytest.mark.parametrize(("place", "given"), each_once(PLACES, ["notebook", "folder", "nothing"]))
 def test_every_assigned_lesson_counts_or_the_command_is_refused(grade, tmp_path, monkeypatch, place, given):
     master = save(tmp_path / "own" / "homework.ipynb", *HOMEWORK)
     for path in PLACES[place]:

@@ -9,6 +9,7 @@ import numpy as np
 import pytest
 from buffer_orders import LIBRARIES, adapted
 from ring_variants import HEADS
+from sweeps import each_once, weekly
 
 import ringlab as rl
 from ringlab.classroom.checker.failing_case import _job
@@ -41,7 +42,7 @@ EXCHANGES = {
 EVERY_ROUND = "time.sleep(4 / size / (2 * size - 2))"  # 4 s for all ranks in turn
 ONE_PAUSE = "if (rank, step) == (1, 3): time.sleep(2)"
 ON_LONG_INPUTS = "if (rank, step) == (1, 3) and len(chunks[0]) > 1000: time.sleep(2)"
-in_every_library = pytest.mark.parametrize("library", ["plain", *LIBRARIES])
+EVERY_LIBRARY = ["plain", *LIBRARIES]
 
 
 def source_of(first, library="plain", loop=FOR):
@@ -66,7 +67,7 @@ def hints_of(verdict):
     return verdict.to_dict()["hints"]
 
 
-@in_every_library
+@pytest.mark.parametrize("library", ["plain", *map(weekly, LIBRARIES)])
 def test_a_slow_ring_is_told_its_deadline_and_passes_with_a_larger_timeout(tmp_path, library):
     ring = ring_with(tmp_path, EVERY_ROUND, library)
     verdict = rl.check(ring, ranks=6, timeout=TIMEOUT)
@@ -77,7 +78,7 @@ def test_a_slow_ring_is_told_its_deadline_and_passes_with_a_larger_timeout(tmp_p
     assert rl.check(ring, ranks=6, timeout=30, confirm=False)
 
 
-@pytest.mark.parametrize("pause", [ONE_PAUSE, ON_LONG_INPUTS], ids=["always", "long inputs"])
+@pytest.mark.parametrize("pause", [weekly(ONE_PAUSE), ON_LONG_INPUTS], ids=["always", "long inputs"])
 def test_a_rank_that_pauses_passes_with_a_larger_timeout(tmp_path, pause):
     ring = ring_with(tmp_path, pause)
     verdict = rl.check(ring, ranks=3, timeout=TIMEOUT)
@@ -86,7 +87,7 @@ def test_a_rank_that_pauses_passes_with_a_larger_timeout(tmp_path, pause):
     assert rl.check(ring, ranks=3, timeout=30)
 
 
-@in_every_library
+@pytest.mark.parametrize("library", EVERY_LIBRARY)
 @pytest.mark.parametrize(("mistake", "family"), [("step = 0", "endless"), ("if rank and step: break", "peer_finished")])
 def test_more_time_is_not_offered_for_a_proven_mistake(tmp_path, library, mistake, family):
     verdict = rl.check(ring_with(tmp_path, mistake, library, WHILE), ranks=2)
@@ -95,8 +96,7 @@ def test_more_time_is_not_offered_for_a_proven_mistake(tmp_path, library, mistak
     assert "timeout" not in hints_of(verdict)[-1]
 
 
-@in_every_library
-@pytest.mark.parametrize("loop", [FOR, WHILE], ids=["for", "while"])
+@pytest.mark.parametrize(("library", "loop"), each_once(EVERY_LIBRARY, [FOR, WHILE]))
 def test_a_slow_ring_has_no_table_of_a_run_that_was_stopped(tmp_path, library, loop):
     verdict = rl.check(ring_with(tmp_path, EVERY_ROUND, library, loop), ranks=9, timeout=TIMEOUT)
     assert f"within {3 * TIMEOUT:g} s" in verdict.lines[0]
@@ -123,12 +123,11 @@ def test_a_rank_that_is_stuck_in_a_for_loop_has_a_table(tmp_path):
     assert "What your code did" in repr(verdict)
 
 
-@in_every_library
-@pytest.mark.parametrize(
-    ("mistake", "condition"),
-    [("step = 0; time.sleep(0.01)", "step < 2 * size - 2"), ("while step == 0: size += 1", "step == 0")],
-    ids=["sending", "silent"],
-)
+SENDING = ("step = 0; time.sleep(0.01)", "step < 2 * size - 2")
+SILENT = ("while step == 0: size += 1", "step == 0")
+
+
+@pytest.mark.parametrize(("library", "mistake", "condition"), each_once(EVERY_LIBRARY, [SILENT, SENDING]))
 def test_an_endless_while_loop_that_times_out_is_named(tmp_path, library, mistake, condition):
     verdict = rl.check(ring_with(tmp_path, mistake, library, WHILE), ranks=2, timeout=2)
     assert verdict.family == "stalled"

@@ -18,6 +18,7 @@ import venv
 from pathlib import Path
 
 import pytest
+from sweeps import weekly
 from traitlets.config.loader import KVArgParseConfigLoader
 
 from ringlab.classroom.lab import start
@@ -472,7 +473,7 @@ def test_no_pth_file_lies_below_a_dot_folder(made, tmp_path):
 
 @pytest.mark.posix
 @pytest.mark.slow
-@pytest.mark.parametrize("gone", [".venv", "venv", "venv/bin/python"])
+@pytest.mark.parametrize("gone", [".venv", weekly("venv"), weekly("venv/bin/python")])
 def test_a_linked_venv_is_made_anew_whichever_part_is_gone(made, tmp_path, gone):
     made.ensure("test", None)
     (tmp_path / gone).rename(tmp_path / "trash")

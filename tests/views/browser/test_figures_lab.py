@@ -2,6 +2,7 @@
 
 import nbformat
 import pytest
+from sweeps import weekly
 
 import ringlab as rl
 
@@ -39,7 +40,7 @@ def saved(server):
     server.api("DELETE", "api/contents/saved.ipynb")
 
 
-@pytest.mark.parametrize("theme", ["light", "dark"])
+@pytest.mark.parametrize("theme", [weekly("light"), "dark"])
 def test_an_untrusted_notebook_shows_all_it_can_and_says_how_to_trust_it(page, server, saved, theme):
     server.set_theme(theme)
     page.goto(f"{server.base}lab/tree/{saved}?reset&token={server.token}")

@@ -2,6 +2,7 @@
 
 import pytest
 from playwright.sync_api import expect
+from sweeps import weekly
 
 pytestmark = pytest.mark.browser
 
@@ -14,7 +15,7 @@ AT_REST = """async scroller => {
 }"""
 
 
-@pytest.mark.parametrize("name", ["00_start_here", "03_the_ring_step_by_step"])
+@pytest.mark.parametrize("name", ["00_start_here", weekly("03_the_ring_step_by_step")])
 def test_the_title_the_ranks_and_play_are_on_screen_together(page, lesson, name):
     page.set_viewport_size({"width": 1366, "height": 768})
     opened = lesson(name)

@@ -6,6 +6,7 @@ import framed
 import pytest
 from framed import shows
 from playwright.sync_api import expect
+from sweeps import each_once
 
 pytestmark = pytest.mark.browser
 
@@ -171,8 +172,7 @@ def test_the_explorer_is_driven_by_its_typed_line(plain):
     shows(plain.run(line.replace("ranks=4", "ranks=8"))[0], "14 rounds, 871 MB")
 
 
-@pytest.mark.parametrize("host", framed.HOSTS)
-@pytest.mark.parametrize("show", ["rl.show", "rl.live"])
+@pytest.mark.parametrize(("show", "host"), each_once(["rl.show", "rl.live"], framed.HOSTS))
 def test_a_player_keeps_its_full_size_in_a_frame_that_fits_its_content(browser, tmp_path, host, show):
     """If it took that frame for a low window, the player and the frame would shrink each other."""
     with framed.kernel(tmp_path) as client, browser.new_page(viewport={"width": 1000, "height": 1600}) as page:

@@ -11,7 +11,7 @@ NOTEBOOK = "jupyterapp.shell.currentWidget.content"
 MASTERS = sorted(
     path.stem for path in harness.ROOT.glob("notebooks/*.ipynb") if b"rl.show_plotly(" in path.read_bytes()
 )
-IN_CI = ["01_averaging_is_the_job", "13b_timeouts_and_spares"]
+IN_CI = ["01_averaging_is_the_job"]
 LESSONS = IN_CI + [pytest.param(name, marks=pytest.mark.night) for name in MASTERS if name not in IN_CI]
 
 

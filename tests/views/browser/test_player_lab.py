@@ -7,6 +7,7 @@ import harness
 import pytest
 from playing import NARRATION, Shown
 from playwright.sync_api import TimeoutError as TooLate
+from sweeps import weekly
 
 import ringlab as rl
 
@@ -77,7 +78,7 @@ NO_TIME = """AbortSignal.timeout = () => {
 };"""
 
 
-@pytest.mark.parametrize("slow", [False, True])
+@pytest.mark.parametrize("slow", [weekly(False), True])
 def test_a_live_player_goes_both_ways(page, server, slow):
     if slow:
         page.add_init_script(NO_TIME)

@@ -5,6 +5,7 @@ import os
 import framed
 import pytest
 from playwright.sync_api import expect
+from sweeps import one_in
 from test_coming_back import Asked
 
 pytestmark = pytest.mark.browser
@@ -53,7 +54,7 @@ def editor(browser, client):
     page.close()
 
 
-@pytest.mark.parametrize(("host", "name"), [*(("vscode", name) for name in CONTROLS), ("colab", "choice")])
+@pytest.mark.parametrize(("host", "name"), one_in(2, [*(("vscode", name) for name in CONTROLS), ("colab", "choice")]))
 def test_it_presses_no_control_and_in_vs_code_releases_the_focus(editor, host, name):
     code, selector = CONTROLS[name]
     frame = editor(host).run(code)[0]

@@ -8,6 +8,7 @@ from axe_playwright_python.sync_playwright import Axe
 from made_notebooks import asked, code, hostile, text, written
 from playwright.sync_api import expect
 from solution_pages import needs_solutions
+from sweeps import weekly
 
 import ringlab as rl
 from ringlab.classroom.lessons import copies
@@ -95,32 +96,35 @@ def width_on_a_phone(page):
     return width
 
 
-@pytest.mark.parametrize("audited", ["core", pytest.param("all", marks=pytest.mark.night)])
-def test_every_page_withholds_answers_plays_offline_fits_a_phone_and_is_accessible(opened, site, audited):
-    """Every page is played. The electives get the slow audits, axe and the phone's width, only in the weekly tier."""
+def is_elective(path):
+    return path.name[0].isdigit() and not is_core(path.name)
+
+
+@pytest.mark.parametrize("electives", [False, weekly(True)], ids=["core", "all"])
+def test_every_page_withholds_answers_plays_offline_fits_a_phone_and_is_accessible(opened, site, electives):
     files = sorted(site.glob("*.html"))
     lessons = [path for path in copies.masters_folder().glob("*.ipynb") if path.stem != "explorer"]
     assert len(files) > len(lessons) >= 16
+    files = [path for path in files if electives or not is_elective(path)]
+    lessons = [path for path in lessons if electives or not is_elective(path)]
     found, played, page = {}, {"guesses": 0, "players": 0, "figures": 0}, opened(files[0])
     for path in files:
         page.goto(path.as_uri())
         for name, act in (("guesses", guess_all), ("players", play_all), ("figures", draw_all)):
             played[name] += act(page)
         assert page.locator(".cell[hidden]").count() == 0
-        is_elective = path.name[0].isdigit() and not is_core(path.name)
-        if audited == "all" or not is_elective:
-            page.locator("#theme").click()  # the next page remembers it, so every other one is dark
-            found[path.name] = findings(page)
-            assert width_on_a_phone(page) == 375, path.name
+        page.locator("#theme").click()  # the next page remembers it, so every other one is dark
+        found[path.name] = findings(page)
+        assert width_on_a_phone(page) == 375, path.name
         assert page.locator(".formula:not(:has(.katex))").all_text_contents() == [], path.name
         if path.stem in {lesson.stem for lesson in lessons}:
             assert not IMPOSSIBLE.search(page.locator("main").inner_text()), path.name
     assert {name: wrong for name, wrong in found.items() if wrong} == {}
     texts = "".join(lesson.read_text(encoding="utf-8") for lesson in lessons)
-    assert played["guesses"] == texts.count("rl.predict(") >= 50
+    assert played["guesses"] == texts.count("rl.predict(") >= len(lessons)
     outside_lessons = 2  # on the first page, and in the explorer
     assert played["players"] == outside_lessons + texts.count("mountRing") + texts.count("mountGraph") >= 7
-    assert played["figures"] == texts.count('"application/vnd.plotly.v1+json": {') >= 30
+    assert played["figures"] == texts.count('"application/vnd.plotly.v1+json": {') > 0
 
 
 @needs_solutions

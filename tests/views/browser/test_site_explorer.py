@@ -6,6 +6,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from bs4 import BeautifulSoup
 from playwright.sync_api import expect
+from sweeps import one_in
 
 from ringlab.classroom.explorer._answers import answers_of
 from ringlab.classroom.explorer._explanation import explanation
@@ -80,7 +81,7 @@ def shown_by(live):
     }
 
 
-@pytest.mark.parametrize("question", QUESTIONS, ids=range(1, len(QUESTIONS) + 1))
+@pytest.mark.parametrize("question", one_in(3, map(pytest.param, QUESTIONS)), ids=range(1, len(QUESTIONS) + 1))
 def test_every_state_of_the_page_equals_the_live_panel(explorer, question):
     panel = explorer()
     panel.get_by_label("Question").select_option(label=question.text)

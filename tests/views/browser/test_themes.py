@@ -6,6 +6,7 @@ import nbformat
 import pytest
 from contrast import OUTPUTS, SET_UP, too_faint
 from playwright.sync_api import expect
+from sweeps import weekly
 
 import ringlab as rl
 
@@ -21,7 +22,7 @@ def wait_until_drawn(area, text):
         wait_until_drawn(area, "Play")
 
 
-@pytest.mark.parametrize("host", framed.HOSTS)
+@pytest.mark.parametrize("host", [weekly("vscode"), "colab"])
 def test_editors_with_their_widget_managers(browser, tmp_path, host):
     """The theme changes while each output is on the page, and the system prefers the opposite unless it decides."""
     page, faint = browser.new_page(viewport={"width": 1000, "height": 1600}, reduced_motion="reduce"), {}
