@@ -32,7 +32,7 @@ dependencies:
   - psutil>=5.9.5
   - pytest>=8
   - python-dateutil>=2.9
-  - pyyaml>=6
+  - pyyaml>=6.0.2
   - tinycss2>=1.2
   - tornado>=6.4.1
   - tqdm>=4.66
