@@ -8,7 +8,7 @@
                                          <-- serialized answers ---
                                 checks ----- the same bytes ------> answer
     gradebook <---- marks ----- worker <------ plain data --------- transfer
-    decisions, tables
+    decisions, tables, upload
     feedback_folder
 
 `lessons/exercise_finder.py` finds the exercises in the masters, and `assignment` says which of them count. Students'
