@@ -25,6 +25,12 @@ def one_in(step, cases):
     return [weekly(case) if number % step else case for number, case in enumerate(cases)]
 
 
+def one_of_each(kind, cases):
+    """CI runs the first case of each `kind(case)`, and the weekly tier runs the rest."""
+    kinds = [kind(case) for case in cases]
+    return [case if kinds.index(kinds[number]) == number else weekly(case) for number, case in enumerate(cases)]
+
+
 def each_once(*axes):
     """Return all combinations. CI runs just enough of them to use every value of every axis."""
     axes = [[as_parameters(case) for case in axis] for axis in axes]

@@ -1,7 +1,7 @@
 """A shortened sweep loses no case: CI and the weekly tier together run each one."""
 
 import pytest
-from sweeps import as_parameters, each_once, one_in
+from sweeps import as_parameters, each_once, one_in, one_of_each
 
 
 def split(cases):
@@ -20,6 +20,10 @@ def test_a_weekly_case_keeps_its_id_and_its_marks():
     _, case = one_in(2, [(1, 2), pytest.param(3, 4, id="second", marks=pytest.mark.posix)])
     assert (case.values, case.id) == ((3, 4), "second")
     assert list(case.marks) == [pytest.mark.posix, pytest.mark.night]
+
+
+def test_ci_runs_the_first_case_of_each_kind():
+    assert split(one_of_each(str.lower, "aAbaB")) == ([("a",), ("b",)], [("A",), ("a",), ("B",)])
 
 
 def test_ci_uses_every_value_of_every_axis():

@@ -7,7 +7,7 @@ import re
 
 import pytest
 from bank import right, wrong
-from sweeps import one_in
+from sweeps import one_in, one_of_each
 
 import ringlab as rl
 from ringlab.classroom.checker import numeric_runs
@@ -33,6 +33,7 @@ def cases(chosen):
 
 
 MARKS = cases(lambda name, family: name not in NOT_HERE and family not in NUMBERS and name != "dies_of_large_buffers")
+ONE_OF_EACH_FAMILY = one_of_each(lambda case: case.values[2], cases(lambda name, family: True))
 
 
 def seen_at(function, ranks):
@@ -87,7 +88,7 @@ def test_every_family_of_mistakes_has_a_case_in_the_bank():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("function", "verdict", "family", "options"), one_in(2, cases(lambda name, family: True)))
+@pytest.mark.parametrize(("function", "verdict", "family", "options"), ONE_OF_EACH_FAMILY)
 def test_a_wrong_one_gets_its_verdict(function, verdict, family, options, caplog):
     with caplog.at_level("DEBUG", "ringlab.classroom.feedback"):
         judged = rl.check(function, **options)
@@ -107,7 +108,7 @@ def test_a_wrong_one_gets_its_verdict(function, verdict, family, options, caplog
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("function", right.ALLREDUCES, ids=name_of)
+@pytest.mark.parametrize("function", one_in(2, right.ALLREDUCES), ids=name_of)
 def test_a_right_one_passes(function):
     judged = rl.check(function)
     assert judged.passed, judged
