@@ -41,7 +41,7 @@ from .algorithms import bugs as bugs
 from .utils import import_aliases, lazy_exports
 from .verdicts import tracebacks
 
-__version__ = "0.24.0"
+__version__ = "0.25.0"
 
 __getattr__, __dir__, __all__ = lazy_exports.attach(__name__, __file__)  # the names are in __init__.pyi
 __dir__ = lazy_exports.hidden_from_help(__dir__)

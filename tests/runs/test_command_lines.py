@@ -111,4 +111,4 @@ def test_ctrl_c_is_one_line(monkeypatch, capsys):
 def test_it_knows_its_version(capsys):
     with pytest.raises(SystemExit) as ended:
         main(["--version"])
-    assert (ended.value.code, capsys.readouterr().out) == (0, "ringlab 0.24.0\n")
+    assert (ended.value.code, capsys.readouterr().out) == (0, "ringlab 0.25.0\n")
