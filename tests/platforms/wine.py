@@ -32,6 +32,9 @@ VENV = CACHE / f"venv-{hashlib.sha256(bytes(ROOT)).hexdigest()[:8]}"
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
 WINE = shutil.which("/usr/lib/wine/wine64") or "wine"  # Debian's wrapper script asks for 32-bit Wine
 SERVER = shutil.which("/usr/lib/wine/wineserver64") or "wineserver"
+# Wine 8 aborts in CopyFile2, and in a WMI query that does not time out first. Without them, shutil and platform fall
+# back on older calls.
+WORKAROUNDS = "import _winapi, sys; vars(_winapi).pop('CopyFile2', None); sys.modules['_wmi'] = None\n"
 
 
 def windows_path(path):
@@ -110,8 +113,7 @@ def install_packages():
 
 def link_checkout():
     """Give this checkout a virtual environment, as users have: its python.exe is a launcher for the real one."""
-    # Wine 8 aborts in CopyFile2. Without that function, shutil copies as it does on other systems.
-    (PACKAGES / "wine.pth").write_text("import _winapi; vars(_winapi).pop('CopyFile2', None)\n")
+    (PACKAGES / "wine.pth").write_text(WORKAROUNDS)
     options = ["--without-pip", "--system-site-packages", "--clear"]
     if wine(PYTHON / "python.exe", "-m", "venv", *options, windows_path(VENV)):
         sys.exit("Windows Python could not create a virtual environment.")
@@ -130,7 +132,7 @@ def set_up():
         for step, folder, key in [
             (create_prefix, PREFIX, VERSION),
             (install_packages, PYTHON, inputs),
-            (link_checkout, VENV, inputs),
+            (link_checkout, VENV, inputs + WORKAROUNDS),
         ]:
             stamp = folder / "ringlab-stamp"
             if not stamp.exists() or stamp.read_text() != key:
