@@ -9,7 +9,7 @@ dependencies:
   - beautifulsoup4>=4.12
   - bleach>=6.1
   - cloudpickle>=3
-  - greenlet>=3
+  - greenlet>=3.1
   - ipykernel>=6.17.1
   - ipython>=7.34
   - ipywidgets>=7.7.1
