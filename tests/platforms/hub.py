@@ -1,5 +1,6 @@
-"""One student on a real JupyterHub, configured with the lines of docs/teaching.md. Needs root, npm and Chromium.
+"""One student on a real JupyterHub, configured with the lines of docs/teaching.md.
 
+It needs root, micromamba, npm and Chromium.
 The hub runs twice: with those lines as they stand, and as the nbgitpuller recipe changes them.
 The hub and its proxy are installed in a temporary folder and listen on 127.0.0.1. The student's account exists only
 during the run, and the hub's environment is not on its PATH.
@@ -23,7 +24,7 @@ from pathlib import Path
 import nbformat
 import psutil
 from commands import RING
-from common import ROOT, TOOL_MISSING, UV, require
+from common import CHANNEL, ROOT, TOOL_MISSING, UV, require
 from playwright.sync_api import Browser, Locator, Page, expect, sync_playwright
 
 sys.path.append(str(ROOT / "tests" / "views" / "browser"))
@@ -74,7 +75,10 @@ def running(word: str = "") -> list[psutil.Process]:
 
 
 def install(folder: Path) -> None:
-    subprocess.run([*UV, "venv", "--python", sys.executable, folder / "venv"], check=True)
+    """Install a Python too, since this one may be in root's home folder, which the student cannot enter."""
+    version = (ROOT / ".python-version").read_text().strip()
+    subprocess.run(["micromamba", "create", "-qy", "-p", folder / "python", *CHANNEL, f"python={version}"], check=True)
+    subprocess.run([*UV, "venv", "--python", folder / "python/bin/python", folder / "venv"], check=True)
     subprocess.run([*UV, "build", "--out-dir", folder], cwd=ROOT, check=True)
     packages = [str(max(folder.glob("*.whl"))), "jupyterhub", "notebook", "nbgitpuller"]
     pip = [*UV, "pip", "install", "--compile-bytecode", "--python", f"{folder}/venv/bin/python"]
@@ -339,7 +343,7 @@ def main(folder: Path) -> None:
 
 
 if __name__ == "__main__":
-    require("npm", "git", "useradd", "chromium")
+    require("micromamba", "npm", "git", "useradd", "chromium")
     if os.geteuid() != 0:
         print("This check needs root, to make the student's account.")
         sys.exit(TOOL_MISSING)
