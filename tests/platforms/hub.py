@@ -310,10 +310,16 @@ def pull_and_work(page: Page, address: str, folder: Path) -> None:
     assert "new_code" in (mine / "week2.ipynb").read_text(encoding="utf-8")
     assert (mine / PROGRESS).read_bytes() == progress
 
+    (lesson,) = mine.glob("03_*.ipynb")
+    edited = nbformat.read(lesson, as_version=4)
+    edited.cells.append(nbformat.v4.new_code_cell("my_work = 1"))
+    nbformat.write(edited, lesson)
     cell(page, "import ringlab")
     page.evaluate(f"""{NOTEBOOK}.activeCell.model.sharedModel.setSource('import ringlab as rl; rl.reset("03")')""")
     expect(run(page, "rl.reset(")).to_contain_text("-mine.ipynb")
-    assert any(mine.glob("03_*-mine.ipynb"))
+    (backup,) = mine.glob("03_*-mine.ipynb")
+    assert "my_work" in backup.read_text(encoding="utf-8")
+    assert "my_work" not in lesson.read_text(encoding="utf-8")
     do(page, "docmanager:save")
     close_tab()
     type_in_terminal(page, "cd; ringlab report")
