@@ -61,7 +61,7 @@ def test_the_grader_gives_the_verdict_of_the_check_or_a_review(tmp_path, seed):
     ring = RING.replace("comm.rank, comm.size", "ME, P").replace(*rng.choice([("", ""), ("", ""), BUGS["short"]]))
     source = ring + rng.choice(BEFORE) + setting + rng.choice(AFTER)
     verdict, mark = checked(tmp_path / "ada.py", source, ranks=3), graded(tmp_path / "ada.py")
-    if verdict.family == "not_checked" or "eval" in source or ("absent" in source and not verdict):
+    if verdict.family == "not_checked" or "eval" in source:
         assert mark.verdict == "LOOK"
     else:
         assert (mark.verdict, mark.share) == (verdict.verdict or "PASSED", verdict.credit)
